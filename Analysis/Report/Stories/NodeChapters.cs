@@ -190,8 +190,13 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     {
         Step step = new(ChapterKind.Plan, Restart(image));
         var wave = WaveNumbers.Of(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
-        if (wave is (0, _)) return step with { Lead = "Canaries: " };
-        if (wave is (var number, > 1 and <= MostWaves)) return step with { Lead = Invariant($"Wave {number}: ") };
+        if (wave is (0, _, _)) return step with { Lead = "Canaries: " };
+        if (wave is (var number, > 1 and <= MostWaves, var isApart))
+        {
+            string name = isApart ? $"{spec.Nodes[node].Role} wave" : "Wave";
+            return step with { Lead = Invariant($"{name} {number}: ") };
+        }
+
         if (HasProcedure) return step with { Role = spec.Nodes[node].Role, Part = ProcedureChapters.PartAt(log, at) };
         if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
         int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;

@@ -5,13 +5,14 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Numbers waves as their author does.</summary>
 /// <remarks>A study becomes one rollout per role, which lacks the waves that have no node of that role. These rollouts
-/// share one timetable, so a wave's number is the rank of its planned start.</remarks>
+/// share one timetable, so a wave's number is the rank of its planned start. Nodes that go one by one, and a role that
+/// comes before or after them, count their own waves.</remarks>
 internal static class WaveNumbers
 {
-    /// <summary>The wave in which a node switches to an image, from 1 or 0 for canaries, and how many are numbered.
-    /// </summary>
+    /// <summary>The wave in which a node switches to an image, from 1 or 0 for canaries, how many are numbered, and
+    /// whether its rollout counts them apart from the others.</summary>
     /// <returns>Null outside a rollout.</returns>
-    public static (int Number, int Of)? Of(
+    public static (int Number, int Of, bool IsApart)? Of(
         IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
         if (periods.LastOrDefault(one => one.From < at && !(one.Until < at) && all[one.Rollout].Restarts
@@ -19,13 +20,19 @@ internal static class WaveNumbers
         (Rollout own, int wave) = (all[period.Rollout], period.Wave);
         if (own.Procedure is not null) return null;
         int canaries = own.Waves.TakeWhile(one => one is Wave.Canaries).Count();
-        Rollout[] peers = [.. all.Where(one => one is { Restarts: true, Procedure: null } && one.Image == own.Image)];
-        if (wave < canaries) return (0, 0);
+        if (IsApart(all, period.Rollout)) return (wave + 1, own.Waves.Count, true);
+        Rollout[] peers = [.. all.Where((one, index) =>
+            one is { Restarts: true, Procedure: null } && one.Image == own.Image && !IsApart(all, index))];
+        if (wave < canaries) return (0, 0, false);
         if (!peers.Any(IsTimed) || (own.Waves.Count > 1 && !IsTimed(own)))
-            return (wave - canaries + 1, own.Waves.Count - canaries);
+            return (wave - canaries + 1, own.Waves.Count - canaries, false);
         SimTime[] starts = [.. peers.SelectMany(Starts).Distinct().Order()];
-        return (Array.IndexOf(starts, Starts(own).ElementAt(wave - canaries)) + 1, starts.Length);
+        return (Array.IndexOf(starts, Starts(own).ElementAt(wave - canaries)) + 1, starts.Length, false);
     }
+
+    private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious
+        || all.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
+        || (all[index].Waves.Count > 1 && all[index].Waves.All(wave => wave is Wave.Canaries));
 
     private static bool IsTimed(Rollout rollout) => rollout.WaveTime > SimDuration.Zero;
 

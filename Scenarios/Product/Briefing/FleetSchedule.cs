@@ -107,7 +107,17 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         // The canaries' window is as long as the other nodes' window. WaveTime delays the other nodes until this step's
         // window begins.
         if (step.Soak is { } soak)
-            return [Rollout(nodes, null) with { From = moment, WaveTime = step.From - soak, Canaries = soak }];
+        {
+            PlannedRollout canaries = Rollout(nodes, null) with
+            {
+                From = moment,
+                WaveTime = step.From - soak,
+                Waves = [new Upgrades.Wave.Canaries(1, soak), new Upgrades.Wave.Rest(SimDuration.Zero)],
+                Gate = RolloutGate.Health,
+            };
+            return [canaries];
+        }
+
         IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
         return step.Roles.Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
             .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))

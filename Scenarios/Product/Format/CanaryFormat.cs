@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The nodes of each role that get the new image before a study's first wave.</summary>
 /// <param name="Count">How many; 0 if a share is given.</param>
 /// <param name="Share">Their share in millionths; 0 if a count is given.</param>
-/// <param name="Soak">How long they run before the first wave; null for as long as a wave takes.</param>
+/// <param name="Soak">How long they run before the first wave; null for the default.</param>
 internal sealed record StudyCanary(int Count, long Share, SimDuration? Soak)
 {
     /// <summary>The number of canaries among a role's nodes; at least one.</summary>
@@ -33,7 +33,7 @@ internal static class CanaryFormat
     private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
         "Soak time: the pause between the canaries' wave and the first other one. It includes the canaries' start-up, "
-        + "unless 'wait-for' is caught-up. Default the time for one wave.")
+        + "unless 'wait-for' is caught-up. Default the rollout's 'soak', or else the time for one wave.")
     {
         CompressedAs = "the soak time",
         Synonyms = ["soak-time"],
@@ -46,8 +46,8 @@ internal static class CanaryFormat
             ["anyOf"] = new JsonArray(Whole.Schema(isPartial: false), ShareFormat.Share.Schema(isPartial: false),
                 new JsonObject { ["type"] = "boolean" }, new JsonObject { ["const"] = "none" }),
         }), null, new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
-        "Nodes of each role that get the new image in an extra wave before the others. The rollout then has a health "
-            + "gate: after a failure in any role, no further wave starts. Staging and activation still take place. "
+        "Nodes of each role that get the new image in an extra wave before the others. The rollout then has "
+            + "'gate: true', unless it names another. "
             + "A count or share alone has the default soak time, also in a set.", "none")
     {
         Alias = "canary",

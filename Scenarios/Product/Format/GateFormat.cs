@@ -37,6 +37,14 @@ internal static class GateFormat
         + "own result differs from the seal; the check waits until it has one. A failure of shared, exit or "
         + "own-result also ends the image's other rollouts with one of these gates. Default false.");
 
+    public static readonly Field<RolloutGate?> InStudy = new("gate", Applies.Always, Shape,
+        "Why operators stop the rollout: a check after each wave's soak time, after whose failure no further wave "
+        + "starts in any role. exit: an upgraded node has exited or stayed offline. true: also if it signed a "
+        + "different result than others or reported a chunk fault, or sealing lags. This misses a node whose events "
+        + "diverge while it catches up. own-result: also if an upgraded execution node's own result differs from the "
+        + "seal. With a 'canary', the default is true.", Field.None)
+    { Alias = "gate", Label = "Gate", Stops = "none exit true own-result", Synonyms = ["health-gate"] };
+
     private static string[] Words => [.. Named.Select(gate => gate.Word), Field.None];
 
     private static RolloutGate? Parse(string text)

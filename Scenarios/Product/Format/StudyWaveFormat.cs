@@ -4,13 +4,23 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
+/// <summary>The waves of a study.</summary>
+/// <param name="Due">The cumulative share of each role after each wave, in millionths.</param>
+/// <param name="IsOneByOne">Whether execution nodes have one wave each instead.</param>
+internal sealed record WrittenWaves(IReadOnlyList<long> Due, bool IsOneByOne = false)
+{
+    public static readonly WrittenWaves Usual = new([250_000, 650_000, StudyFormat.Everything]);
+}
+
 /// <summary>The <c>waves</c> of a study, read as the cumulative share after each wave.</summary>
 internal static class StudyWaveFormat
 {
+    public const string OneByOne = "one-by-one";
+
     private const int Most = 100;
     private const long Everything = StudyFormat.Everything;
 
-    private const string Expected = "a list such as [25%, 40%, rest], or a number of waves";
+    private const string Expected = $"a list such as [25%, 40%, rest], a number of waves, or {OneByOne}";
 
     /// <summary>One wave's share; null for <c>rest</c>.</summary>
     private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
@@ -23,20 +33,26 @@ internal static class StudyWaveFormat
                 ShareFormat.Share.Schema(isPartial: false), new JsonObject { ["const"] = "rest" }),
         });
 
-    private static readonly MappedShape<IReadOnlyList<long?>, IReadOnlyList<long>> List =
-        new(new ListShape<long?>(Expected, Wave, 1, Most), Cumulative);
+    private static readonly MappedShape<IReadOnlyList<long?>, WrittenWaves> List =
+        new(new ListShape<long?>(Expected, Wave, 1, Most), (waves, node) => new WrittenWaves(Cumulative(waves, node)));
 
-    public static readonly Shape<IReadOnlyList<long>> Shape = new EitherShape<IReadOnlyList<long>>(Expected,
-        new MappedShape<string, IReadOnlyList<long>>(new ScalarShape<string>(Expected, text => text,
-            () => Scalars.Whole(1, Most).Schema(isPartial: false)), Unbracketed), List, null);
+    public static readonly Shape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
+        new MappedShape<string, WrittenWaves>(new ScalarShape<string>(Expected, text => text, () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(
+                Scalars.Whole(1, Most).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
+        }), Unbracketed), List, null);
 
-    private static IReadOnlyList<long> Unbracketed(string text, YamlNode node)
+    private static WrittenWaves Unbracketed(string text, YamlNode node)
     {
+        if (Nearest.IsSame(text, OneByOne)) return WrittenWaves.Usual with { IsOneByOne = true };
+        if (!text.Any(char.IsDigit) && !Nearest.IsSame(text, "rest"))
+            throw node.At.Error($"'{text}' names no waves; write {Expected}");
         if (!Regex.IsMatch(text, @"^[0-9]+\z"))
             return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
                 .Select(part => (YamlScalar)node with { Text = part })]));
         int count = (int)Scalars.Whole(1, Most).Read(node);
-        return [.. Enumerable.Range(1, count).Select(wave => wave * Everything / count)];
+        return new WrittenWaves([.. Enumerable.Range(1, count).Select(wave => wave * Everything / count)]);
     }
 
     private static IReadOnlyList<long> Cumulative(IReadOnlyList<long?> waves, YamlNode node)

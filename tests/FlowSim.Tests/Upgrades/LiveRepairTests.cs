@@ -19,7 +19,7 @@ public sealed class LiveRepairTests
 
         Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
         Assert.That(Stalls(world, Progression.Sealing).Where(one => one.During.From > DiagnosedAt(world)), Is.Empty);
-        Assert.That(NamesOf(world, new Notice.Mended(Remedy.RollBack)).Distinct(), Is.EqualTo(["execution-001"]));
+        Assert.That(NamesOf(world, new Notice.Mended(Remedy.RollBack)), Is.Not.Empty.And.All.EqualTo("execution-001"));
         Assert.That(NamesOf(world, new Notice.Mended(Remedy.ClearForkEvidence)), Is.Empty);
         Assert.That(LastImages(world), Has.Length.EqualTo(9).And.All.EqualTo(image));
         world.AssertRecovered();

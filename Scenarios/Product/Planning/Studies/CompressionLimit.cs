@@ -51,6 +51,7 @@ internal sealed record CompressionLimit(int Factor, string Why)
     private static string Lengthen(string input, string length) => input switch
     {
         Rollout => $"write 'over: {length}' or more under 'rollout'",
+        "soak" => $"write 'soak: {length}' or more under 'rollout'",
         "restarts-every" => $"write '{RestartFormat.Example}' for one outage that ends at the activation (or at least "
             + $"'every: {length}')",
         _ => $"remove '{input}' (or write at least {length})",

@@ -97,7 +97,11 @@ internal sealed class CompressionLimits(
             ("a restart", Downtime + world.LoadState),
             ("a swap", SwapDelay + world.LoadState),
         ]).MaxBy(one => one.Item2);
-        if (waves.Slot > SimDuration.Zero)
+        if (waves.OneByOne is { WaveLength: var wave })
+        {
+            yield return Of("soak", ("a wave", wave), Separation, slowest);
+        }
+        else if (waves.Slot > SimDuration.Zero)
         {
             yield return CompressionLimit.Of(("a wave", waves.Slot), Separation, slowest) with
             {
@@ -117,7 +121,8 @@ internal sealed class CompressionLimits(
     private CompressionLimit? OfBatches()
     {
         SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
-        if (batches == SimDuration.Zero) return null;
+        // Waves that go one by one take the time that they need.
+        if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
         long inStep = world.StartUp + waves.CatchUp > SimDuration.Zero ? 1
             : StudyClock.Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
         return CompressionLimit.Of(long.Max(inStep, waves.Slot.Nanoseconds / batches.Nanoseconds),

@@ -20,6 +20,11 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 
     public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
 
+    /// <summary>The time that the simulated waves stand for, which is longer than written where compression does not
+    /// shorten all of it.</summary>
+    public SimDuration WavesLength =>
+        Clock.KeepsRollout || Waves.OneByOne is not null ? Clock.Real(Variant.Waves.Length) : Waves.Length;
+
     public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
 
     public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Period.Window.Until - SimTime.Zero));

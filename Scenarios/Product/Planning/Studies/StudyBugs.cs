@@ -72,7 +72,7 @@ internal static class StudyBugs
     /// <summary>A sentence on what decides whether a canary finds a warm bug, after a space; empty without both.
     /// </summary>
     public static string Canaries(IReadOnlyList<StudyVariant> all) =>
-        all.Where(one => one.Study is { Rollout.Canary: not null, Change.Bug.When: ProcessAge.Warm })
+        all.Where(one => one.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
             .Select(one => StudyText.Interval(one.World.TargetView.Times(one.Study.Change.Bug!.Memory)))
             .Distinct(StringComparer.Ordinal).ToArray() is [_, ..] times
             ? $" A canary finds a warm bug only if it runs for longer than its memory ({string.Join(" or ", times)})."
@@ -113,7 +113,7 @@ internal static class StudyBugs
                 : ("the rollout", variant.Waves.Length),
             ("the time between two restarts of execution nodes", study.RestartsEvery?.Times(1, nodes)),
             ("the time between two restores of execution nodes", study.RestoreRate?.MeanBetween.Times(1, nodes)),
-            ("the soak time", study.Rollout.Canary?.Soak),
+            ("the soak time", study.Rollout.Canary?.Soak), ("the soak time", study.Rollout.Soak),
         ];
     }
 }

@@ -229,6 +229,7 @@ internal sealed class StudyClock
         divided = divided with { Strategies = study.Strategies };
         if (divided.Restarts is { For: { } offline } restarts)
             divided = divided with { Restarts = restarts with { For = Exact(offline) } };
+        if (waves.OneByOne is not null) return divided;
         if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
         SimDuration over = divided.Rollout.Over!.Value.Time;
         SimDuration least = (StudyWorld.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)

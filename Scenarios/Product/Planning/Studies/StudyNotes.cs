@@ -15,7 +15,7 @@ internal static class StudyNotes
         .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
             .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one),
             .. StudyOutages.Notes(one)]),
-        .. IdleKeys([.. variants[0].All]),
+        .. IdleKeys([.. variants[0].All]), .. IdleWaveKeys([.. variants[0].All]),
     ];
 
     /// <summary>Warns about similar studies whose rates are not comparable because their windows or time compression
@@ -101,12 +101,38 @@ internal static class StudyNotes
                 + "'canary' executes the new rules, and none can prevent a divergence";
     }
 
+    /// <summary>Warns about keys of the rollout that have no effect in any set that has them.</summary>
+    private static IEnumerable<string> IdleWaveKeys(WrittenStudy[] studies)
+    {
+        bool IsIdle(Func<StudyRollout, bool> has, Func<WrittenStudy, bool> applies) =>
+            studies.Any(one => has(one.Rollout)) && !studies.Any(one => has(one.Rollout) && applies(one));
+        if (studies.Where(one => one.Rollout.Over is not null).GroupBy(one => one.Rollout.Over!.Value.At)
+            .Any(same => same.All(one => one.GoesOneByOne)))
+            yield return "'over' has no effect beside 'waves: one-by-one', whose length follows from the number of "
+                + "execution nodes, their restarts and 'soak'; remove it";
+        if (IsIdle(one => one.IsOneByOne, one => one.GoesOneByOne))
+            yield return "'waves: one-by-one' applies only to execution nodes in waves, and this study has none";
+        if (IsIdle(one => one.Together?.Sizes.Max() > 1, one => one.GoesOneByOne))
+            yield return "'together' applies only to execution nodes under 'waves: one-by-one'";
+        if (IsIdle(one => one.Order != VerifierOrder.Alongside, one => one.OrdersVerifiers))
+            yield return "'order' applies only to 'waves: one-by-one' with execution and verification nodes in waves";
+        if (IsIdle(one => one.Soak > SimDuration.Zero, one => one.HasWaves))
+            yield return "'soak' applies only to waves, and this study has none";
+        if (IsIdle(one => one is { Gate: not null, Canary: null },
+            one => one.GoesOneByOne || (one.HasWaves && one.Rollout.Due.Count > 1)))
+            yield return "'gate' holds back the next wave, and this study has at most one";
+        else if (IsIdle(one => one.Gate == RolloutGate.OwnResult, one => one.HasWavesOf(Role.Execution)))
+            yield return "'gate: own-result' compares only execution nodes in waves, and this study has none, so it "
+                + "acts as 'gate: true'";
+    }
+
     private static IEnumerable<Note> OpenEnd(WrittenStudy study) =>
         study is { TimesVerifiers: true, Procedure.OpenEnd: { } text } ? [new Note(text, text)] : [];
 
     private static IEnumerable<Note> ShortSoak(RealStudy real)
     {
-        if (real.Study.Rollout.Canary is null || real.Study.Strategies.All(one => one == StrategySetup.Hcu)
+        if (real.Study.Rollout is { Canary: null } or { Gate: null or { Check: Upgrades.GateCheck.OwnResult } }
+            || real.Study.Strategies.All(one => one == StrategySetup.Hcu)
             || real.Study.Rollout.WaitsForCatchUp || real.World.LoadState <= real.Waves.CanaryLead)
             yield break;
         yield return new Note("short soak", $"an execution node can need {StudyText.Span(real.World.LoadState)} to "
@@ -155,8 +181,9 @@ internal static class StudyNotes
             yield return new Note(key,
                 $"with {key}: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
                 + Invariant($"affected chunk on average among the up to {chunks:0} chunks in the ")
-                + $"{StudyText.Span(time)} {span}, so the study {effect}; write a larger share, a longer 'over' "
-                + "under 'rollout', or a higher workload 'rate' under 'pipeline'");
+                + $"{StudyText.Span(time)} {span}, so the study {effect}; write a larger share, a longer "
+                + $"'{(waves.OneByOne is null ? "over" : "soak")}' under 'rollout', or a higher workload 'rate' "
+                + "under 'pipeline'");
         }
     }
 }

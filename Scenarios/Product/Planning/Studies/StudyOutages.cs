@@ -46,6 +46,7 @@ internal static class StudyOutages
         return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
             && study is { Restores: null, Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
             && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
+            && study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }
             && study.Change.Costs == ReleaseCosts.None;
     }
 

@@ -141,27 +141,16 @@ internal static class StudyText
 
     private static IEnumerable<string> Timing(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
+        (WrittenStudy study, StudyWorld world) = (real.Study, real.World);
         (_, StudySchedule schedule, StudyClock clock, _) = real;
-        SimDuration end = real.WavesFrom + (clock.KeepsRollout ? clock.Real(real.Variant.Waves.Length) : waves.Length);
-        string rollout = $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from "
-            + (end < CompressionText.HoursFrom
-                ? $"{Span(real.WavesFrom)} to {Span(end)}"
-                : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end))
-            + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
-            + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
         bool hasWaves = real.All.Any(one => one.HasWaves);
-        if (hasWaves) yield return rollout;
+        foreach (string sentence in hasWaves ? WaveText.Waves(real) : []) yield return sentence;
         if (hasWaves && clock.KeepsRollout)
             yield return "No divergence depends on its length here, so it is stretched to "
                 + $"{Interval(real.Variant.Waves.Length)} of simulated time.";
         foreach (string sentence in Practice(real)) yield return sentence;
         if (study.Rollout.Roles.SparesOthersUnderHcu && study.Strategies.Contains(StrategySetup.Hcu))
             yield return "Under hcu, only execution and verification nodes upgrade.";
-        if (hasWaves && study.Rollout.Canary is { } canary)
-            yield return $"Before it, {(canary.Count > 0 ? Words.Count(canary.Count, "node") : Share(canary.Share))} "
-                + $"of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, with a soak time of "
-                + $"{Interval(waves.Soak)}.";
         StrategySetup[] strategies = [.. real.All.SelectMany(one => one.Strategies)];
         bool hasActivation = strategies.Any(one => one.HasActivation && one != StrategySetup.WhenReady);
         string activation = hasActivation ? "activation" : "the rollout ends";
@@ -174,7 +163,7 @@ internal static class StudyText
                 + $"the window stays open for their return until {Span(real.WindowUntil)}.";
         else if (real.All.Any(one => one.Rollout.TestsLiveness) && !real.Period.IsWritten)
             yield return $"The window ends at {Span(real.WindowUntil)}.";
-        else if (clock.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)
+        else if (schedule.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)
             yield return $"The window ends {Interval(SimDuration.Max(half, clock.RestoreTail))} after {activation} ("
                 + (clock.RestoreTail > half ? "for restores of older backups)"
                     : schedule.Variants.DistinctBy(one => one.Waves.Length).Count() > 1 ? "half the longest rollout)"
@@ -261,9 +250,9 @@ internal static class StudyText
         if (all.Contains(StrategySetup.WhenReady))
             sentences.Add("Under when-ready, the version activates once 90% of the consensus weight has signalled "
                 + "readiness, whatever the other roles run.");
-        if (real.All.Any(one => one.Rollout.Canary is not null))
-            sentences.Add("With a canary, no further wave starts in any role once an upgraded node has failed; staging "
-                + "and a planned activation still take place.");
+        sentences.AddRange(WaveText.Gates(real.All));
+        if (real.All.Any(one => one.Rollout.Gate is not null))
+            sentences.Add("Staging and a planned activation still take place after a gate has stopped the rollout.");
         if (all.Contains(StrategySetup.Rolling))
             sentences.Add("Under rolling, nodes are compared with the sealed chain, or with the largest group where "
                 + "nothing was sealed.");

@@ -1,75 +1,86 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Turns the waves of an upgrade study into one rollout per node role.</summary>
-/// <remarks>Each wave gets a time slot of equal length, within which its nodes are back online. Roles are independent,
-/// so a strategy that skips a role changes no other node's wave or time. Canaries get an extra slot before the waves;
-/// this changes no wave's nodes or time.</remarks>
+/// <remarks>Each wave gets a time slot of equal length, within which its nodes are back online, and then its soak time.
+/// Roles are independent, so a strategy that skips a role changes no other node's wave or time. Canaries get an extra
+/// slot before the waves; this changes no wave's nodes or time.
+/// <para>Execution nodes that go one by one have no slots: each follows the one before. They set the rollout's length,
+/// with the verification nodes if those come first or last, and the other roles' slots divide it.</para></remarks>
 internal sealed class StudyWaves
 {
-    private const long Everything = StudyFormat.Everything;
-    private const long UsualMaxOffline = Everything / 4;
-
     private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
-
-    /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
-    private static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
 
     private readonly StudyRollout rollout;
     private readonly StudyWorld world;
     private readonly WrittenProcedure? own;
     private readonly Dictionary<Role, RoleWaves> roles;
 
+    /// <summary>The slot of verification nodes that come first or last; null if they do not.</summary>
+    private readonly SimDuration? verifierSlot;
+
     /// <summary>Plans each role's waves.</summary>
     /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
     public StudyWaves(WrittenStudy study, StudyWorld world)
     {
-        (rollout, this.world) = (study.Rollout, world);
-        roles = NodesFormat.Roles.ToDictionary(role => role.Role, role => Planned(role.Role));
-        (string Name, Role Role)[] upgraded = [.. NodesFormat.Roles.Where(one => IsUpgraded(one.Role))];
-        Batches = upgraded.Max(role => roles[role.Role].Batches);
-        (string name, Role slowest) = upgraded.MaxBy(role => (TurnOf(role.Role).Times(roles[role.Role].Batches),
-            roles[role.Role].Batches));
-        int batches = roles[slowest].Batches;
-        SimDuration least = TurnOf(slowest).Times(batches * rollout.Due.Count);
-        if (study.HasWaves && rollout.Over is var (over, at) && over < least)
-            throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the "
-                + $"largest wave of {name} nodes restarts in {Words.Count(batches, "batch", "batches")} of up to "
-                + $"{StudyText.Of(TurnOf(slowest))}; write 'over: {StudyText.Of(least)}' or more, a larger "
-                + "'max-offline', or a shorter 'downtime' under 'operators'");
-        Length = rollout.Over?.Time ?? SimDuration.Max(UsualLength, least);
-        own = study.OwnWaves;
-        if (own?.Within > Length) Length = own.Within.Value;
-        Slot = SimDuration.FromMilliseconds(
-            Length.Nanoseconds / rollout.Due.Count / SimDuration.NanosecondsPerMillisecond);
+        (rollout, this.world, own) = (study.Rollout, world, study.OwnWaves);
+        roles = RolesFormat.All.ToDictionary(role => role, role => new RoleWaves(role, rollout, world));
+        RoleWaves[] upgraded = [.. rollout.Roles.Listed.Select(role => roles[role])];
+        Batches = upgraded.Max(role => role.Batches);
+        if (study.GoesOneByOne)
+        {
+            OneByOne = new OneByOneWaves(roles[Role.Execution], rollout);
+            if (study.OrdersVerifiers) verifierSlot = SlotOf(UsualOver(roles[Role.Verification]));
+            Alongside = [.. rollout.Roles.Listed.Where(role =>
+                role != Role.Execution && (role != Role.Verification || verifierSlot is null))];
+            Length = Over = Alongside.Select(role => UsualOver(roles[role]))
+                .Append(OneByOne.Length + VerifierLength).Max();
+        }
+        else
+        {
+            RoleWaves slowest = upgraded.MaxBy(role => (role.LeastSlot, role.Batches))!;
+            if (study.HasWaves) RefuseShortOver(slowest);
+            Over = rollout.Over?.Time ?? UsualOver(slowest);
+            if (own?.Within > Over) Over = own.Within.Value;
+            Length = Over + rollout.Soak.Times(rollout.Due.Count);
+        }
+
+        Slot = SlotOf(Over);
     }
 
-    /// <summary>The time for all waves.</summary>
+    /// <summary>The time for all waves and their soak times.</summary>
     public SimDuration Length { get; }
 
-    /// <summary>The time for one wave.</summary>
+    /// <summary>The time for one wave, without its soak time.</summary>
     public SimDuration Slot { get; }
 
-    /// <summary>A study's keys with the rollout's length, whose default depends on the waves.</summary>
-    public YamlMapping WithLength(YamlMapping keys) =>
-        InputPath.Called("over")!.Put(keys, Yaml.Word(StudyText.Of(Length)));
+    /// <summary>The execution nodes' waves, if they go one by one; otherwise null.</summary>
+    public OneByOneWaves? OneByOne { get; }
+
+    /// <summary>The roles whose waves run at the same time as those.</summary>
+    public IReadOnlyList<Role> Alongside { get; } = [];
+
+    /// <summary>The time for the waves of verification nodes that come first or last; zero if they do not.</summary>
+    public SimDuration VerifierLength => (verifierSlot + rollout.Soak)?.Times(rollout.Due.Count) ?? SimDuration.Zero;
 
     /// <summary>The pause between the canary wave and the first regular wave.</summary>
-    public SimDuration Soak => rollout.Canary?.Soak ?? Slot;
+    public SimDuration CanarySoak => rollout.Canary?.Soak ?? (rollout.Soak > SimDuration.Zero ? rollout.Soak : Slot);
 
     /// <summary>How long before the first wave the canaries' slot begins; zero without canaries.</summary>
-    public SimDuration CanaryLead => rollout.Canary is null ? SimDuration.Zero : Slot + Soak;
+    public SimDuration CanaryLead => rollout.Canary is null ? SimDuration.Zero : Slot + CanarySoak;
 
     /// <summary>The maximum number of sequential restart batches in a wave.</summary>
     public int Batches { get; }
 
     /// <summary>The longest time that a node needs from its start until the rollout counts it as back.</summary>
-    public SimDuration CatchUp => rollout.Roles.Listed.Max(TurnOf) - world.Downtime;
+    public SimDuration CatchUp =>
+        rollout.Roles.Listed.Max(role => roles[role].Turn + roles[role].Comparison) - world.Downtime;
 
     /// <summary>The time in which late operators restart all their nodes, within the offline limit.</summary>
-    public SimDuration LateRestarts => rollout.Roles.Listed.Max(role => TurnOf(role).Times(roles[role].AllBatches));
+    public SimDuration LateRestarts => rollout.Roles.Listed.Max(role => roles[role].Turn.Times(roles[role].AllBatches));
 
     /// <summary>Warns about roles for which <c>max-offline</c> is less than one node.</summary>
     public IEnumerable<Note> Notes
@@ -83,24 +94,70 @@ internal sealed class StudyWaves
         }
     }
 
+    /// <summary>The time for all slots.</summary>
+    private SimDuration Over { get; }
+
+    public RoleWaves Of(Role role) => roles[role];
+
+    /// <summary>The pause between a role's canaries and its next wave with a node.</summary>
+    public SimDuration CanaryPause(Role role) => CanarySoak + (Slot + rollout.Soak).Times(FirstUsed(roles[role]));
+
+    /// <summary>A study's keys with the value of <c>over</c> that is in effect; without it if none is.</summary>
+    public YamlMapping WithLength(YamlMapping keys) =>
+        InputPath.Called("over")!.Put(keys, OneByOne is null ? Yaml.Word(StudyText.Of(Over)) : null);
+
     /// <summary>
     /// The rollouts of a strategy: one per role that is upgraded before activation, then any that only stage the image
     /// on disk.
     /// </summary>
     public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
     [
-        .. own is not null && strategy != StrategySetup.Hcu ? [RolloutOf(own, strategy, schedule.WavesFrom)]
-            : rollout.RolesInWaves(strategy).Select(role => RolloutOf(role, schedule.WavesFrom)),
+        .. Restarts(strategy, schedule.WavesFrom),
         .. rollout.RolesUnder(strategy).Where(_ => schedule.StagedAt is not null)
             .Select(role => new PlannedRollout("new", FoundersOf(role), schedule.StagedAt!.Value, Window: null)),
     ];
 
-    private bool IsUpgraded(Role role) => rollout.Roles.Listed.Contains(role);
+    private static int FirstUsed(RoleWaves role) => role.Used.Count > 0 ? role.Used[0] : 0;
 
-    /// <summary>The time allowed for one batch of restarts. Catching up takes the time to load the state, a quarter of
-    /// the time offline, and the time to find the missed blocks.</summary>
-    private SimDuration TurnOf(Role role) => !rollout.WaitsForCatchUp ? world.Downtime : StudySchedule.Seconds(
-        (world.Downtime + (role == Role.Execution ? world.LoadState : SimDuration.Zero)).Times(5, 4) + Synchronization);
+    private SimDuration UsualOver(RoleWaves role) =>
+        SimDuration.Max(UsualLength, role.LeastSlot.Times(rollout.Due.Count));
+
+    private SimDuration SlotOf(SimDuration over) => StudyClock.Milliseconds(new(over.Nanoseconds / rollout.Due.Count));
+
+    private void RefuseShortOver(RoleWaves slowest)
+    {
+        SimDuration least = slowest.LeastSlot.Times(rollout.Due.Count);
+        if (rollout.Over is not var (over, at) || over >= least) return;
+        throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
+            + $"wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
+            + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Of(slowest.Turn)}"
+            + (slowest.Comparison > SimDuration.Zero
+                ? $", and the comparison of results needs {StudyText.Of(slowest.Comparison)} more"
+                : "")
+            + $"; write 'over: {StudyText.Of(least)}' or more, a larger 'max-offline', or a shorter 'downtime' under "
+            + "'operators'");
+    }
+
+    private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)
+    {
+        if (own is not null && strategy != StrategySetup.Hcu) return [RolloutOf(own, strategy, from)];
+        Role[] inWaves = [.. rollout.RolesInWaves(strategy)];
+        if (OneByOne is null) return inWaves.Select(role => RolloutOf(roles[role], from, Slot, rollout.Soak));
+        return inWaves.Intersect(Alongside).Select(role => RolloutOf(roles[role], from, Slot, SimDuration.Zero))
+            .Concat(inWaves.Contains(Role.Execution) ? InOrder(OneByOne, from) : []);
+    }
+
+    /// <summary>Builds the rollout of execution nodes that go one by one, and that of the verification nodes before or
+    /// after it. The second also waits for the first to end, should that overrun.</summary>
+    private PlannedRollout[] InOrder(OneByOneWaves execution, SimDuration from)
+    {
+        PlannedRollout Executors(SimDuration at) => execution.Rollout(FoundersOf(Role.Execution), at);
+        if (verifierSlot is not { } slot) return [Executors(from)];
+        PlannedRollout Verifiers(SimDuration at) => RolloutOf(roles[Role.Verification], at, slot, rollout.Soak);
+        return rollout.Order == VerifierOrder.First
+            ? [Verifiers(from), Executors(from + VerifierLength) with { AwaitsPrevious = true }]
+            : [Executors(from), Verifiers(from + execution.Length) with { AwaitsPrevious = true }];
+    }
 
     /// <summary>Builds a procedure's rollout, which has all roles.</summary>
     private PlannedRollout RolloutOf(WrittenProcedure procedure, StrategySetup strategy, SimDuration from) =>
@@ -108,68 +165,37 @@ internal sealed class StudyWaves
             from, procedure.Within ?? Length, Never: rollout.Never)
         { Procedure = procedure.Code.Name };
 
-    /// <summary>Builds one role's rollout. A wave without nodes of the role becomes a pause.</summary>
-    private PlannedRollout RolloutOf(Role role, SimDuration from)
+    /// <summary>Builds one role's rollout in slots. A wave without nodes of the role becomes a pause.</summary>
+    private PlannedRollout RolloutOf(RoleWaves role, SimDuration from, SimDuration slot, SimDuration soak)
     {
-        (IReadOnlyList<int> used, int batches, long? limit, _, int canaries, _) = roles[role];
-        SimDuration skipped = Slot.Times(used.Count > 0 ? used[0] : 0);
-        PlannedRollout waves = new("new", FoundersOf(role), from + skipped,
-            Slot - TurnOf(role).Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
+        List<Wave> waves = [.. Shares(role.Used, slot, soak)];
+        if (role.Canaries > 0) waves.Insert(0, new Wave.Canaries(role.Canaries, CanaryPause(role.Role)));
+        bool hasSoak = soak > SimDuration.Zero, isTimed = waves.Count > 1 || role.Gate is not null;
+        SimDuration start = role.Canaries > 0 ? from - CanaryLead : from + (slot + soak).Times(FirstUsed(role));
+        return new PlannedRollout("new", FoundersOf(role.Role), start, slot - role.LeastSlot, role.Limit, rollout.Never,
+            WaveTime: isTimed ? slot : null)
+        {
             // If the study stages the image on disk, list even a single wave. Otherwise validation would take the
             // rollout as instant, and reject the staging as redundant.
-            Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)])
-        { WaitsForCatchUp = rollout.WaitsForCatchUp };
-        return canaries == 0 ? waves : waves with
-        {
-            From = from - CanaryLead,
-            WaveTime = Slot,
-            Canaries = Soak + skipped,
-            CanariesPerRole = canaries,
-            HasRest = used.Count > 0,
-            SharesGate = true,
+            Waves = isTimed || hasSoak || rollout.Staged is not null ? waves : [],
+            Gate = role.Gate,
+            WaitsForCatchUp = rollout.WaitsForCatchUp && (role.Limit is not null || role.Gate is not null || hasSoak),
         };
+    }
 
-        (long, SimDuration?) Wave(int wave, int i) => (rollout.Due[wave] - (i == 0 ? 0 : rollout.Due[used[i - 1]]),
-            used[i + 1] - wave - 1 is > 0 and var empty ? Slot.Times(empty) : null);
+    /// <summary>The waves that have nodes of a role. Each one's pause includes the empty waves after it.</summary>
+    private IEnumerable<Wave> Shares(IReadOnlyList<int> used, SimDuration slot, SimDuration soak)
+    {
+        for (int i = 0; i + 1 < used.Count; i++)
+        {
+            long share = rollout.Due[used[i]] - (i == 0 ? 0 : rollout.Due[used[i - 1]]);
+            yield return new Wave.Share(share, soak + (slot + soak).Times(used[i + 1] - used[i] - 1));
+        }
+
+        if (used.Count > 0) yield return new Wave.Rest(soak);
     }
 
     private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
         ("except", world.Joiners.Concat(world.Outdated).Where(node => node.Role == role)
             .Select(node => Yaml.Quoted(node.Name))));
-
-    private RoleWaves Planned(Role role)
-    {
-        NodeSpec[] nodes = world.Upgraded(role);
-        int[] until = [.. rollout.Due.Select(due => new Upgrades.Wave.Share(due, default)
-            .Until(new Upgrades.Standing(role, 0, nodes.Length, due)))];
-        int[] sizes = [.. until.Select((last, wave) => last - (wave == 0 ? 0 : until[wave - 1]))];
-        int canaries = rollout.Canary?.Among(nodes.Length) ?? 0;
-        int largest = int.Max(sizes.Max(), canaries);
-
-        // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
-        // weight also includes joining nodes.
-        long heaviest = nodes.Max(node => (long)node.Weight);
-        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
-            / Everything);
-        long limit = long.Max(allowed, heaviest);
-        long total = world.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
-        long atOnce = limit / heaviest;
-        // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
-        int most = rollout.Late is not null || rollout.WaitsForCatchUp ? nodes.Length : largest;
-        return new RoleWaves(
-            [.. Enumerable.Range(0, sizes.Length).Where(wave => sizes[wave] > 0 && until[wave] > canaries)],
-            (int)((largest + atOnce - 1) / atOnce),
-            atOnce < most ? (long)(((Int128)limit * Everything + total - 1) / total) : null,
-            allowed < heaviest, canaries, (int)((nodes.Length + atOnce - 1) / atOnce));
-    }
-
-    /// <summary>The waves of one role.</summary>
-    /// <param name="Used">The waves that have nodes of the role, other than canaries.</param>
-    /// <param name="Batches">Sequential restart batches in the largest wave.</param>
-    /// <param name="Limit">The value of <c>max-offline</c>; null if no wave can reach it.</param>
-    /// <param name="IsRaised">Whether the study's limit was less than one node.</param>
-    /// <param name="Canaries">How many nodes get the image before the waves.</param>
-    /// <param name="AllBatches">Sequential restart batches for all nodes of the role.</param>
-    private sealed record RoleWaves(
-        IReadOnlyList<int> Used, int Batches, long? Limit, bool IsRaised, int Canaries, int AllBatches);
 }

@@ -40,8 +40,14 @@ internal sealed class StudyWorld
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
         PipelineSpec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
             Pipeline, set.Pipeline).Spec;
-        LoadState = text.Conditions.Select(one => LoadStateIn(one.World, Overrides.Under(set, one), study))
-            .Append(LoadStateIn(Yaml.Mapping(), set, study)).Max();
+        (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
+        [
+            .. text.Conditions.SelectMany(one => CostsIn(one.World, Overrides.Under(set, one), study)),
+            .. CostsIn(Yaml.Mapping(), set, study),
+        ];
+        LoadState = costs.Max(one =>
+            Long(one.Pipeline.Execution.Ledger == LedgerPlace.InProcess ? one.Work.LoadState : one.Work.ReachLedger));
+        ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
@@ -83,6 +89,9 @@ internal sealed class StudyWorld
 
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
+
+    /// <summary>The mean time to execute the block of one view.</summary>
+    public SimDuration ExecutionPerView { get; }
 
     /// <summary>Notes on settings that had to be adjusted to fit the network.</summary>
     public IReadOnlyList<Note> Notes => notes;
@@ -137,7 +146,8 @@ internal sealed class StudyWorld
         return ([.. early], [.. outdated]);
     }
 
-    private SimDuration LoadStateIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
+    /// <summary>The pipeline under a condition, with the processing times of the old and of the new image.</summary>
+    private (PipelineSpec, ProcessingSpec)[] CostsIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
     {
         (string costs, string pipeline) = (WorldFormat.Processing.Key, WorldFormat.Pipeline.Key);
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
@@ -145,10 +155,19 @@ internal sealed class StudyWorld
                 profile.World.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.World.Find(costs),
                 condition.Find(costs), set.Processing,
             ]);
-        LedgerPlace ledger = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(pipeline), Pipeline,
-            condition.Find(pipeline), set.Pipeline).Spec.Execution.Ledger;
-        return ((ProcessingSpec[])[processing, study.Change.Costs.Processing?.Over(processing) ?? processing]).Max(
-            one => Long(ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
+        PipelineSpec spec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(pipeline), Pipeline,
+            condition.Find(pipeline), set.Pipeline).Spec;
+        return [(spec, processing), (spec, study.Change.Costs.Processing?.Over(processing) ?? processing)];
+    }
+
+    private SimDuration ExecutionTime(Access.Workload load, ProcessingSpec work)
+    {
+        const int Points = 100;
+        static SimDuration Mean(Quantiles time) => new(Enumerable.Range(0, Points)
+            .Sum(point => time.Value(ulong.MaxValue / (2 * Points) * (ulong)(2 * point + 1)) / Points));
+        SimDuration perThousandSeconds = Mean(work.ExecuteTransaction).Times(load.CallsPerThousandSeconds);
+        return Mean(work.ExecuteBlock)
+            + perThousandSeconds.Times(TargetView.Nanoseconds, SimDuration.FromSeconds(1_000).Nanoseconds);
     }
 
     /// <summary>

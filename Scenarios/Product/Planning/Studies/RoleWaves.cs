@@ -1,0 +1,112 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>How a study's shares divide one role into waves, and how many of its nodes may be offline.</summary>
+internal sealed class RoleWaves
+{
+    private const long Everything = StudyFormat.Everything;
+    private const long UsualMaxOffline = Everything / 4;
+
+    /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
+    private static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
+
+    /// <summary>The time allowed for the seal of a block that a node has just executed.</summary>
+    private static readonly SimDuration Sealing = SimDuration.FromSeconds(10);
+
+    private readonly StudyRollout rollout;
+    private readonly long limit, heaviest, total;
+
+    public RoleWaves(Role role, StudyRollout rollout, StudyWorld world)
+    {
+        this.rollout = rollout;
+        NodeSpec[] nodes = world.Upgraded(role);
+        (Role, Count) = (role, nodes.Length);
+        Canaries = rollout.Canary?.Among(Count) ?? 0;
+        int[] until = [.. rollout.Due.Select(due =>
+            new Wave.Share(due, default).Until(new Standing(role, 0, Count, due)))];
+        int Before(int wave) => wave == 0 ? 0 : until[wave - 1];
+        Sizes = [.. until.Select((last, wave) => int.Max(0, last - int.Max(Canaries, Before(wave))))];
+        Used = [.. Enumerable.Range(0, until.Length).Where(wave => Sizes[wave] > 0)];
+        int largest = int.Max(until.Select((last, wave) => last - Before(wave)).Max(), Canaries);
+
+        // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
+        // weight also includes joining nodes.
+        heaviest = nodes.Max(node => (long)node.Weight);
+        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
+            / Everything);
+        limit = long.Max(allowed, heaviest);
+        total = world.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
+        long atOnce = limit / heaviest;
+        // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
+        int most = rollout.Late is not null || rollout.WaitsForCatchUp ? Count : largest;
+        Limit = atOnce < most ? LimitFor(1) : null;
+        IsRaised = allowed < heaviest;
+        (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
+
+        SimDuration offline = world.Downtime + (role == Role.Execution ? world.LoadState : SimDuration.Zero);
+        SimDuration caughtUp = StudySchedule.Seconds(offline + Replay(offline, world) + Synchronization);
+        Turn = rollout.WaitsForCatchUp ? caughtUp : world.Downtime;
+        if (role == Role.Execution && rollout.Gate == RolloutGate.OwnResult)
+            Comparison = SimDuration.Max(SimDuration.Zero, caughtUp + Sealing - Turn - rollout.Soak);
+    }
+
+    public Role Role { get; }
+
+    /// <summary>How many nodes the waves upgrade.</summary>
+    public int Count { get; }
+
+    /// <summary>How many nodes get the image before the waves.</summary>
+    public int Canaries { get; }
+
+    /// <summary>How many nodes each wave has, other than canaries.</summary>
+    public IReadOnlyList<int> Sizes { get; }
+
+    /// <summary>The waves that have such nodes.</summary>
+    public IReadOnlyList<int> Used { get; }
+
+    /// <summary>Sequential restart batches in the largest wave.</summary>
+    public int Batches { get; }
+
+    /// <summary>Sequential restart batches for all nodes of the role.</summary>
+    public int AllBatches { get; }
+
+    /// <summary>The value of <c>max-offline</c>; null if no wave can reach it.</summary>
+    public long? Limit { get; }
+
+    /// <summary>Whether the study's limit was less than one node.</summary>
+    public bool IsRaised { get; }
+
+    /// <summary>The time allowed for one batch of restarts.</summary>
+    public SimDuration Turn { get; }
+
+    /// <summary>How long after its soak time a wave may wait for the comparison of a node's own result.</summary>
+    public SimDuration Comparison { get; }
+
+    /// <summary>The time that the largest wave needs, without its soak time.</summary>
+    public SimDuration LeastSlot => Turn.Times(Batches) + Comparison;
+
+    /// <summary>The role's gate: only execution nodes have results to compare.</summary>
+    public RolloutGate? Gate =>
+        rollout.Gate == RolloutGate.OwnResult && Role != Role.Execution ? RolloutGate.Shared : rollout.Gate;
+
+    /// <summary>The value of <c>max-offline</c>, raised if necessary so that some nodes fit together.</summary>
+    public long LimitFor(int nodes) => (long)Int128.Min(Everything,
+        (Int128.Max(limit, (Int128)heaviest * nodes) * Everything + total - 1) / total);
+
+    /// <summary>The time allowed for the blocks that a node missed while it was offline or loading: a quarter of that
+    /// time, or more if execution has little time to spare.</summary>
+    /// <remarks>A node that is busy for a share u of the time needs u / (1 - u) of its time offline. That gets a margin
+    /// of 10%, and u counts as at most 80%. Waves without a soak time or a comparison keep the quarter, so that their
+    /// runs stay those of earlier releases.</remarks>
+    private SimDuration Replay(SimDuration offline, StudyWorld world)
+    {
+        SimDuration quarter = offline.Times(5, 4) - offline;
+        bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult;
+        if (Role != Role.Execution || !isExact) return quarter;
+        SimDuration busy = SimDuration.Min(world.ExecutionPerView, world.TargetView.Times(4, 5));
+        return SimDuration.Max(quarter,
+            offline.Times(busy.Nanoseconds, (world.TargetView - busy).Nanoseconds).Times(11, 10));
+    }
+}

@@ -1,0 +1,87 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+using static FlowSim.Scenarios.Planning.StudyText;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Describes a study's waves, soak times and gate as they are simulated.</summary>
+internal static class WaveText
+{
+    /// <summary>The sentences on the waves and their times.</summary>
+    public static IEnumerable<string> Waves(RealStudy real)
+    {
+        (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
+        SimDuration end = real.WavesFrom + real.WavesLength;
+        string period = end < CompressionText.HoursFrom ? $"{Span(real.WavesFrom)} to {Span(end)}"
+            : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end);
+        string count = waves.OneByOne is { } single ? $"{Words.Count(single.Sizes.Count, "wave")} of execution nodes"
+            : Words.Count(rollout.Due.Count, "wave");
+        yield return $"Rollout: {count} from {period}{(waves.OneByOne is null ? "" : " at the latest")}"
+            + (rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
+            + (rollout.Never > 0 ? $"; {Scalars.Percent.TextOf(rollout.Never)} of nodes miss their wave." : ".");
+        foreach (string sentence in waves.OneByOne is null ? InSlots(real) : OneByOne(real, waves.OneByOne))
+            yield return sentence;
+    }
+
+    /// <summary>A sentence on each gate that a set has.</summary>
+    public static IEnumerable<string> Gates(IEnumerable<WrittenStudy> all) =>
+        all.Where(one => one.HasWaves).Select(one => one.Rollout.Gate).OfType<RolloutGate>().Distinct().Select(gate =>
+            gate.Check switch
+            {
+                GateCheck.Exit => "With 'gate: exit', no further wave starts in any role once an upgraded node has "
+                    + "exited or stayed offline.",
+                GateCheck.OwnResult => "With 'gate: own-result', no further wave starts in any role once an upgraded "
+                    + "node has failed, or an upgraded execution node's own result differs from the seal.",
+                _ => "With a canary or 'gate: true', no further wave starts in any role once an upgraded node has "
+                    + "failed.",
+            });
+
+    private static IEnumerable<string> InSlots(RealStudy real)
+    {
+        (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
+        if (rollout.Soak > SimDuration.Zero)
+            yield return $"Each wave has {Interval(waves.Slot)}, and then a soak time of {Interval(rollout.Soak)}.";
+        if (rollout.Canary is { } canary)
+        {
+            string some = canary.Count > 0 ? Words.Count(canary.Count, "node") : Scalars.Percent.TextOf(canary.Share);
+            yield return $"Before it, {some} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, "
+                + $"with a soak time of {Interval(waves.CanarySoak)}.";
+        }
+
+        bool isCareful = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
+        if (!isCareful || !real.Study.HasWavesOf(Role.Execution)) yield break;
+        RoleWaves execution = waves.Of(Role.Execution);
+        yield return $"The waves have {Numbers(execution.Sizes)} execution nodes, each at a random time in its wave.";
+        if (rollout.Canary is not null && waves.CanaryPause(Role.Execution) > waves.CanarySoak)
+            yield return "Empty waves lengthen the execution nodes' pause after the canaries to at least "
+                + $"{Interval(waves.CanaryPause(Role.Execution))}.";
+    }
+
+    private static IEnumerable<string> OneByOne(RealStudy real, OneByOneWaves execution)
+    {
+        (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
+        StudyWaves simulated = real.Variant.Waves;
+        yield return execution.Sizes.All(size => size == 1) ? "Each wave has one node."
+            : $"The waves have {Numbers(execution.Sizes)} nodes.";
+        string after = rollout.Soak > SimDuration.Zero ? $"{Interval(rollout.Soak)} after" : "as soon as";
+        yield return $"The next wave begins {after} the last upgraded node has "
+            + (rollout.WaitsForCatchUp ? "caught up" : "started")
+            + (rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared." : ".");
+        yield return $"The schedule allows up to {Interval(real.Clock.Real(simulated.OneByOne!.WaveLength))} for a "
+            + "wave.";
+        string shares = Words.Count(rollout.Due.Count, "wave");
+        string order = rollout.Order == VerifierOrder.First ? "before" : "after";
+        if (real.Study.OrdersVerifiers)
+            yield return $"Verification nodes have {shares} {order} the execution nodes. With their soak times, "
+                + $"these take {Span(real.Clock.Real(simulated.VerifierLength))}.";
+        if (waves.Alongside.Count > 0)
+            yield return $"{Digits.Capitalized(Words.List([.. waves.Alongside.Select(NodesFormat.NameOf)]))} nodes "
+                + $"have {shares} spread over the whole time, without a soak time.";
+    }
+
+    private static string Numbers(IEnumerable<int> sizes) =>
+        Words.List([.. sizes.Select(size => Invariant($"{size}"))]);
+}
