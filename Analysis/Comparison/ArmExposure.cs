@@ -70,7 +70,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         {
             Starts = Mean(ExposureMetrics.Starts),
             Risk = RiskOf(exposed),
-            Kinds = KindsOf(exposed, cases),
+            Kinds = KindsOf(exposed, counted),
             IsZero = isZero,
             HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
@@ -87,11 +87,10 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     private static KindRate? RiskOf(WindowedCase[] exposed) =>
         exposed.Any(one => one.IsCounted) ? KindRate.Pooled(exposed[0].Case.Kind, exposed) : null;
 
-    private static KindExposure[] KindsOf(WindowedCase[] exposed, WindowedCase[] cases)
+    private static KindExposure[] KindsOf(WindowedCase[] exposed, CountedRun[] runs)
     {
-        HashSet<WindowedCase> firstDivergences = new(cases.Where(one => one.DivergedInWindow)
-            .GroupBy(one => (one.Run, one.Case.Node))
-            .Select(node => node.MinBy(one => one.Case.Divergence!.At)!), ReferenceEqualityComparer.Instance);
+        HashSet<WindowedCase> firstDivergences =
+            new(runs.SelectMany(run => run.FirstDivergences(Role.Execution)), ReferenceEqualityComparer.Instance);
         return
         [
             .. from start in exposed

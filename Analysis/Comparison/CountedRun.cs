@@ -45,6 +45,10 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         return new RateCount(events, total, IsCutShort ? total - events : 0);
     }
 
-    public int DivergedNodes(Role role) => Cases.Where(one => one.DivergedInWindow && one.Case.Role == role)
-        .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+    public int DivergedNodes(Role role) => FirstDivergences(role).Count();
+
+    /// <summary>For each node of a role that diverged in the window, the case in which it first did.</summary>
+    public IEnumerable<WindowedCase> FirstDivergences(Role role) =>
+        Cases.Where(one => one.DivergedInWindow && one.Case.Role == role).OrderBy(one => one.Case.Divergence!.At)
+            .DistinctBy(one => one.Case.Node, StringComparer.Ordinal);
 }

@@ -36,6 +36,8 @@ internal sealed class ArmOverview(ScenarioResult result)
             return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1)] };
         }
 
+        if (IsOfDivergence && result.Conditions.Count > 1)
+            return Overview.From(Leaders(), rates.ByCondition()) with { More = [Differences(), Price()] };
         bool isByStrategy = result.Arms.All(arm => Same(arm.Label, arm.Strategy))
             && result.Sets.Count <= Overview.MostNumbers && !rates.IsZeroByConstruction;
         Overview own = isByStrategy ? rates.Whole() with { More = [Differences(), Price()] }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The key numbers and the chart of divergence rates.</summary>
 internal sealed class DivergenceOverview(ScenarioResult whole)
 {
-    private const string RateAxis = "divergence rate (%)";
+    private const string RateAxis = "share that diverged (%)";
 
     /// <summary>Above this many arms, each gets a row instead of a column.</summary>
     private const int MostColumns = 4;
@@ -120,7 +120,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         bool isByArm = result.Arms.Count > MostColumns;
         string nodes = Digits.Capitalized(NodesOf(result.MainRole));
-        string level = $" in a window of {PeriodText.Length(result.Window)}{(HasRates ? " (95% CI)" : "")}";
+        string level = PeriodText.Over(result, result.Arms) + (HasRates ? " (95% CI)" : "");
         Facet[] facets = !isByArm ? [.. result.Arms.Select((arm, i) => new Facet(
             result.Arms.Count > 1 ? Qualified(arm) : "", RateAxis, [.. Rows(arm, i)]))]
             :
@@ -130,7 +130,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             ];
         bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
         return OfRates(
-            (isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged, by cause{level}")
+            (isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged{level}, by cause")
                 + (isCensored ? "; ≥: lower bound, some cases are censored" : ""), facets);
     }
 
@@ -138,6 +138,31 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     public Intervals Summary() =>
         OfRates($"Diverged {NodesOf(result.MainRole)}{PeriodText.Over(result, result.Arms)}"
             + (HasRates ? ", 95% CI" : ""), [ByArm("", Nodes)]);
+
+    /// <summary>Each set's diverged nodes, with a panel for each condition, so that no row is read against one under
+    /// other assumptions.</summary>
+    public Intervals ByCondition() => OfRates(
+        $"{Digits.Capitalized(NodesOf(result.MainRole))} that diverged{Per(result, [.. result.Arms])}"
+            + (HasRates ? " (95% CI)" : ""),
+        [.. whole.Conditions.Select(condition => new Facet(BugTable.Heading(whole, condition), RateAxis,
+            [.. whole.Sets.Select(set => Row(set, condition))]))]) with
+    { Name = "By condition" };
+
+    private ChartRow Row(string set, string condition)
+    {
+        string label = ArmText.ArmOf(whole, set).Label + (whole.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+        if (ArmTable.ArmOf(whole, set, condition) is not { Runs: > 0 } arm || whole.IsCancelled(set, condition)
+            || arm.Of(result.MainRole) is not { Nodes.Total: > 0 } role)
+            return new ChartRow(label, "", []) { Badge = OverrideText.NotTested };
+        ChartRow row = Nodes(arm, result.Arms.ToList().FindIndex(one => ReferenceEquals(one, arm)));
+        return row with
+        {
+            Label = label,
+            Text = role.ByConstruction is not null ? row.Text
+                : (role.Nodes.Censored > 0 ? "≥ " : "") + PerUpgrade(arm, role),
+            Badge = row.Tone is Tone.Bad ? row.Badge : "",
+        };
+    }
 
     private Intervals OfRates(string title, Facet[] facets)
     {
@@ -152,7 +177,9 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         ChartRow row = Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole,
             zero: arm.Of(result.MainRole)?.ByConstruction);
-        string gravest = SymptomLabel.Of(whole.SymptomsOf(arm.Set).Take(1));
+        string gravest = SymptomLabel.Of(whole.SymptomsOf(arm.Set)
+            .Where(one => Same(one.Scope.Condition, arm.Condition) || whole.Conditions.Count == 1)
+            .Select(one => one with { Scope = one.Scope with { Condition = null } }).Take(1));
         return gravest.Length == 0 ? row : row with { Badge = gravest, Tone = Tone.Bad };
     }
 
@@ -194,15 +221,14 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         }
     }
 
+    /// <summary>The main role's diverged nodes by the kind of case that came first, and then each role's total. Unlike
+    /// a rate per case, such a share does not fall if the window has more harmless cases.</summary>
     private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
     {
         foreach ((Role role, CaseRow[] rows) in DivergenceRows.Of(result, result.Arms, isWhole: false))
         {
             bool isMain = role == result.MainRole;
-            // To save space, omit groups without a diverged or stuck node.
-            foreach (CaseRow row in rows.Where(row => isMain
-                && (row.Groups.Length == 0 || DivergenceRows.IsNotable(row, result.Arms))))
-                yield return Row(index, row);
+            foreach (CaseRow row in rows.Where(row => isMain && row.Groups.Length == 0)) yield return Row(index, row);
             RoleDivergence nodes = arm.Of(role)!;
             yield return WithStuck(
                 Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
@@ -216,9 +242,9 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         KindRate? rate = row.In(result.Arms[index]);
         if (rate is { RepeatsUpgrades: true })
             return WithStuck(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
-        string what = $"{row.KindLabel} cases of {NodesOf(row.Role)}" + (row.GroupLabel is { } of ? $" ({of})" : "");
-        return WithStuck(Row(index, row.Label, rate?.Diverged, what, row.Role, row,
-            rate is { Censored: > 0, ByConstruction: null }, rate?.ByConstruction), row.IsSplit ? 0 : rate?.Stuck ?? 0);
+        Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(result.Arms[index]) : null;
+        return WithStuck(Row(index, row.Label, nodes, $"{NodesOf(row.Role)} (first in a {row.KindLabel} case)",
+            row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
     }
 
     /// <summary>Replaces a row's badge with the number of stuck cases or nodes, if any.</summary>
@@ -234,11 +260,11 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
-        CaseRow? cases = null, bool isCensored = false, StructuralZero? zero = null)
+        CaseRow? cases = null, StructuralZero? zero = null)
     {
         if (frequency?.Shown is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
-        isCensored |= frequency.Censored > 0;
+        bool isCensored = frequency.Censored > 0 && zero is null;
         string least = isCensored ? "≥ " : "";
         Mark mark = new(index, 100 * rate.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
             + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"

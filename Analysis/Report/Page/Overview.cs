@@ -124,12 +124,13 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             More = [.. charts.OfType<Panel>().Skip(MostCharts)],
         };
 
-    /// <summary>Adds the chart of the risk per exposed start: beside the first chart if the answer is about divergence,
-    /// and otherwise in a tab.</summary>
+    /// <summary>Adds the chart of the risk per exposed start: beside the first chart if the answer is about divergence
+    /// under one condition, and otherwise in a tab.</summary>
     private Overview WithRisk(ScenarioResult result)
     {
         if (result.RareCause is not null || RiskChart.Of(result.Divergence) is not { } risk) return this;
-        bool isShown = ResultText.AsksForDivergence(result) && ExposureText.IsAsked(result) && result.Runs > 1;
+        bool isShown = ResultText.AsksForDivergence(result) && ExposureText.IsAsked(result)
+            && result is { Runs: > 1, Conditions.Count: 1 };
         return isShown && Charts.Count > 0
             ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
             : this with { More = [.. More, risk] };

@@ -71,6 +71,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         return
         [
             .. DivergenceRows.Of(result, arms, isWhole: false).SelectMany(shown => shown.Rows
+                .Where(row => !IsPooled(row))
                 .Select(row => new Band(row.GroupLabel is null ? $"{DivergenceText.NameOf(row.Role)}: {row.Label}"
                     : $"{DivergenceText.NameOf(row.Role)}: {row.KindLabel}\n({row.GroupLabel})",
                     [.. arms.Select(arm => row.In(arm) is { } rate ? OfCases(rate) : null)]))
@@ -78,6 +79,9 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
                     [.. arms.Select(arm => OfNodes(arm.Of(shown.Role)))]))),
             new("runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),
         ];
+
+        // Its parts follow such a row, and a longer window would lower it.
+        static bool IsPooled(CaseRow row) => row.IsSplit && row.Kinds.Any(kind => kind.Traits().Recurs);
 
         static Point? OfCases(KindRate rate) => Of(rate.RepeatsUpgrades ? null : rate.Diverged,
             rate is { Censored: > 0, ByConstruction: null }, rate.ByConstruction is not null, rate.Stuck);

@@ -18,7 +18,15 @@ internal static class BugTable
         && Bugs(result).Length == result.Conditions.Count - 1
         && result.Downtime?.Chances.Count is not > 1 && result.Arms.All(arm => arm.Factors.Count == 0);
 
-    public static string[] Headings(ScenarioResult result) => ["no bug", .. result.Conditions.Skip(1)];
+    public static string[] Headings(ScenarioResult result) =>
+        [.. result.Conditions.Select(one => Heading(result, one))];
+
+    /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>
+    public static string Heading(ScenarioResult result, string condition) =>
+        DivergenceText.Same(condition, result.Conditions[0]) && result.Conditions.Count > 1
+        && Bugs(result).Length == result.Conditions.Count - 1
+            ? "no bug"
+            : Digits.Heading(condition);
 
     /// <summary>The table; null if it does not apply.</summary>
     public static SummaryTable? Of(ScenarioResult result)

@@ -36,6 +36,21 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     /// <summary>This row's rate in an arm; null without cases.</summary>
     public KindRate? In(DivergenceArm arm) => KindRate.Sum(PartsIn(arm), arm.Cases.Where(one => one.Case.Role == Role
         && Kinds.Contains(one.Case.Kind) && (Groups.Length == 0 || Groups.Contains(one.Case.Group!.Value))));
+
+    /// <summary>The nodes of an arm whose first divergence is of this row's kinds, among all nodes of the role.
+    /// </summary>
+    public Frequency NodesIn(DivergenceArm arm)
+    {
+        int nodes = arm.Of(Role)!.Nodes.Total / arm.Runs;
+        Frequency own = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
+        // In a run that was cut short, any node that had not diverged might still have, in a case of any kind.
+        (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
+        return own.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
+
+        int Diverged(CountedRun run) => run.FirstDivergences(Role).Count(one => Kinds.Contains(one.Case.Kind));
+
+        int Undecided(CountedRun run) => run.IsCutShort ? nodes - run.DivergedNodes(Role) : 0;
+    }
 }
 
 /// <summary>Selects the rows of the divergence table, and labels their groups and structural zeros.</summary>

@@ -127,9 +127,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         if (result.Conditions is [JudgedThere.Calm]) return "";
         if (result.IsCancelled(set, condition)) return $"{Digits.Heading(condition)} ({OverrideText.NotTested})";
-        bool isWithoutBug = condition is JudgedThere.Calm
-            && BugTable.Bugs(result).Length == result.Conditions.Count - 1;
-        return (isWithoutBug ? BugTable.Headings(result)[0] : Digits.Heading(condition))
+        return BugTable.Heading(result, condition)
             + (result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
                 ? $" (chance {DowntimeText.Percent(weight.Chance)})"
                 : "");
