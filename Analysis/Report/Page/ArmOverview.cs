@@ -19,9 +19,10 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
     private bool IsOfDivergence => Same(metric, WindowMetrics.Diverged.Name);
 
-    /// <summary>The arms whose main metric is no zero by construction.</summary>
-    private StudyArm[] Measured => [.. Arms.Where(arm => !IsOfDivergence || result.Divergence!.Arms.Any(rates =>
-        Same(rates.Set, arm.Set) && rates.Of(result.Divergence.MainRole)?.ByConstruction is null))];
+    /// <summary>The arms whose main metric is no zero by construction in the base case.</summary>
+    private StudyArm[] Measured => [.. Arms.Where(arm => !IsOfDivergence
+        || (ArmTable.ArmOf(result, arm.Set, null) is { } rates
+            && rates.Of(result.Divergence!.MainRole)?.ByConstruction is null))];
 
     public static bool Applies(ScenarioResult result) => result is { Arms.Count: > 0, Decision: not null };
 
@@ -167,7 +168,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             int tied = ranked.Count(other => Mean(other) == Mean(arm));
             KeyNumber number = Number(arm, metric, null);
             return new KeyNumber(
-                which + Digits.Under(result.Conditions[0], result, metric), number.Parts![1], number.Value, "")
+                which + PeriodText.OfSet(result, metric, arm.Set, null), number.Parts![1], number.Value, "")
             {
                 Set = arm.Set,
                 Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
@@ -189,7 +190,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                 + ContrastText.Word(change);
         return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
             which is null
-                ? called + CompressionText.ClockOf(result, shown) + Digits.Under(result.Conditions[0], result, shown)
+                ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
                 : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean) : "-",
             string.Join(" · ", ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus])

@@ -34,6 +34,16 @@ internal static partial class PeriodText
             : result.Sets.Select(set => PrintedRates.ArmOf(result, set, condition)));
     }
 
+    /// <summary>The phrase that names the period and the condition of one set's value.</summary>
+    /// <param name="condition">Null for the base case.</param>
+    public static string OfSet(ScenarioResult result, string metric, string set, string? condition)
+    {
+        condition ??= result.Conditions[0];
+        return result.Divergence is { } rates && CountsDivergedNodes(metric)
+            ? Over(rates, [PrintedRates.ArmOf(result, set, condition)]) + Digits.Under(condition, result)
+            : Digits.Under(condition, result, metric);
+    }
+
     /// <summary>The period behind some arms' diverged nodes; empty unless a longer one would give more.</summary>
     public static string Over(DivergenceResult rates, IEnumerable<DivergenceArm?> arms) =>
         arms.Any(arm => arm?.Exposure is { GrowsWithWindow: true }) ? $" over {Length(rates.Window)}" : "";

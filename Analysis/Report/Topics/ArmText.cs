@@ -171,9 +171,7 @@ internal sealed class ArmText(ScenarioResult result)
             _ => "leads",
         };
         gain = ExposureFigures.Shown(result, gain);
-        string where = !ExposureMetrics.IsCount(gain.Metric) ? Digits.Under(gain, result)
-            : PeriodText.Over(divergence, [ArmTable.ArmOf(result, leader, gain.Condition)])
-                + Digits.Under(gain.Condition, result);
+        string where = PeriodText.OfSet(result, gain.Metric, leader, gain.Condition);
         string? what = gain.Metric switch
         {
             "diverged-execution-share" => "of execution nodes diverge",
