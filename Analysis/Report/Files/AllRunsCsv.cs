@@ -111,7 +111,7 @@ internal static class AllRunsCsv
         new("digest", "The hash of the run's trace: equal digests mean equal runs.", row => row.Run?.Digest),
     ];
 
-    /// <summary>The columns after those, in a scenario with a risk per exposed start.</summary>
+    /// <summary>The last columns of all, in a scenario with a risk per exposed start.</summary>
     public static readonly IReadOnlyList<Column<RunRow>> OfExposure =
     [
         new(ExposureMetrics.Risk.Cases, "The execution nodes' [exposed starts](../divergence.md#exposure-and-risk); "
@@ -130,12 +130,14 @@ internal static class AllRunsCsv
         Column<RunRow>[] rest =
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept)).Concat(SymptomsOf(rows)).Concat(Metrics(rows))
-                .Concat(Last).Concat(OfExposure.Where(IsUsed))
-                .DistinctBy(column => column.Name, StringComparer.Ordinal),
+                .Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
         ];
-        CsvFormat.Write(text,
-            [.. first, .. FactorColumns.Of(rows, row => row.Factors, [.. first.Concat(rest).Select(one => one.Name)]),
-                .. rest], rows);
+        Column<RunRow>[] released =
+        [
+            .. first, .. FactorColumns.Of(rows, row => row.Factors, [.. first.Concat(rest).Select(one => one.Name)]),
+            .. rest,
+        ];
+        CsvFormat.Write(text, [.. released, .. OfExposure.Where(IsUsed)], released.Length, released.Length, rows);
 
         bool IsUsed(Column<RunRow> column) => rows.Any(row => column.Text(row).Length > 0);
     }

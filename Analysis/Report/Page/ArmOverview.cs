@@ -211,7 +211,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private Intervals Price() => Paired("Price", "Price", Prices);
 
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
-        $"{title} vs {Arms[0].Label} "
+        $"{title}{PeriodText.Over(result, metrics[0])} vs {Arms[0].Label} "
             + (metrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "(paired, 95% CI)" : "(paired, with CI)"),
         [.. Arms.Select((arm, i) => new Series(arm.Label, i))],
         [
@@ -220,7 +220,9 @@ internal sealed class ArmOverview(ScenarioResult result)
                    .Select(one => one.VersusBaseline).OfType<Contrast>().Where(one => one.Difference is not null)
                    .Select(one => ExposureFigures.Shown(result, one)).ToArray()
                where contrasts.Length > 0
-               let axis = new Digits(contrasts[0].Metric, []).DifferenceAxis + PeriodText.Over(result, shown)
+               let axis = ExposureMetrics.IsCount(contrasts[0].Metric) && contrasts[0].Unit is "nodes"
+                   ? "difference in diverged nodes per upgrade"
+                   : new Digits(shown, []).DifferenceAxis
                select new Facet("", axis, [.. contrasts.Select(Row)])
                { IsDifference = true },
         ]);

@@ -243,7 +243,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         if (rate is { RepeatsUpgrades: true })
             return WithStuck(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
         Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(result.Arms[index]) : null;
-        return WithStuck(Row(index, row.Label, nodes, $"{NodesOf(row.Role)} (first in a {row.KindLabel} case)",
+        return WithStuck(Row(index, row.Label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
             row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
     }
 

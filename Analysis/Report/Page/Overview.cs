@@ -130,7 +130,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     {
         if (result.RareCause is not null || RiskChart.Of(result.Divergence) is not { } risk) return this;
         bool isShown = ResultText.AsksForDivergence(result) && ExposureText.IsAsked(result)
-            && result is { Runs: > 1, Conditions.Count: 1 };
+            && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0 } && result.Kind is not StudyKind.Grid;
         return isShown && Charts.Count > 0
             ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
             : this with { More = [.. More, risk] };

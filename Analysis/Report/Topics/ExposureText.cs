@@ -66,7 +66,9 @@ internal static class ExposureText
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
     private static string? NoExposure(ArmExposure[] arms)
     {
-        if (!arms.All(arm => arm is { IsSplit: true, Risk: null, Diverged.Value: 0 })) return null;
+        static bool IsClear(ArmExposure arm) =>
+            arm is { IsSplit: true, Risk: null, Diverged: { Value: 0, Unfinished: 0 } };
+        if (!arms.All(IsClear)) return null;
         return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
             + (arms.All(arm => arm.PauseOutlastsBackups)
                 ? " The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "

@@ -71,7 +71,7 @@ public sealed class KeyTableTests
                 sweep: { staged: [0s, 2m] }
             """);
         Assert.That(Answer(tiny, "run").Replace('\n', ' '),
-            Does.Match(@"go from 0% at staged 0s to (at least )?[1-9]\d*% at 2m under condition 'big'"));
+            Does.Match(@"go from 0 at staged 0s to (at least )?[1-9]\.\d at 2m under condition 'big'"));
     }
 
     [Test, Long]

@@ -104,7 +104,7 @@ public sealed class ShortAnswerTests
             Does.Contain("?\nNo node diverged in 1 run"));
         (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* none")
-            .And.Match(@"rolling \(node by node\) +≥?\d+% \(\d+-\d+\).* [1-3]/3")
+            .And.Match(@"rolling \(node by node\) +≥?[\d.]+ \([\d.-]+\).* [1-3]/3")
             .And.Contain("Assumed: 100% of chunks change; no bug.").And.Match(@"\.\s+Causes?:\s"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
@@ -114,7 +114,7 @@ public sealed class ShortAnswerTests
     {
         using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "joiner-memory-only").Output,
-            Does.Contain("outdated").And.Match(@"\n  base +2/8 +0/2 +0/6 +2/\d"));
+            Does.Contain("outdated").And.Match(@"\n  base +1\.0 "));
     }
 
     private static string Command(RunKey run) => $"explain {run}";

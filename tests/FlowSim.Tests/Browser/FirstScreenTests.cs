@@ -59,7 +59,7 @@ public sealed class FirstScreenTests
     {
         await using OpenReport report = await Open("divergence");
         string rate = await report.Value<string>("document.querySelector('.opens').ariaLabel");
-        int diverged = int.Parse(Regex.Match(rate, @"^rolling: (\d+) of \d+ upgrade cases of execution nodes")
+        int diverged = int.Parse(Regex.Match(rate, @"^rolling: (\d+) of \d+ execution nodes \(by upgrade")
             .Groups[1].Value, CultureInfo.InvariantCulture);
         await Activate(".opens");
         Assert.That(await report.Texts(".case"), Has.Length.EqualTo(diverged));

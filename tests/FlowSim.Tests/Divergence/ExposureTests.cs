@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Tests.Answers;
 using FlowSim.Tests.Exporting;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Tidy;
@@ -48,7 +47,7 @@ public sealed class ExposureTests
             Is.EqualTo((double[])[diverged / 4.0, exposed.Length / 4.0, risk]).Within(1e-12));
         Assert.That(Row(ExposureMetrics.Diverged).Number("high"),
             Is.EqualTo(7 * Row(WindowMetrics.Diverged).Number("high")).Within(1e-9));
-        Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Sum(run => run.Number("exposed-starts")),
+        Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Sum(run => run.Number("execution-exposed-starts")),
             Is.EqualTo(exposed.Length));
         JsonElement json = tiny.Result().GetProperty("divergenceRates").All("arms")[0].GetProperty("exposure");
         Assert.That(json.GetProperty("riskPerExposedStart").GetProperty("total").GetInt32(),
@@ -182,7 +181,8 @@ public sealed class ExposureTests
             .SelectMany(path => ScenarioFile.Load(path).Scenarios))
         {
             foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)),
-                StringComparer.Ordinal).Where(level => level.DistinctBy(arm => arm.Strategy).Skip(1).Any()))
+                StringComparer.Ordinal).Where(level => level.Select(arm => arm.Strategy)
+                    .Distinct(StringComparer.Ordinal).Skip(1).Any()))
             {
                 compared++;
                 Assert.That(level.Select(arm => Assumed(study, arm.Set)).Distinct().Count(), Is.EqualTo(1), study.Name);

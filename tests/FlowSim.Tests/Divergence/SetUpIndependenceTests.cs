@@ -64,7 +64,8 @@ public sealed class SetUpIndependenceTests
                select column.Heading;
     }
 
-    private static DivergenceArm Only(Answered answer) => answer.Result.Divergence!.Arms.Single();
+    private static DivergenceArm Only(Answered answer) => answer.Result.Divergence!.Arms
+        .MinBy(arm => arm.Set is not "mine")!;
 
     private static Func<CountedRun, RateCount> CountBehind(string heading) => heading switch
     {

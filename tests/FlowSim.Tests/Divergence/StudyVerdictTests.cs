@@ -52,7 +52,7 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.StartWith("protocol-version (not in flow-go) is best: 0% of execution nodes"));
+        Assert.That(answer, Does.StartWith("protocol-version (not in flow-go) is best: 0 of 6 execution nodes"));
         Assert.That(output.ReplaceLineEndings(" "), Does.Contain(answer).And.Contain("All verdicts are final"));
         Assert.That(tiny.Html().Texts("answer")[0], Is.EqualTo(answer));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(answer));
