@@ -8,9 +8,9 @@ namespace FlowSim.Scenarios.Format;
 /// Parses round-trip times as cloud tools, scripts and spreadsheets export them: a matrix with any corner cell, or one
 /// region pair per row.
 /// </summary>
-/// <remarks>A file may contain several matrices, with titles, notes, and differently ordered rows and columns. All
-/// forms are reduced to pairs and merged into one matrix. Pairs may be missing: planning checks those that have
-/// nodes.</remarks>
+/// <remarks>A file may contain several matrices or groups of one's columns, with titles, notes, and differently ordered
+/// rows and columns. All forms are reduced to pairs and merged into one matrix. Pairs may be missing: planning checks
+/// those that have nodes.</remarks>
 internal sealed class RttTable
 {
     private const int MostRegions = 1_000;
@@ -71,6 +71,13 @@ internal sealed class RttTable
         if (isOneWay) notes.Add(
             $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
+
+    /// <summary>The labels of the rows of times in all of the file's tables.</summary>
+    private HashSet<string> Sources => field ??= [.. sheet.Rows.Where(HasTimes).Select(row => KeyOf(row[0]))];
+
+    /// <summary>The headings of the columns in all of the file's tables.</summary>
+    private HashSet<string> Destinations =>
+        field ??= [.. sheet.Rows.Where(row => !HasTimes(row)).SelectMany(row => row.Skip(1)).Select(KeyOf)];
 
     public RttMatrix Matrix()
     {
@@ -149,7 +156,8 @@ internal sealed class RttTable
     }
 
     /// <summary>
-    /// Reads a matrix whose header is this row; null if no row below is labelled with one of its column names.
+    /// Reads a matrix whose header is this row. Null unless one of the next rows is labelled with one of its column
+    /// names, or it is a group of a larger matrix's columns.
     /// </summary>
     /// <returns>The next unread row.</returns>
     private int? GridFrom(int header)
@@ -165,8 +173,14 @@ internal sealed class RttTable
                 return Grid(header, first, columns);
         }
 
-        return null;
+        bool isGroup = names.Skip(1).Any(name => Sources.Contains(KeyOf(name)) && !Summary.IsMatch(name.Text))
+            && sheet.Rows.ElementAtOrDefault(header + 1) is { } next && HasTimes(next) && !HasTimes(names);
+        return isGroup ? Grid(header, 0, columns) : null;
     }
+
+    private static bool HasTimes(IReadOnlyList<YamlScalar> row) =>
+        row is [{ Text.Length: > 0 } label, _, ..] && !IsNumber(label)
+        && row.Skip(1).All(cell => IsNumber(cell) || Nothing.IsMatch(cell.Text));
 
     /// <summary>Reads one matrix and returns the next unread row.</summary>
     /// <param name="header">The row of the header.</param>
@@ -176,11 +190,11 @@ internal sealed class RttTable
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
         int end = header + 1;
-        while (end < sheet.Rows.Count && !IsHeader(sheet.Rows[end], first)) end++;
+        while (end < sheet.Rows.Count && !IsHeader(sheet.Rows[end], first) && !RepeatsCorner(sheet.Rows[end])) end++;
         IReadOnlyList<YamlScalar>[] rows =
         [
             .. sheet.Rows.Skip(header + 1).Take(end - header - 1).Where(row => row.Count > first
-                && (columns.Contains(KeyOf(row[first])) || !IsRemark(row, names.Count))),
+                && (columns.Contains(KeyOf(row[first])) || IsOfOtherGroup(row) || !IsRemark(row, names.Count))),
         ];
         HashSet<string> begun = [.. rows.Select(row => KeyOf(row[first]))];
         // If the label column is not first, the columns were rearranged, so number the regions in row order.
@@ -215,6 +229,13 @@ internal sealed class RttTable
         }
 
         return end;
+
+        // The last group may have a single column.
+        bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => first == 0 && row is [var corner, var only]
+            && KeyOf(corner).Equals(KeyOf(names[0]), StringComparison.Ordinal) && Sources.Contains(KeyOf(only));
+
+        bool IsOfOtherGroup(IReadOnlyList<YamlScalar> row) =>
+            first == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
     }
 
     private static string KeyOf(YamlScalar name) => NameIndex.KeyOf(name.Text);

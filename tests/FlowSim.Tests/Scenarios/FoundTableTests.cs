@@ -37,6 +37,34 @@ public sealed class FoundTableTests
     public void A_matrix_is_read_as_the_plain_one(string plain, string written) =>
         Assert.That(Matrix(Plain.Replace(plain, written, StringComparison.Ordinal)), Is.EqualTo(Matrix(Plain)));
 
+    /// <summary>Azure publishes its latencies so. A pair without a measurement has an empty cell.</summary>
+    [Test]
+    public void A_matrix_in_groups_of_columns_is_read_as_the_whole_one(
+        [Values("4 5|0 1 2 3", "0 1 2|3 4 5", "0 1|2 3|4 5", "0 1 2 3 4|5", "5|0 1 2 3 4")] string groups,
+        [Values] bool isMarkdown)
+    {
+        int[] all = [0, 1, 2, 3, 4, 5];
+        string text = string.Join('\n',
+            groups.Split('|').Select(group => Table([.. group.Split(' ').Select(int.Parse)])));
+        Assert.That(Times(text), Is.EqualTo(Times(Table(all))));
+
+        string Table(int[] columns) => Line("Source", columns.Select(to => $"r-{to}"))
+            + (isMarkdown ? Line("---", columns.Select(_ => "---")) : "")
+            + string.Concat(all.Select(from => Line($"r-{from}",
+                columns.Select(to => from == to || (from, to) is (1, 4) ? "" : $"{10 * from + to + 1}"))));
+
+        string Line(string label, IEnumerable<string> cells) => isMarkdown
+            ? $"| {label} | {string.Join(" | ", cells)} |\n"
+            : $"{label},{string.Join(',', cells)}\n";
+
+        IEnumerable<long> Times(string file)
+        {
+            var matrix = RttMatrix.Read(File(file));
+            int[] index = [.. all.Select(region => matrix.Regions.ToList().IndexOf($"r-{region}"))];
+            return [.. from source in index from target in index select matrix.OneWay[source][target]];
+        }
+    }
+
     [Test]
     public void Other_forms_of_a_matrix_are_read_as_the_plain_one()
     {
