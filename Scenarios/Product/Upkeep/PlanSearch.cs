@@ -57,6 +57,11 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
         }
     }
 
+    /// <summary>Whether a file that has not been used yet has a set of this name in the scenario.</summary>
+    public bool HasFileWith(string set) => files.All.Where(file => !taken.Contains(file.Name))
+        .SelectMany(file => file.Scenarios).Where(one => one.Name.Equals(name, StringComparison.Ordinal))
+        .Any(one => one.Sets.Any(own => own.Name.Equals(set, StringComparison.Ordinal)));
+
     private bool Has(ScenarioFile file) => file.Scenarios.Any(one => one.Name.Equals(name, StringComparison.Ordinal));
 
     private StoredScenario PlannedAgain(ScenarioFile file, IReadOnlyList<Measurement> named)

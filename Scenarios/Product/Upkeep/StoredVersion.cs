@@ -29,18 +29,22 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
     {
         List<StoredVersion> versions = [];
         Measurement[] left = named;
+        HashSet<Measurement> renamed = new(ReferenceEqualityComparer.Instance);
         while (left.Length > 0 && search.Next(left) is { } scenario)
         {
             Measurement[] own = scenario.RunsAmong(left);
             versions.Add(new StoredVersion(
                 [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
-            // Drop the runs that this scenario version covers, even if their set was renamed. Runs of different sets
-            // can have the same digest, so compare run keys too.
+            // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
+            // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
             ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
-            left = [.. left.Where(run => !used[run.Digest].Any(key => key == run.Key || !scenario.Has(run.Key.Set)))];
+            renamed.UnionWith(left.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
+            left = [.. left.Where(run =>
+                !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];
         }
 
+        left = [.. left.Where(run => !renamed.Contains(run))];
         if (left.Length == 0) return versions;
         // If the remaining runs belong to sets that were edited or removed later, report them together with the other
         // sets' runs, unless the scenario has a map or an upgrade.

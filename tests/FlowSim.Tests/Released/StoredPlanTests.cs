@@ -61,6 +61,23 @@ public sealed class StoredPlanTests
         AssertReleasedReports(then, $"{name}/{name}", Opened(then, "own", Build030, "--file", path));
     }
 
+    /// <summary>The second file's only set has the runs of the first file's set <c>base</c>.</summary>
+    [Test]
+    public void Two_files_that_share_runs_are_each_answered_for_their_own_seeds([Values] bool hasNewSeed)
+    {
+        using Tiny tiny = new();
+        string nightly = tiny.PathOf("nightly.yaml");
+        File.WriteAllText(nightly, Tiny.Text[..Tiny.Text.IndexOf("    sets:", StringComparison.Ordinal)]
+            + "    sets: [ { name: shipped } ]\n");
+        tiny.Run();
+        string[] check = ["check", nightly, "--out", tiny.Results, "--workers", "1"];
+        Call([.. check, "--accept", "first"]);
+        if (hasNewSeed) Call([.. check, "--new-seeds", "1"]);
+        string folder = OfThisBuild(tiny);
+        Assert.That(((string[])[folder, Path.Combine(folder, "version-2")]).Select(Scenario)
+            .Select(answer => ((int)answer["runs"]!, (int)answer["seeds"]!)), Is.EquivalentTo([(4, 2), (2, 2)]));
+    }
+
     [Test]
     public void Each_edit_that_was_simulated_keeps_its_answer()
     {
