@@ -15,9 +15,17 @@ internal sealed record SeedChoice(int Least, IReadOnlyList<ulong> More, int? Cou
     public IReadOnlyList<ulong> Of(IReadOnlyList<ulong> listed)
     {
         int count = Math.Max(Least, Count ?? listed.Count);
-        ulong last = listed.Max();
         return listed.Count >= count ? [.. listed.Take(count)]
-            : [.. listed, .. Enumerable.Range(1, count - listed.Count).Select(i => last + (ulong)i)];
+            : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(Following(listed))];
+    }
+
+    /// <summary>Numbers the unlisted seeds that follow the largest listed one, from 0. Beyond the largest possible
+    /// seed, they continue after the small ones.</summary>
+    public static Func<int, ulong> Following(IReadOnlyList<ulong> listed)
+    {
+        (ulong last, ulong small) = (listed.Max(), listed.Where(seed => seed <= long.MaxValue).DefaultIfEmpty().Max());
+        ulong room = ulong.MaxValue - last;
+        return number => (ulong)number < room ? last + 1 + (ulong)number : small + 1 + ((ulong)number - room);
     }
 
     /// <summary>A scenario of a file with the seeds of <c>--seeds</c> written out, for a file of its own.</summary>
@@ -25,7 +33,7 @@ internal sealed record SeedChoice(int Least, IReadOnlyList<ulong> More, int? Cou
     {
         if (file.SeedCount is not { } count) return scenario;
         IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Of(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
-        bool isRange = seeds.Index().All(one => one.Item == seeds[0] + (ulong)one.Index);
+        bool isRange = seeds.Index().All(one => one.Item == (UInt128)seeds[0] + (ulong)one.Index);
         return scenario.With("seeds", isRange
             ? Yaml.Word(FormattableString.Invariant($"{seeds[0]}..{seeds[^1]}"))
             : Yaml.List([.. seeds.Select(seed => Yaml.Word(seed.ToString(CultureInfo.InvariantCulture)))]));

@@ -27,7 +27,7 @@ public sealed partial class TrialRuns
     private readonly IRunSource source;
     private readonly CancellationToken cancel;
     private readonly bool isWatched;
-    private readonly ulong firstSeed;
+    private readonly Func<int, ulong> seedOf;
     private readonly MetricDefinition[] aims;
     private readonly Dictionary<(Point Set, int Seed), Trial> known = [];
     private readonly Dictionary<string, (string Digest, Measurement Measurement)?> made = new(StringComparer.Ordinal);
@@ -38,7 +38,8 @@ public sealed partial class TrialRuns
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     public TrialRuns(
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
-        : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
+        : this(tuned, Cached(options, progress), options.IsWatched, cancel) =>
+        seedOf = number => firstSeed + (ulong)number;
 
     /// <summary>
     /// Searches with the seeds after the scenario's own, to reserve the scenario's seeds for the confirmation runs.
@@ -46,7 +47,7 @@ public sealed partial class TrialRuns
     internal TrialRuns(TunedScenario tuned, IRunSource source, bool isWatched, CancellationToken cancel)
     {
         (this.tuned, this.source, this.isWatched, this.cancel) = (tuned, source, isWatched, cancel);
-        firstSeed = tuned.Scenario.Seeds.Max() + 1;
+        seedOf = SeedChoice.Following(tuned.Scenario.Seeds);
         aims = [.. tuned.Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)];
     }
 
@@ -70,11 +71,11 @@ public sealed partial class TrialRuns
     {
         if (asked.Count == 0) return [];
         Point[] sets = [.. asked.Select(one => one.Set).Distinct()];
-        ulong[] seeds = [.. asked.Select(one => SeedOf(one.Seed)).Distinct().Order()];
+        ulong[] seeds = [.. asked.Select(one => seedOf(one.Seed)).Distinct().Order()];
         ScenarioFile file = tuned.With(sets, seeds);
         int own = tuned.Scenario.Sets.Count;
         HashSet<(string, ulong)> wanted =
-            [.. asked.Select(one => (NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed)))];
+            [.. asked.Select(one => (NameOf(Array.IndexOf(sets, one.Set)), seedOf(one.Seed)))];
         ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, isWatched)
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
         // Also simulate the baseline set and the sets that `limits` compare with; these runs are mostly cached.
@@ -84,8 +85,8 @@ public sealed partial class TrialRuns
             .SelectMany(one => plan[one]).Where(run => !made.ContainsKey(run.Id))
             .DistinctBy(run => run.Id, StringComparer.Ordinal)]);
         return [.. asked.Select(one => read(
-            [.. plan[(NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed))]],
-            (set, world) => made[plan[(set, SeedOf(one.Seed))].First(run => run.Scenario == world).Id]?.Measurement))];
+            [.. plan[(NameOf(Array.IndexOf(sets, one.Set)), seedOf(one.Seed))]],
+            (set, world) => made[plan[(set, seedOf(one.Seed))].First(run => run.Scenario == world).Id]?.Measurement))];
 
         string NameOf(int set) => file.Scenarios[0].Sets[own + set].Name;
     }
@@ -102,8 +103,6 @@ public sealed partial class TrialRuns
         finished.FirstOrDefault(done => done.Failure is { IsResult: false }) is { } failed
             ? throw new WorkFailedException(failed.Failure!)
             : [.. finished.Where(done => done.Failure is not null)];
-
-    private ulong SeedOf(int seed) => firstSeed + (ulong)seed;
 
     private void Simulate(ScenarioFile file, PlannedRun[] runs)
     {
