@@ -1,6 +1,7 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Postpones planned restarts to keep each role's offline weight within a limit.</summary>
+/// <summary>Postpones planned restarts to keep each role's offline weight within a limit. A node that exceeds the
+/// limit by itself restarts alone.</summary>
 internal static class OfflineLimit
 {
     private const long Million = 1_000_000;
@@ -8,16 +9,13 @@ internal static class OfflineLimit
     /// <summary>Postpones each restart, in order, until the offline limit allows it.</summary>
     /// <param name="steps">In time order.</param>
     /// <param name="perMillion">Share of a role's weight that may be down.</param>
-    /// <exception cref="ArgumentException">A single node exceeds the limit.</exception>
     public static RolloutStep[] Keep(List<RolloutStep> steps, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
         var kept = new List<RolloutStep>();
         foreach (RolloutStep step in steps)
         {
             NodeSpec node = nodes[step.Node];
-            UInt128 limit = WeightOf(node.Role, nodes, perMillion);
-            if (node.Weight > limit)
-                throw new ArgumentException($"{node.Name} alone exceeds the rollout's 'max-offline'", nameof(steps));
+            UInt128 limit = WeightOf(node, nodes, perMillion);
             List<RolloutStep> beside = kept.FindAll(other => nodes[other.Node].Role == node.Role);
             SimDuration at = step.After;
             while (Blocker(step with { After = at }, beside, nodes, limit - node.Weight) is { } until) at = until;
@@ -28,12 +26,12 @@ internal static class OfflineLimit
         return [.. kept];
     }
 
-    /// <summary>How much of a role's weight may be down.</summary>
-    public static UInt128 WeightOf(Role role, IReadOnlyList<NodeSpec> nodes, long perMillion)
+    /// <summary>How much of a node's role's weight may be down when it restarts, including its own.</summary>
+    public static UInt128 WeightOf(NodeSpec node, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
         UInt128 total = 0;
-        foreach (NodeSpec node in nodes) total += node.Role == role ? node.Weight : 0;
-        return total * (UInt128)perMillion / Million;
+        foreach (NodeSpec other in nodes) total += other.Role == node.Role ? other.Weight : 0;
+        return UInt128.Max(node.Weight, total * (UInt128)perMillion / Million);
     }
 
     /// <summary>When to retry a restart that would exceed the offline limit: the earliest time at which one of the

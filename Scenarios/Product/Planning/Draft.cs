@@ -126,6 +126,12 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             return plain;
         }
 
+        if (NeedsRemovedImage(mapping, at))
+        {
+            mapping = mapping.With(RunbookFormat.Key, null);
+            rules.AddRange([Habits, Metrics]);
+        }
+
         return mapping with
         {
             Entries = [.. from entry in mapping.Entries
@@ -134,6 +140,12 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
                           select entry with { Value = value }],
         };
     }
+
+    /// <summary>Whether an upgrade has the runbook, which takes its image from a rollout or release with the error.
+    /// </summary>
+    private static bool NeedsRemovedImage(YamlMapping upgrade, Place at) =>
+        upgrade.Find(RunbookFormat.Key) is not (null or YamlList)
+        && ((string[])["rollouts", "releases"]).Any(key => upgrade.Find(key) is { } list && Holds(list, at, []));
 
     /// <summary>
     /// Removes all of a set's flags and constants if one of them has the error, since they depend on each other.

@@ -201,9 +201,6 @@ public sealed class UpgradeFormatTests
     [TestCase("{ share: 50% }, {", "{ share: 50% }, { share: 60% }, {",
         "s.yaml:33:64: with this wave the shares add up to 110% of the nodes; at most 100%")]
     [TestCase("laggard: 30%", "laggard: 50%", "s.yaml:39:101: the habits add up to 110% of the nodes; at most 100%")]
-    [TestCase("max-offline: 20%", "max-offline: 10%",
-        "s.yaml:35:24: verification-001 alone is more than 10% of the verification weight, so 'max-offline' would "
-        + "never let it restart; write a larger share")]
     [TestCase("{ image: new, of: { role: access }", "{ image: old, of: { nodes: [access-001] }",
         "s.yaml:39:20: all these nodes already have image 'old'; there is nothing to roll out")]
     [TestCase("at: 70s }", "at: 70s }\n        - { act: swap, of: { role: execution }, at: 70s, image: new }",

@@ -154,14 +154,13 @@ public sealed class RolloutTests
         }, iter: 200);
 
     [Test]
-    public void A_limit_below_one_nodes_weight_is_refused()
+    public void A_limit_below_one_nodes_weight_lets_one_restart_at_a_time()
     {
         NodeSpec[] nodes = Population(4);
-        Assert.That(() => Plan(nodes, SomeUpgrade.Rollout() with
-        {
-            Nodes = All(nodes),
-            MaxOfflinePerMillion = 249_999,
-        }), Throws.ArgumentException);
+        IReadOnlyList<RolloutStep> steps =
+            Plan(nodes, SomeUpgrade.Rollout() with { Nodes = All(nodes), MaxOfflinePerMillion = 1 }).Wave(0);
+        Assert.That(steps, Has.Count.EqualTo(4));
+        Assert.That(steps.Skip(1).Select(step => step.After), Is.EqualTo(steps.SkipLast(1).Select(step => step.Back)));
     }
 
     [Test]

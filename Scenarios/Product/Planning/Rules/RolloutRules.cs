@@ -29,14 +29,13 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Validates each rollout's timing, offline limit and operators.</summary>
+    /// <summary>Validates each rollout's timing and operators.</summary>
     public static void Rollouts(PlannedUpgrade plan)
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
         {
             plan.PlannedLength.Refuse(text.FromAt, rollout.From);
             if (rollout.NotBefore is { } height) plan.PlannedLength.Refuse(text.FromAt, "height", height.Value);
-            RefuseTooLowLimit(plan.Nodes, text, rollout);
             if (plan.IsDue(text.Of)) RefuseLoneOperators(plan.Nodes, text, rollout);
             if (plan.IsSettled(text.Of)) RefuseIdleComparison(plan.Nodes, text, rollout);
         }
@@ -55,21 +54,6 @@ internal static class RolloutRules
         if (rollout.Check is GateCheck.OwnResult && !executes)
             throw text.Image.At.Error("only execution nodes have results for 'gate: own-result' to compare, and this "
                 + "rollout has none; write 'gate: shared'");
-    }
-
-    private static void RefuseTooLowLimit(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
-    {
-        if (rollout.MaxOfflinePerMillion is not { } limit) return;
-        Dictionary<Role, UInt128> totals = [];
-        foreach (NodeSpec node in nodes) totals[node.Role] = totals.GetValueOrDefault(node.Role) + node.Weight;
-        foreach (int index in rollout.Nodes.Members)
-        {
-            NodeSpec node = nodes[index];
-            if (node.Weight > totals[node.Role] * (UInt128)limit / Million)
-                throw text.LimitAt.Error(FormattableString.Invariant(
-                    $"{node.Name} alone is more than {limit / 10_000m:0.####}% of the {NodesFormat.NameOf(node.Role)} ")
-                    + "weight, so 'max-offline' would never let it restart; write a larger share");
-        }
     }
 
     /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do.</summary>

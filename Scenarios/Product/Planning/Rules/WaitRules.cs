@@ -82,21 +82,21 @@ internal static class WaitRules
         if (rollout is { MaxOfflinePerMillion: null, IsGated: false }) return null;
         IReadOnlyList<NodeSpec> nodes = run.Spec.Nodes;
         RolloutPlan plan = new(rollout, run.Spec.Upgrade!, nodes, new Luck(run.Spec.Seed));
-        List<(int Wave, SimDuration From, SimDuration Until, ulong Weight)> down = [];
+        List<(int Wave, SimDuration From, SimDuration Until, NodeSpec Node)> down = [];
         SimDuration begin = SimDuration.Zero;
         for (int wave = 0; wave < plan.Waves; wave++)
         {
             foreach (RolloutStep step in plan.Wave(wave).Where(step => nodes[step.Node].Role == Role.Execution))
-                down.Add((wave, begin + step.After, begin + step.Back + load, nodes[step.Node].Weight));
+                down.Add((wave, begin + step.After, begin + step.Back + load, nodes[step.Node]));
             begin += plan.LengthOf(wave) + plan.SoakOf(wave);
         }
 
-        foreach ((int wave, SimDuration at, _, _) in down)
+        foreach ((int wave, SimDuration at, _, NodeSpec node) in down)
         {
             var together = down.FindAll(other => other.From <= at && at < other.Until);
             if (rollout.MaxOfflinePerMillion is { } limit
-                && together.Aggregate(UInt128.Zero, (sum, one) => sum + one.Weight)
-                    > OfflineLimit.WeightOf(Role.Execution, nodes, limit)) return "'max-offline'";
+                && together.Aggregate(UInt128.Zero, (sum, one) => sum + one.Node.Weight)
+                    > OfflineLimit.WeightOf(node, nodes, limit)) return "'max-offline'";
             // A comparison of results waits for the node by itself.
             if (rollout is { IsGated: true, Check: not GateCheck.OwnResult }
                 && together.Exists(other => other.Wave < wave)) return "the health gate";
