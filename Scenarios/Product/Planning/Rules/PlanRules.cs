@@ -70,6 +70,7 @@ internal static class PlanRules
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
+        new Noted<PlannedRun[]>(BoundRules.CannotFail),
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths),
         new Noted<PlannedRun[]>(ImageRules.Unused),
         new Noted<PlannedRun[]>(ImageRules.Alike),

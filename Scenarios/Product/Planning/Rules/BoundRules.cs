@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds the bounds that no value of their metric can break.</summary>
+internal static class BoundRules
+{
+    /// <summary>The metrics that can be negative although their best value is not 0.</summary>
+    private static readonly MetricDefinition[] Signed = [EpochMetrics.JoinerMargin, EpochMetrics.EjectedHeard];
+
+    /// <summary>The ratios that have the unit of a share, but can exceed 1.</summary>
+    private static readonly string[] Ratios =
+        ["collection-load", "execution-load", "sealing-load", BlockShares.Min.Name, ScheduleDrift.Drift.Name];
+
+    /// <summary>Warns of each limit, expectation, map outcome and scoreboard condition that cannot fail.</summary>
+    public static IEnumerable<Note> CannotFail(PlannedRun[] sets)
+    {
+        Scenario scenario = sets[0].Scenario;
+        IEnumerable<(string What, Place At, Limit Limit, bool IsOfDifference)> bounds =
+        [
+            .. scenario.Limits.Select(one => ("limit", one.At, one.Limit, one.Than is not null)),
+            .. scenario.Expectations.Select(one => ("expectation", one.At, one.Limit, false)),
+            .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
+                : ((string, Place, Limit, bool)[])[],
+            .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)
+                .Select(one => ("condition", one.Case.At, one.Outcome, false)),
+        ];
+        // Variants have the bounds of their scenario.
+        return from bound in scenario.World is null ? bounds : []
+               let why = Reason(bound.Limit, bound.IsOfDifference, sets)
+               where why is not null
+               select new Note(Invariant($"cannot fail {bound.At.Line}"),
+                   Invariant($"the {bound.What} in line {bound.At.Line} cannot fail, as {why}"));
+    }
+
+    /// <summary>The least and the greatest value that a metric can have; infinite where there is no bound.</summary>
+    public static (double Least, double Most) RangeOf(MetricDefinition metric, IReadOnlyList<NodeSpec> nodes)
+    {
+        bool isSigned = metric.Criterion.Good is Good.Zero || Signed.Contains(metric);
+        return (isSigned ? double.NegativeInfinity : 0, Most() ?? double.PositiveInfinity);
+
+        double? Most()
+        {
+            if (metric == ExposureMetrics.Diverged || metric == PipelineMetrics.DivergedExecutors)
+                return nodes.Count(node => node.Role is Role.Execution);
+            if (metric == DivergenceMetrics.DivergedNodes || metric == WindowMetrics.Stuck) return nodes.Count;
+            return Ratios.Contains(metric.Name, StringComparer.Ordinal) ? null : AmountFormat.Whole(metric);
+        }
+    }
+
+    private static string? Reason(Limit limit, bool isOfDifference, PlannedRun[] sets)
+    {
+        MetricDefinition metric = limit.Metric;
+        (double least, double most) = sets.Select(run => RangeOf(metric, run.Spec.Nodes)).MaxBy(range => range.Most);
+        if (isOfDifference) (least, most) = (least - most, most - least);
+        if (limit.Min > least || limit.Max < most) return null;
+        string subject = isOfDifference ? $"a difference in {metric.Name}" : metric.Name;
+        if (limit.Max is not { } max) return Invariant($"{subject} is never below {least}; write a higher 'min'");
+        string key = limit.IsDistance ? "within" : "max";
+        return Invariant($"{subject} is at most {most}; ") + (metric.Unit is "share" && max is > 1 and < 100
+            ? Invariant($"for {max}%, write '{key}: {max}%'")
+            : $"write a lower '{key}'");
+    }
+}
