@@ -29,6 +29,7 @@
 const stopCauses = {
   fault: 'stopped by an injected fault', plan: 'stopped by its operator', crash: 'crashed',
   failure: 'exited on an error', outdated: 'exited because its software does not support the required version',
+  outage: 'offline for a set time',
 };
 
 /**
