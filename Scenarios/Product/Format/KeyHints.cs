@@ -32,6 +32,7 @@ internal static class KeyHints
         if (key.Split('.')[0] is "outages" or "faults" or "liars") return OfTroubles(key.Split('.')[0]);
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);
+        if (OfScenarioKey(key.Split('.')[0]) is { } shared) return shared;
         if (InputPath.All.FirstOrDefault(input => input.Refusal is null && input.Root != input.Field
             && input.Root.Key.Equals(key, StringComparison.Ordinal)) is { } part)
             return $"it is a section; name one of its keys, such as {part.Names[^1]}";
@@ -39,16 +40,50 @@ internal static class KeyHints
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
             || input.Field.Synonyms.Contains(key, StringComparer.Ordinal)).OrderBy(input => input.Path.Length)];
         if (meant is [{ Refusal: { } why }, ..]) return why;
-        if (meant.Length == 0 && key.Length < 200 && key.Contains('.', StringComparison.Ordinal))
-        {
-            meant = [InputPath.All.Where(input => input.Refusal is null).MinBy(input =>
-                Nearest.Distance(key.Split('.')[^1], input.Field.Key) + int.Min(Nearest.Distance(key, input.Path),
-                    Nearest.Distance($"{input.Root.Key}.{key}", input.Path)))!];
-        }
-
-        return meant.Length == 0 ? null : "did you mean " + string.Join(" or ",
-            meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Names[^1]}'")) + "?";
+        if (meant.Length > 0) return DidYouMean(meant);
+        return key.Length < 200 && key.Contains('.', StringComparison.Ordinal) ? OfPath(key.Split('.')) : null;
     }
+
+    /// <summary>Why a sweep cannot vary a key of the scenario; null for any other word, and for a section with inputs.
+    /// </summary>
+    private static string? OfScenarioKey(string key)
+    {
+        if (!Has(ScenarioFormat.Section.Fields, key) || Has(InputPath.All.Select(input => input.Root), key))
+            return null;
+        return Has(SetFormat.Section.Fields, key)
+            ? $"a sweep cannot vary '{key}'; write one of 'sets' for each value"
+            : $"all sets share '{key}'; write a scenario for each value";
+
+        static bool Has(IEnumerable<Field> fields, string key) =>
+            fields.Any(field => field.Key.Equals(key, StringComparison.Ordinal));
+    }
+
+    /// <summary>Suggests only a path that has every step of the written one, apart from slips. A shared last step does
+    /// not make two keys alike.</summary>
+    private static string OfPath(string[] steps)
+    {
+        InputPath[] alike = [.. InputPath.All.Where(input => input.Refusal is null && Resembles(steps, input))
+            .OrderBy(input => Nearest.Distance(steps[^1], input.Field.Key)).ThenBy(input => input.Path.Length)];
+        if (alike.Length > 0) return DidYouMean(alike[..1]);
+        InputPath[] siblings = [.. InputPath.All.Where(section => Resembles(steps[..^1], section))
+            .OrderBy(section => section.Path.Length).Take(1).SelectMany(section => section.Parts)];
+        return siblings.Length == 0 ? "no parameter has such a path ('flowsim schema' lists all)"
+            : Nearest.Allowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)], "flowsim schema");
+    }
+
+    private static bool Resembles(string[] steps, InputPath input)
+    {
+        string[] own = input.Path.Split('.');
+        return IsAmong(steps[^1], own[^1..]) && steps[..^1].All(step => IsAmong(step, own[..^1]));
+
+        // The name of another section is no slip.
+        static bool IsAmong(string step, string[] keys) => keys.Contains(step, StringComparer.Ordinal)
+            || (Nearest.Closest(step, keys) is not null
+                && !InputPath.All.Any(other => other.Field.Key.Equals(step, StringComparison.Ordinal)));
+    }
+
+    private static string DidYouMean(InputPath[] meant) => "did you mean " + string.Join(" or ",
+        meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Names[^1]}'")) + "?";
 
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>
     public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;

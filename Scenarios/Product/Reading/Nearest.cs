@@ -45,7 +45,8 @@ public static class Nearest
 
     /// <summary>
     /// Suggests the name that shares the most words with the user's input: <c>hotstuff-min-timeout</c> for
-    /// <c>timeout</c>. Null if several tie, or fewer than half of the words are shared.
+    /// <c>timeout</c>. Null if several tie, or fewer than half of the words are shared. Two names of two words each
+    /// that share one, such as <c>start-delay</c> and <c>swap-delay</c>, name different things.
     /// </summary>
     public static string? ByWords(string written, IReadOnlyList<string> names)
     {
@@ -63,13 +64,13 @@ public static class Nearest
     internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
-        int least = Math.Min(3, Math.Max(1, written.Length / 2)) + 1;
+        int least = MostSlips(written.Length) + 1;
         foreach (string word in words)
         {
             // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
             if (Math.Abs(word.Length - written.Length) >= least) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
-            if (distance >= least) continue;
+            if (distance >= least || distance > MostSlips(Unshared(written, word))) continue;
             best = word;
             least = distance;
         }
@@ -77,11 +78,22 @@ public static class Nearest
         return best ?? ByWords(written, words);
     }
 
+    private static int MostSlips(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
+
+    /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
+    private static int Unshared(string written, string other) =>
+        written.Split('-').Except(other.Split('-'), StringComparer.Ordinal).Sum(word => word.Length) is > 0 and var own
+            ? own
+            : written.Length;
+
     private static string Letters(string word) => string.Concat(
         word.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
 
-    private static double Shared(string[] a, string[] b) =>
-        2.0 * a.Intersect(b, StringComparer.Ordinal).Count() / (a.Length + b.Length);
+    private static double Shared(string[] a, string[] b)
+    {
+        int shared = a.Intersect(b, StringComparer.Ordinal).Count();
+        return shared == 1 && a.Length > 1 && b.Length > 1 ? 0 : 2.0 * shared / (a.Length + b.Length);
+    }
 
     /// <summary>Splits a name into words at hyphens, underscores and capitals.</summary>
     private static string[] WordsOf(string name) =>

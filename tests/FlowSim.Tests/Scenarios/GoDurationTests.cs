@@ -89,7 +89,7 @@ public sealed class GoDurationTests
 
     [TestCase("20", "'20' has no unit; write 20B or 20kB or 20MB or 20KiB or 20MiB")]
     [TestCase("20kbit",
-        "'kbit' in '20kbit' is not a valid unit here; allowed: B, kB, MB, KiB, MiB (did you mean 'kB'?)")]
+        "'kbit' in '20kbit' is not a valid unit here; allowed: B, kB, MB, KiB, MiB")]
     [TestCase("-1B", "-1 is negative; it must be 0 or more")]
     [TestCase("1.5B", "'1.5' is too precise; the smallest step is 1/1")]
     [TestCase("big", "'big' is not a number with a unit; write for instance 20kB")]

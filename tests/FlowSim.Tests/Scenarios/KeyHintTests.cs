@@ -15,6 +15,7 @@ public sealed class KeyHintTests
     [TestCase("operators: { swap-delay: 10s..2m }", "write { uniform: [10s, 2m] }")]
     [TestCase("operators: { downtime: 5-15s }", "write { uniform: [5s, 15s] }")]
     [TestCase("operators: { downtime: [5s, 15s] }", "write { uniform: [5s, 15s] }")]
+    [TestCase("change: { bug: { chunks-affected: 1%, in: [old, new] } }", "allowed: new | both")]
     public void In_a_study(string study, string end) => Assert.That(Error(SomeStudy.Text(study)), Does.EndWith(end));
 
     [TestCase("tune: { chunks-affected: [1%, 5%] }", "does not support 'tune'")]
@@ -37,6 +38,21 @@ public sealed class KeyHintTests
         Error("format: 2\nscenarios:\n  - name: a\n    question: Why?\n    profile: mainnet-2025\n    seeds: 1..2\n"
             + $"    {SomeStudy.Small}\n    pipeline: {{ clusters: 1 }}\n    duration: {{ time: 900s }}\n    {key}\n"),
         Does.EndWith(end));
+
+    [TestCase("crash.for", "no parameter has such a path ('flowsim schema' lists all)")]
+    [TestCase("upgrade.operators.downtime", "a sweep cannot vary 'upgrade'; write one of 'sets' for each value")]
+    [TestCase("duration.time", "all sets share 'duration'; write a scenario for each value")]
+    [TestCase("duration", "all sets share 'duration'; write a scenario for each value")]
+    [TestCase("upgrade-study.downtime", "did you mean 'upgrade-study.operators.downtime'?")]
+    [TestCase("pipeline.worklaod.rat", "did you mean 'pipeline.workload.rate'?")]
+    [TestCase("restores.for", "allowed: upgrade-study.restores.every, upgrade-study.restores.backup-age")]
+    public void A_sweep_is_pointed_only_to_a_related_key(string key, string end) =>
+        Assert.That(Error(SomeStudy.Text("", $"sweep: {{ {key}: [1m, 2m] }}")), Does.EndWith(end));
+
+    [TestCase("operators: { start-delay: 5s }")]
+    [TestCase("rollout: { max-nodes: 5 }")]
+    public void One_shared_word_makes_no_suggestion(string study) =>
+        Assert.That(Error(SomeStudy.Text(study)), Does.Not.Contain("did you mean"));
 
     private static string Error(string text)
     {

@@ -1,0 +1,29 @@
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Follows a path of keys, such as <c>pipeline.switches.ledger</c>, through a document or its schema.
+/// </summary>
+internal static class KeyPath
+{
+    /// <summary>The values at a path. A list stands for each of its items.</summary>
+    public static IEnumerable<YamlNode> Values(YamlNode root, string path) => path.Split('.').Aggregate(
+        (IEnumerable<YamlNode>)[root], (nodes, key) => nodes.OfType<YamlMapping>()
+            .Select(mapping => mapping.Find(key)).OfType<YamlNode>().Where(value => !value.SaysNothing)
+            .SelectMany(value => value.Each));
+
+    /// <summary>The field at a path below a section; null if there is none.</summary>
+    public static Field? FieldAt(Shape section, string path)
+    {
+        Field? field = null;
+        foreach (string key in path.Split('.'))
+        {
+            field = FieldsIn(field?.Shape ?? section)
+                .FirstOrDefault(one => one.Key.Equals(key, StringComparison.Ordinal));
+            if (field is null) break;
+        }
+
+        return field;
+    }
+
+    private static IEnumerable<Field> FieldsIn(Shape shape) =>
+        shape.Fields.Count > 0 ? shape.Fields : shape.Inner.SelectMany(FieldsIn);
+}
