@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>One kind of start in an arm, with its counts over all runs.</summary>
 /// <param name="Risk">The exposed starts, and those of them that diverged.</param>
 /// <param name="DivergedNodes">Nodes whose first divergence followed such a start.</param>
-internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes);
+/// <param name="Starts">The starts that are known to be exposed.</param>
+internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes, int Starts);
 
 /// <summary>The execution nodes that diverge per upgrade in one arm, split into exposure and risk where that holds.
 /// </summary>
@@ -70,7 +71,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         {
             Starts = Mean(ExposureMetrics.Starts),
             Risk = RiskOf(exposed),
-            Kinds = KindsOf(exposed, counted),
+            Kinds = KindsOf(exposed, counted, rule),
             IsZero = isZero,
             HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
@@ -80,14 +81,14 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         };
 
         Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
-            [.. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero)).OfType<Bounded>()],
+            [.. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero)).OfType<(Bounded, double)>()],
             metric, nodes, isZero);
     }
 
     private static KindRate? RiskOf(WindowedCase[] exposed) =>
         exposed.Any(one => one.IsCounted) ? KindRate.Pooled(exposed[0].Case.Kind, exposed) : null;
 
-    private static KindExposure[] KindsOf(WindowedCase[] exposed, CountedRun[] runs)
+    private static KindExposure[] KindsOf(WindowedCase[] exposed, CountedRun[] runs, ExposureRule rule)
     {
         HashSet<WindowedCase> firstDivergences =
             new(runs.SelectMany(run => run.FirstDivergences(Role.Execution)), ReferenceEqualityComparer.Instance);
@@ -97,7 +98,8 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
                where start.IsCounted
                group start by start.Case.Kind into kind
                orderby kind.Key
-               select new KindExposure(kind.Key, RiskOf([.. kind])!, kind.Count(firstDivergences.Contains)),
+               select new KindExposure(kind.Key, RiskOf([.. kind])!, kind.Count(firstDivergences.Contains),
+                   kind.Count(one => rule.Exposes(one.Case) && !one.IsPending)),
         ];
     }
 

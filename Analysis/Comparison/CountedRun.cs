@@ -15,17 +15,46 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>Tells which of the cases are exposed starts.</summary>
     public ExposureRule Rule { get; private init; } = ExposureRule.Unknown;
 
-    public static CountedRun Of(
-        Measurement run, IReadOnlyList<WindowedCase> cases, DivergenceWindow window, ExposureRule rule)
+    /// <summary>The role of each node that was due back at the end and could still have diverged. Empty after a halt,
+    /// which censors all nodes.</summary>
+    public IReadOnlyList<Role> Unobserved { get; private init; } = [];
+
+    /// <summary>The exposed starts of execution nodes, without those that are only possibly exposed.</summary>
+    public int ExposedStarts => Cases.Count(one => one.IsCounted && Rule.Exposes(one.Case) && !one.IsPending);
+
+    /// <param name="plan">Null if it is unknown.</param>
+    public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
     {
         RunHalt? halt = RunHalt.Of(run, window);
-        return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, halt is { CutsWindowShort: true },
+        bool isCutShort = halt is { CutsWindowShort: true };
+        UnobservedNode[] unobserved = plan is null || isCutShort ? []
+            : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
+        WindowedCase[] cases = [.. WindowedCase.Of(run, window, plan, unobserved)];
+        return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
-        { Rule = rule };
+        {
+            Rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan),
+            Unobserved = [.. unobserved.Select(node => node.Spec.Role)],
+        };
     }
 
-    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
-        Cases.Where(one => rate.IsOfExposed ? Rule.Exposes(one.Case) : rate.Counts(one.Case));
+    public int UnobservedOf(Role role) => Unobserved.Count(one => one == role);
+
+    /// <summary>A rate's cases. An unfinished start that may yet be exposed is a censored case of the risk.</summary>
+    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) => Cases.Where(one => rate.IsOfExposed
+        ? Rule.Exposes(one.Case) || (one.IsUnfinished && Rule.MayExpose(one.Case))
+        : rate.Counts(one.Case));
+
+    /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
+    public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
+    {
+        int events = Cases.Where(one => one.Case.Role == role && isSo(one))
+            .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+        return new RateCount(events, nodes, int.Min(nodes - events, IsCutShort ? nodes : UnobservedOf(role)));
+    }
+
+    /// <summary>Whether any node diverged, as a count.</summary>
+    public RateCount Divergence => OfRun(HasDiverged, IsCutShort || Unobserved.Count > 0);
 
     public RateCount Count(RatePerCase rate)
     {
@@ -38,11 +67,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     public RateCount Count(MetricDefinition metric, RunSpec plan)
     {
         if (RateMetrics.Find(metric.Name) is { } rate) return Count(rate);
-        bool isSo = metric == RateMetrics.DivergedRun ? HasDiverged : IsInFallback;
-        (int events, int total) = RateMetrics.RoleOfShare(metric.Name) is { } role
-            ? (DivergedNodes(role), plan.Nodes.Count(node => node.Role == role))
-            : (isSo ? 1 : 0, 1);
-        return new RateCount(events, total, IsCutShort ? total - events : 0);
+        if (RateMetrics.RoleOfShare(metric.Name) is { } role)
+            return OfNodes(role, plan.Nodes.Count(node => node.Role == role), one => one.DivergedInWindow);
+        return metric == RateMetrics.DivergedRun ? Divergence : OfRun(IsInFallback, IsCutShort);
     }
 
     public int DivergedNodes(Role role) => FirstDivergences(role).Count();
@@ -51,4 +78,6 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     public IEnumerable<WindowedCase> FirstDivergences(Role role) =>
         Cases.Where(one => one.DivergedInWindow && one.Case.Role == role).OrderBy(one => one.Case.Divergence!.At)
             .DistinctBy(one => one.Case.Node, StringComparer.Ordinal);
+
+    private static RateCount OfRun(bool isSo, bool isOpen) => new(isSo ? 1 : 0, 1, isOpen && !isSo ? 1 : 0);
 }

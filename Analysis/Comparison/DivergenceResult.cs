@@ -94,6 +94,9 @@ public sealed record DivergenceArm
     /// <summary>What the rates count in each run.</summary>
     internal IReadOnlyList<CountedRun> Counted { get; private init; } = [];
 
+    /// <summary>Nodes that were due back at the end of a run and could still have diverged, summed over runs.</summary>
+    internal int Unobserved => Counted.Sum(run => run.Unobserved.Count);
+
     /// <summary>The divergence rates of each role in the network.</summary>
     public required IReadOnlyList<RoleDivergence> Roles { get; init; }
 
@@ -221,15 +224,22 @@ public sealed record DivergenceArm
         ArmRuns arm, DivergenceWindow window, (Role Role, int Nodes)[] roles, IReadOnlySet<Role> needFirstStarts)
     {
         Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
-        WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
-            .Where(one => one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role)).ToArray())];
         RunHalt?[] halts = [.. runs.Select(run => RunHalt.Of(run, window))];
-        ExposureRule rule = arm.Plans is [var plan, ..] ? ExposureRule.Of(plan) : ExposureRule.Unknown;
-        CountedRun[] counted = [.. runs.Select((run, i) => CountedRun.Of(run, cases[i], window, rule))];
+        ILookup<ulong, RunSpec> bySeed = arm.Plans.ToLookup(plan => plan.Seed);
+        CountedRun[] counted =
+        [
+            .. from run in runs
+               let own = CountedRun.Of(run, bySeed[run.Key.Seed].Concat(arm.Plans).FirstOrDefault(), window)
+               select own with
+               {
+                   Cases = [.. own.Cases.Where(one =>
+                       one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role))],
+               },
+        ];
         bool[] halted = [.. counted.Select(run => run.IsCutShort)];
         IReadOnlyList<RunSpec> plans = runs.All(WindowValues.TookEffect) ? arm.Plans : [];
         RoleDivergence[] byRole =
-            [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, halted, window, plans))];
+            [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, counted, window, plans))];
         return new DivergenceArm
         {
             Name = arm.Name,
@@ -239,12 +249,12 @@ public sealed record DivergenceArm
             PlannedRuns = arm.Planned,
             ForkedRuns = arm.Runs.Count - runs.Length,
             Drawback = arm.Drawback,
-            Cases = [.. cases.SelectMany(run => run)],
+            Cases = [.. counted.SelectMany(run => run.Cases)],
             Counted = counted,
             Roles = byRole,
             Exposure = ArmExposure.Of(arm, runs, counted, Array.Find(byRole, one => one.Role is Role.Execution),
                 window),
-            RunsWithDivergence = Frequency.OfRuns(counted.Select(run => run.HasDiverged), halted),
+            RunsWithDivergence = Frequency.Of([.. counted.Select(run => run.Divergence)]),
             Halts = [.. halts.OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(counted.Select(run => run.IsHalted)),
             Recovery = ArmRecovery.Of(runs),
@@ -280,41 +290,6 @@ public sealed record DivergenceArm
                 [.. runs.Where(run => run[Metrics.SkippedActions.Count.Name] > 0).Select(run => run.Key)],
         };
     }
-}
-
-/// <summary>An event rate, such as diverged restarts among all restarts, or halted runs among all runs.</summary>
-/// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
-public sealed record Frequency(int Events, int Total, Estimate? Rate)
-{
-    /// <summary>
-    /// The number of nodes or runs in which the event had not occurred when a halt ended their observation. If nonzero,
-    /// the rate is a lower bound.
-    /// </summary>
-    internal int Censored { get; init; }
-
-    /// <summary>The rate as reports give it, with an upper limit that allows for the censored cases.</summary>
-    internal Estimate? Shown => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
-
-    private double? WorstHigh { get; init; }
-
-    /// <summary>Computes the pooled rate over runs.</summary>
-    /// <param name="runs">Each run's numerator and denominator.</param>
-    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
-    internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
-        new Frequency(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs))
-        {
-            Censored = runs.Where((_, i) => halted?[i] is true).Sum(run => run.Cases - run.Events),
-        }.AtWorst([.. runs.Select((run, i) => halted?[i] is true ? (run.Cases, run.Cases) : run)]);
-
-    /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
-    internal Frequency AtWorst((int Events, int Cases)[] runs) =>
-        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Of(runs)!.High };
-
-    /// <summary>The share of runs with an event.</summary>
-    /// <param name="runs">Whether each run has it.</param>
-    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
-    public static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
-        Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))], halted);
 }
 
 /// <summary>How often the nodes of one role diverged.</summary>
@@ -355,27 +330,31 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     };
 
     internal static RoleDivergence Of(
-        Role role, int nodes, WindowedCase[][] all, bool[] halted, DivergenceWindow window,
-        IReadOnlyList<RunSpec> plans)
+        Role role, int nodes, CountedRun[] runs, DivergenceWindow window, IReadOnlyList<RunSpec> plans)
     {
-        WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
-        WindowedCase[] cases = [.. runs.SelectMany(run => run)];
+        WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(one => one.Case.Role == role)];
         StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases);
-        bool[]? cut = reason is null ? halted : null;
+        Func<CountedRun, bool> mayRise = _ => reason is null;
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];
-        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, cut),
+        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, mayRise),
             NodesWith(one => one.Case.Exposure is { } time
-                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From))), cut),
+                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From))), mayRise),
             kinds, [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])
         {
-            Stuck = cases.All(one => one.Case.Group is not null) ? NodesWith(one => one.StuckInWindow, halted) : null,
+            Stuck = cases.All(one => one.Case.Group is not null)
+                ? NodesWith(one => one.StuckInWindow, run => run.IsCutShort)
+                : null,
             ByConstruction = reason,
             Rejoins = KindRate.Sum([.. kinds.Where(rate => rate.Kind.Traits().IsRejoin)],
                 cases.Where(one => one.Case.Kind.Traits().IsRejoin)),
         };
 
-        Frequency NodesWith(Func<WindowedCase, bool> isSo, bool[]? censored) => Frequency.Of([.. runs.Select(run =>
-            (run.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))], censored);
+        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored) => Frequency.Of(
+        [
+            .. from run in runs
+               let count = run.OfNodes(role, nodes, isSo)
+               select isCensored(run) ? count : count with { Censored = 0 },
+        ]);
     }
 }

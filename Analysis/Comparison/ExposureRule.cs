@@ -58,6 +58,10 @@ internal sealed class ExposureRule
         };
     }
 
+    /// <summary>Whether a start that has processed no block yet may turn out to be exposed.</summary>
+    public bool MayExpose(DivergenceCase one) =>
+        EndsByItself && one is { Role: Role.Execution, Group.IsStateOld: true } && one.Kind.Traits().IsStart;
+
     /// <summary>Whether an execution node applied the old rules after the activation, which it does until somebody
     /// upgrades it.</summary>
     public bool IsOutdated(DivergenceCase one) => ChangesRules(upgrade)

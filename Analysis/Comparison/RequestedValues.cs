@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
@@ -7,8 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>Measures the metrics that runs have only on request: the rates, and the counts per upgrade.</summary>
 internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceWindow window)
 {
-    private readonly CountedRun counted =
-        CountedRun.Of(run, [.. WindowedCase.Of(run, window)], window, ExposureRule.Of(plan));
+    private readonly CountedRun counted = CountedRun.Of(run, plan, window);
 
     /// <summary>Adds some metrics to a run that has its window metrics.</summary>
     public static Measurement Measured(
@@ -36,9 +36,9 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         if (!ExposureMetrics.IsCount(metric.Name))
             return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
-        return UpgradeCounts.Of(counted, metric, nodes, IsRuledOut(metric.Name)) is { } value
-            ? [new MetricValue(metric.Name, value.Value, value.Bound)]
-            : [];
+        if (UpgradeCounts.Of(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } own) return [];
+        // An unobserved node fails no expectation, so only CensoredValues marks that bound.
+        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Bound : Bound.None)];
     }
 
     private bool IsRuledOut(string metric)

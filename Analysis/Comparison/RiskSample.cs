@@ -41,7 +41,7 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         double secondsPerBlock = change.BlockSeconds * (run.Clock?.Factor ?? 1);
         return from start in counted.CasesOf(ExposureMetrics.Risk)
                let next = start.Case.StateHeight + 1
-               where start.IsCounted && next < activation
+               where start is { IsCounted: true, Case.Exposure: not null } && next < activation
                select new ExposedStart(start, (activation - next.Value) * secondsPerBlock);
     }
 }

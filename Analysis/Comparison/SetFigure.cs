@@ -87,7 +87,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
         double ceiling = set.Ceiling(metric);
         if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
-            return UpgradeCounts.Mean(runs, metric, nodes, isZero: ceiling == 0);
+            return UpgradeCounts.Mean([.. runs.Zip(set.AtWorst(metric.Name))], metric, nodes, isZero: ceiling == 0);
         Estimate? observed = Of([.. runs.Select(one => one.Value)]);
         int censored = runs.Count(run => run.Bound is not Bound.None);
         if (censored == 0) return observed;
@@ -166,7 +166,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     private const double UsualPauseSeconds = 30;
 
     private readonly ILookup<string, (Measurement Run, Bounded Value)> measured = Runs
-        .SelectMany(HaltCensoring.ValuesOf, (run, value) => (Run: run, Value: value))
+        .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number), StringComparer.Ordinal);
 
     /// <summary>Groups the runs of one scenario by set, in order of first appearance.</summary>
@@ -233,7 +233,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
-        [.. measured[metric].Select(one => HaltCensoring.AtWorst(one.Run, metric, one.Value))];
+        [.. measured[metric].Select(one => CensoredValues.AtWorst(one.Run, metric, one.Value))];
 
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -255,7 +255,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             pairs.Add(new Pair(own, theirs, isSame)
             {
-                AtWorst = (HaltCensoring.AtWorst(run, metric, own), HaltCensoring.AtWorst(paired.Run, metric, theirs)),
+                AtWorst = (CensoredValues.AtWorst(run, metric, own),
+                    CensoredValues.AtWorst(paired.Run, metric, theirs)),
             });
         }
 

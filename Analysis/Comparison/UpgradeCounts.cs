@@ -7,29 +7,29 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>Measures and estimates the <see cref="ExposureMetrics.Counts"/>.</summary>
 internal static class UpgradeCounts
 {
-    /// <summary>A run's count; null if it has no meaning under the run's plan.</summary>
+    /// <summary>A run's count and its worst case; null if it has no meaning under the run's plan.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
     /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
-    public static Bounded? Of(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
+    public static (Bounded Value, double Worst)? Of(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
     {
         if (nodes == 0 || (metric == ExposureMetrics.Starts && !run.Rule.EndsByItself)) return null;
-        int count = metric == ExposureMetrics.Starts
-            ? run.Count(ExposureMetrics.Risk).Total
-            : run.DivergedNodes(Role.Execution);
+        int count = metric == ExposureMetrics.Starts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
+        int unobserved = run.UnobservedOf(Role.Execution);
         bool isFinal = isZero || (metric == ExposureMetrics.Diverged && count == nodes);
-        return new Bounded(count, run.IsCutShort && !isFinal ? Bound.AtLeast : Bound.None);
+        if (isFinal || (!run.IsCutShort && unobserved == 0)) return (count, count);
+        return (new Bounded(count, Bound.AtLeast), run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
     }
 
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>
-    /// <remarks>The interval of diverged nodes is that of their share, so the two never disagree. In its upper end,
-    /// every node counts in the runs that were cut short.</remarks>
-    public static Estimate? Mean(IReadOnlyList<Bounded> runs, MetricDefinition metric, int nodes, bool isZero)
+    /// <remarks>The interval of diverged nodes is that of their share, so the two never disagree. Its upper end takes
+    /// the worst case of each censored run.</remarks>
+    public static Estimate? Mean(
+        IReadOnlyList<(Bounded Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
     {
         if (runs.Count == 0) return null;
         if (isZero) return new Estimate(0, 0, 0, metric.Unit, runs.Count) { IsRange = true };
-        double[] observed = [.. runs.Select(run => run.Value)];
-        double[] worst = [.. runs.Select(run => run.Bound is Bound.None ? run.Value : Math.Max(run.Value, nodes))];
-        int censored = runs.Count(run => run.Bound is not Bound.None);
+        double[] observed = [.. runs.Select(run => run.Value.Value)], worst = [.. runs.Select(run => run.Worst)];
+        int censored = runs.Count(run => run.Value.Bound is not Bound.None);
         Estimate mean = Interval(observed, metric, nodes);
         return censored == 0 ? mean : mean with
         {

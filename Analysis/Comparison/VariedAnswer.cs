@@ -73,7 +73,7 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
         return IsRate
             ? RateTerms.Of(own, Metric.Name).Terms.ToDictionary(one => one.Seed, one => one.Value)
             : own.ToDictionary(run => run.Key.Seed,
-                run => HaltCensoring.ValuesOf(run).First(value => IsCalled(value.Name, Metric.Name)).Number);
+                run => CensoredValues.ValuesOf(run).First(value => IsCalled(value.Name, Metric.Name)).Number);
     }
 
     private static bool IsCalled(string name, string wanted) => string.Equals(name, wanted, StringComparison.Ordinal);

@@ -10,7 +10,7 @@ public static class WeightedDowntime
     /// <summary>
     /// A weighted run's downtime: a lower bound if the run ended during an outage; null if not measured.
     /// </summary>
-    internal static Bounded? Downtime(this WeightedRun term) => HaltCensoring.ValuesOf(term.Run).Where(IsDowntime)
+    internal static Bounded? Downtime(this WeightedRun term) => CensoredValues.ValuesOf(term.Run).Where(IsDowntime)
         .Select(value => (Bounded?)value.Number).FirstOrDefault();
 
     /// <summary>

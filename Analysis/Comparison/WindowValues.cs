@@ -15,7 +15,8 @@ public static class WindowValues
     public static Measurement Of(Measurement run, RunSpec plan, DivergenceWindow window, TimeCompression? compression)
     {
         if (run is { Divergence: null } or { ForkedSince: not null }) return run with { RuledOut = [] };
-        WindowedCase[] cases = [.. WindowedCase.Of(run, window)];
+        var counted = CountedRun.Of(run, plan, window);
+        IReadOnlyList<WindowedCase> cases = counted.Cases;
         MetricSheet sheet = new();
         List<string> ruledOut = [];
         foreach ((MetricDefinition metric, Role role) in ((MetricDefinition, Role)[])
@@ -53,6 +54,7 @@ public static class WindowValues
         {
             Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
             RuledOut = ruledOut,
+            Unobserved = UnobservedParts(counted, plan),
             Risk = risk,
             Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count,
                 plan.Nodes.Count(node => node.Role == Role.Execution)),
@@ -67,6 +69,21 @@ public static class WindowValues
 
         int Nodes(Func<WindowedCase, bool> isSo) =>
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+    }
+
+    /// <inheritdoc cref="Measurement.Unobserved"/>
+    private static Dictionary<string, double>? UnobservedParts(CountedRun run, RunSpec plan)
+    {
+        if (run.Unobserved.Count == 0) return null;
+        (MetricDefinition Metric, double Part)[] parts =
+        [
+            (WindowMetrics.Diverged, ShareOf(Role.Execution)), (WindowMetrics.Verifiers, ShareOf(Role.Verification)),
+            .. ExposureMetrics.Counts.Select(metric => (metric, (double)run.UnobservedOf(Role.Execution))),
+        ];
+        return parts.Where(one => one.Part > 0)
+            .ToDictionary(one => one.Metric.Name, one => one.Part, StringComparer.Ordinal);
+
+        double ShareOf(Role role) => (double)run.UnobservedOf(role) / plan.Nodes.Count(node => node.Role == role);
     }
 
     /// <summary>
@@ -95,7 +112,7 @@ public static class WindowValues
     /// outcome). If the run halted, its execution pause is a lower bound; event counts stay as observed.
     /// </summary>
     public static Bounded? Find(Measurement run, string metric) =>
-        metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)
+        metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && CensoredValues.IsHalted(run)
             && run[metric] is { } pause
             ? new Bounded(pause, Bound.AtLeast)
             : run.Find(metric);

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -59,10 +60,18 @@ public sealed record WindowedCase(
         : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
             divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
 
-    /// <summary>
-    /// Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an outcome.
-    /// </summary>
-    internal static IEnumerable<WindowedCase> Of(Measurement run, DivergenceWindow window)
+    /// <summary>Whether the run ended before the node had worked again, so that its exposure may be unknown.</summary>
+    internal bool IsUnfinished { get; init; }
+
+    /// <summary>Whether the node was due to start, but the run ended first.</summary>
+    internal bool IsPending => IsUnfinished && Case.BeganAt >= RunEnd;
+
+    /// <summary>Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an
+    /// outcome, except for a node that was offline then.</summary>
+    /// <param name="plan">Null if it is unknown.</param>
+    /// <param name="unobserved">The nodes whose divergence the end of the run censors.</param>
+    internal static IEnumerable<WindowedCase> Of(
+        Measurement run, DivergenceWindow window, RunSpec? plan = null, UnobservedNode[]? unobserved = null)
     {
         UpgradeCourse course = run.Upgrade!;
         SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, course.End) : course.End;
@@ -70,35 +79,51 @@ public sealed record WindowedCase(
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null
             : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
         HashSet<string> stuck = new(StringComparer.Ordinal);
-        foreach (DivergenceCase one in run.Divergence!.Cases)
+        DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
+        foreach (DivergenceCase one in run.Divergence!.Cases.Concat(unfinished.Where(one => one.BeganAt >= course.End)))
         {
-            bool hasDiverged = one.Divergence is { At: var at, Height: var height } && at >= window.From
-                && (window.LastHeight is { } last ? height <= last && !window.Precedes(one) : at <= close);
-            yield return new WindowedCase(run.Key, one, OutcomeOf(one, hasDiverged), hasDiverged, course.End)
-            { StuckInWindow = IsStuck(one) };
+            bool isUnfinished = unfinished.Contains(one);
+            bool isAwaited = one.BeganAt > window.LastEntry && plan is not null && Absences.IsAwaited(run, plan, window,
+                one, one.ObservedAt ?? (isUnfinished ? SimTime.Max(one.BeganAt, course.End) : one.BeganAt));
+            bool hasDiverged = HasDiverged(one, isAwaited);
+            CaseOutcome outcome = IsOutside(one, isAwaited) ? CaseOutcome.OutsideWindow
+                : isUnfinished ? CaseOutcome.Censored
+                : OutcomeOf(one, hasDiverged, isAwaited);
+            if (one.BeganAt >= course.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
+            yield return new WindowedCase(run.Key, one, outcome, hasDiverged, course.End)
+            { StuckInWindow = IsStuck(one), IsUnfinished = isUnfinished };
         }
 
         bool IsStuck(DivergenceCase one) => one.IsStuck
             && (one.Idle?.From <= window.Until || (one.ObservedAt is null && !window.Precedes(one)));
 
-        CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
+        bool HasDiverged(DivergenceCase one, bool isAwaited)
         {
-            bool isEarly = one.BeganAt < window.From;
-            bool isLate = window.LastHeight is null && one.BeganAt > window.LastEntry;
-            // Restarts, restores and copies count only if enough of the window remains to observe them. Other late
-            // cases, such as upgrades, are censored instead.
-            if (isEarly || window.Precedes(one) || (isLate && one.Kind.Traits().Recurs))
-                return CaseOutcome.OutsideWindow;
+            if (one.Divergence is not { At: var at, Height: var height } || at < window.From) return false;
+            return window.LastHeight is { } last
+                ? height <= last && (isAwaited || !window.Precedes(one))
+                : isAwaited || at <= close;
+        }
+
+        bool IsLate(DivergenceCase one) => window.LastHeight is null && one.BeganAt > window.LastEntry;
+
+        // Restarts, restores and copies count only if enough of the window remains to observe them. Other late cases,
+        // such as upgrades, are censored instead.
+        bool IsOutside(DivergenceCase one, bool isAwaited) => !isAwaited
+            && (one.BeganAt < window.From || window.Precedes(one) || (IsLate(one) && one.Kind.Traits().Recurs));
+
+        CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged, bool isAwaited)
+        {
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             if (IsStuck(one)) return stuck.Add(one.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
-            bool isOpen = !(one.EndedAt <= (cut ?? close));
-            if (isOpen && !(one.ObservedAt <= close))
+            SimTime last = isAwaited ? course.End : close, until = isAwaited ? last : SimTime.Min(window.Until, close);
+            bool isOpen = !(one.EndedAt <= (cut ?? last));
+            if (isOpen && !(one.ObservedAt <= last))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
-            SimTime until = SimTime.Min(window.Until, close);
             bool isExposed = one.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
-            bool isIdle = one.Idle is { } idle && idle.From <= until && !(idle.Until <= close);
-            return isExposed || (isOpen && (cut is not null || isLate || isIdle))
+            bool isIdle = one.Idle is { } idle && idle.From <= until && !(idle.Until <= last);
+            return isExposed || (isOpen && (cut is not null || (IsLate(one) && !isAwaited) || isIdle))
                 ? CaseOutcome.Censored
                 : CaseOutcome.NotDiverged;
         }

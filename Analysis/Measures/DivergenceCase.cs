@@ -134,6 +134,10 @@ public sealed record DivergenceLog(
     /// <summary>The waves of all rollouts, as far as each got.</summary>
     public IReadOnlyList<WavePeriod> Waves { get; init; } = [];
 
+    /// <summary>For each node that was offline at the end, the case that a start would then have opened. Its time is
+    /// unknown, and zero.</summary>
+    internal IReadOnlyList<DivergenceCase> NextStarts { get; init; } = [];
+
     /// <summary>Distinct nodes that diverged at any time.</summary>
     public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
         .Distinct(StringComparer.Ordinal).Count();

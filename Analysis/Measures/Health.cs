@@ -44,6 +44,14 @@ internal sealed record Health
     /// How late the last view is against true time, as a share of the run. Null if the error is small, or shrinks fast.
     /// </summary>
     public double? ScheduleError { get; init; }
+
+    /// <summary>The nodes that were due back at the end, apart from those that a fault held. Records of releases before
+    /// 0.7.0 have none.</summary>
+    public IReadOnlyList<AwaitedNode> Awaited { get; init; } = [];
+
+    /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
+    /// </summary>
+    public IReadOnlyList<SimTime> UnsealedActions { get; init; } = [];
 }
 
 /// <summary>A period in which a stage made no progress.</summary>

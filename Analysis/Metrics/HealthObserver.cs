@@ -28,6 +28,7 @@ internal sealed class HealthObserver : IMeter
     private readonly OfflineNodes offline;
     private readonly PlannedPauses pauses;
     private readonly LagWatch lags;
+    private readonly LateGovernance governance;
     private PipelineObserver? pipeline;
 
     private HealthObserver(RunSpec spec)
@@ -41,6 +42,7 @@ internal sealed class HealthObserver : IMeter
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
         lags = new LagWatch(spec, offline);
+        governance = new LateGovernance(spec);
     }
 
     /// <summary>Connects the run's other meters.</summary>
@@ -61,7 +63,13 @@ internal sealed class HealthObserver : IMeter
             case Notice.Executed executed:
                 execution.Reach(executed.Result.Height, entry.At);
                 break;
-            case Notice.Approved or Notice.StatusChanged or Notice.Submitted or Notice.Published:
+            case Notice.Submitted submitted:
+                governance.Submitted(submitted.Transaction);
+                break;
+            case Notice.StatusChanged changed:
+                governance.Changed(changed, entry.At);
+                break;
+            case Notice.Approved or Notice.Published:
                 break;
             default:
                 if (entry.Notice is Notice.Sporked spork) execution.Height = new Height(spork.FirstExecuted.Value - 1);
@@ -76,7 +84,7 @@ internal sealed class HealthObserver : IMeter
     }
 
     /// <summary>Adds the health to the finished run's other measurements.</summary>
-    public Measurement Added(Measurement run, SimTime end)
+    public Measurement Added(Measurement run, SimTime end, RunResult? result)
     {
         Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
         OperatorWait[] waits =
@@ -99,6 +107,8 @@ internal sealed class HealthObserver : IMeter
                 Stuck = stuck,
                 Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name, StringComparer.Ordinal)],
                 ScheduleError = lags.ScheduleError(end),
+                Awaited = result?.Awaited ?? [],
+                UnsealedActions = [.. governance.Unsealed(end)],
             },
         };
     }

@@ -154,7 +154,7 @@ public sealed class RunObserver : IProbe
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
-        return health.Added(run, end);
+        return health.Added(run, end, result);
     }
 }
 

@@ -155,7 +155,7 @@ internal sealed class DecisionRule
     private bool IsUntested(string set) => worlds.Any(there => there.Judged.IsUntested(set));
 
     private static bool IsCutShort(JudgedThere there, string set) =>
-        there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
+        there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
 
     /// <summary>
     /// Total seeds that would likely separate two sets; null if more seeds cannot help. Ignores rare halts, which would

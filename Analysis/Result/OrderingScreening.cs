@@ -48,7 +48,7 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
     }
 
     internal StratumCount With(StratumRisk? risk) =>
-        new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns ?? 0 };
+        new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns + risk?.UnfinishedRuns ?? 0 };
 }
 
 /// <summary>

@@ -112,7 +112,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         StratumCount? Ordinary(string set, RiskOutcome outcome) =>
             ordinary?.Arms.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } arm
                 ? new StratumCount(screening.Schedules, result.EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns)
-                { Unknown = arm.ForkedRuns }
+                { Unknown = arm.ForkedRuns + UnfinishedRuns(arm, outcome) }
                 : null;
     }
 
@@ -203,22 +203,28 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 
     /// <summary>
     /// One stratum's weighted risk of an outcome. Runs are independent within a stratum. A rare event's probability is
-    /// known, so the Clopper-Pearson interval times that weight is exact. A forked run's outcome is unknown, so each
-    /// end assumes its worst case.
+    /// known, so the Clopper-Pearson interval times that weight is exact. The outcome of a forked or unfinished run
+    /// is unknown, so each end assumes its worst case.
     /// </summary>
     private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
         (int events, int runs, double weight) = (EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns, WeightOf(sample));
         Estimate share = Proportion.Exact(events, runs);
+        int unknown = arm.ForkedRuns + UnfinishedRuns(arm, outcome);
         Estimate risk = Screening is null
             ? new Estimate(weight * share.Value, weight * share.Low,
-                weight * Proportion.Exact(events + arm.ForkedRuns, runs).High, "share", runs)
+                weight * Proportion.Exact(events + unknown, runs).High, "share", runs)
             : StratifiedShare.Part(new StratumCount(Screening.Of(sample.LostNodes!).Schedules, events, runs)
-            { Unknown = arm.ForkedRuns }, Screening.Schedules, Screening.Strata.Count);
+            { Unknown = unknown }, Screening.Schedules, Screening.Strata.Count);
         return new StratumRisk(
             arm.Name, arm.Set, sample.Stratum!.Value, outcome, events, runs, weight, IntervalOf(risk))
-        { LostNodes = sample.LostNodes, ForkedRuns = arm.ForkedRuns };
+        { LostNodes = sample.LostNodes, ForkedRuns = arm.ForkedRuns, UnfinishedRuns = unknown - arm.ForkedRuns };
     }
+
+    private static int UnfinishedRuns(DivergenceArm arm, RiskOutcome outcome) =>
+        outcome is RiskOutcome.Divergence or RiskOutcome.AttributedDivergence
+            ? arm.Counted.Count(run => run is { HasDiverged: false, Unobserved.Count: > 0 })
+            : 0;
 
     private int EventsOf(DivergenceArm arm, RiskOutcome outcome) => outcome switch
     {
@@ -258,6 +264,9 @@ public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, R
     public int? OrdinaryEvents { get; init; }
 
     internal int ForkedRuns { get; init; }
+
+    /// <summary>Runs without the outcome that ended before a node returned that could still have caused it.</summary>
+    internal int UnfinishedRuns { get; init; }
 }
 
 /// <summary>The runs of one stratum. Their rates are conditional on the stratum, not rates over all upgrades.</summary>

@@ -53,6 +53,13 @@ public enum ProblemKind
 
     /// <summary>Nodes detected a divergence in a scenario without an upgrade.</summary>
     Divergence,
+
+    /// <summary>The run ended while nodes were offline, loading or catching up, and due back.</summary>
+    NodesDueBack,
+
+    /// <summary>A governance transaction was not sealed before the run ended, or a fault began after the window.
+    /// </summary>
+    ActionTooLate,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>
@@ -97,7 +104,8 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     public double? Max { get; init; }
 
     /// <summary>
-    /// The value that misses an <c>expect</c> entry by most, or an overloaded stage's load; null if not measured.
+    /// The value that misses an <c>expect</c> entry by most, an overloaded stage's load, or the <c>duration</c> in
+    /// seconds that observes the nodes that are due back; null if not measured.
     /// </summary>
     public double? Value { get; init; }
 
@@ -117,6 +125,12 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
 
     /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
     internal Measures.RunKey? Example { get; init; }
+
+    /// <summary>The nodes that were due back, summed over runs; null for other problems.</summary>
+    internal int? Nodes { get; init; }
+
+    /// <summary>Whether some of those nodes could still have diverged.</summary>
+    internal bool Censors { get; init; }
 
     /// <summary>For an expectation on symptoms, those of the runs that miss it.</summary>
     internal IReadOnlyList<Comparison.SharedSymptom> Symptoms { get; init; } = [];

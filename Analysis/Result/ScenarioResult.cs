@@ -119,6 +119,10 @@ public sealed record ScenarioResult
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
+    /// <summary>Each set's value of each key in which the sets differ; null if there is no such key.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? SetValues { get; init; }
+
     /// <summary>The base case (<c>calm</c>) and the conditions.</summary>
     public IReadOnlyList<string> Conditions { get; init; } = [JudgedThere.Calm];
 
@@ -287,6 +291,9 @@ public sealed record ScenarioResult
 
     /// <summary>A sentence on the assumptions that set a study's rates; null without a study.</summary>
     internal string? Premise { get; init; }
+
+    /// <summary>The operators who alone can cost the quorum, where some operators are late.</summary>
+    internal IReadOnlyList<LargeOperators> LargeOperators { get; init; } = [];
 
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];

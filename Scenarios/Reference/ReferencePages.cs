@@ -97,6 +97,13 @@ internal sealed class KeysPage
     private readonly Dictionary<Field, string> told = [];
     private readonly HashSet<Shape> written = [];
 
+    /// <summary>The default of a key in a study, and that of a study's key in other scenarios.</summary>
+    private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
+        .Select(one => (one.Path, Text: $"in a study, {one.InStudy}"))
+        .Concat(StudyDefaults.All.Where(one => one.StudyPath is not null)
+            .Select(one => (Path: one.StudyPath!, Text: $"outside a study, {one.Otherwise}")))
+        .ToDictionary(one => KeyPath.FieldAt(ScenarioFormat.Section, one.Path)!, one => one.Text);
+
     public static string Text()
     {
         KeysPage keys = new();
@@ -194,6 +201,8 @@ internal sealed class KeysPage
             { IsOfStudy: true, Names: [.. { Length: > 0 } names, _] })
             meaning += $" Short name in a study's sweep: {string.Join(" or ", names)}.";
         bool isRequired = field.IsRequired && usual.Length == 0;
+        if (otherDefaults.TryGetValue(field, out string? other))
+            usual = usual.Length == 0 ? other : $"{usual}; {other}";
         return [isRequired ? $"**`{field.Key}`**" : $"`{field.Key}`", Value(field.Shape), usual, meaning];
     }
 

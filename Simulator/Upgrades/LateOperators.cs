@@ -43,6 +43,11 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
     /// <summary>Whether a node's operator will still be absent at a time, as far as is known.</summary>
     public bool IsAbsent(int node, SimTime at) => IsAbsent(node) && at < returnsAt;
 
+    /// <summary>When a late operator returns to a node that has exited; null for other nodes, or if that is unknown.
+    /// </summary>
+    public SimTime? ReturnTo(int node) =>
+        IsAbsent(node) && exits.ContainsKey(node) && returnsAt != SimTime.Never ? returnsAt : null;
+
     public void Begin()
     {
         if (late is not { Nodes.Members.Length: > 0 }) return;

@@ -21,6 +21,9 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, Luck luck)
     public Launch? Begin(int node, Image image, SimTime now) =>
         Of(node, image) is null ? launches[node] = new Launch(image, now + TimeOf(node, image)) : null;
 
+    /// <summary>When a node's launched process comes up; null if none is starting up.</summary>
+    public SimTime? ReadyAt(int node) => launches[node]?.Ready;
+
     /// <summary>Whether a launch is still in progress.</summary>
     public bool IsCurrent(int node, Launch launch) => launches[node] == launch;
 

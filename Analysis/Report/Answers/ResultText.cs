@@ -15,11 +15,12 @@ public static class ResultText
         ScenarioResult labelled = labels.Labelled();
         Statement statement =
             Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled, isShort), isShort);
+        SetDescriptions sets = new(result);
         return statement with
         {
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
-            Tables = new SetDescriptions(result).Noted(statement.Tables),
+            Tables = statement.Tables.Count == 0 ? [] : [.. sets.Noted(statement.Tables), .. sets.Differences()],
         };
     }
 

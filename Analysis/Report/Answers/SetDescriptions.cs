@@ -9,6 +9,9 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>A legend has room for this many letters of a description.</summary>
     private const int MostInLegend = 40;
 
+    /// <summary>More sets than this are the rows of a table.</summary>
+    private const int MostColumns = 4;
+
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
         .SelectMany(one => result.Arms.Where(arm => arm.Set.Equals(one.Key, StringComparison.Ordinal))
             .SelectMany(arm => new[] { arm.Label, arm.Series })
@@ -18,6 +21,27 @@ internal sealed class SetDescriptions(ScenarioResult result)
                     select arm.Name)
             .Prepend(one.Key), (one, name) => (name, one.Value))
         .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+
+    /// <summary>The values in which each set differs from others, in one line. A swept set's label has them already.
+    /// </summary>
+    public IReadOnlyDictionary<string, string>? Values => result.SetValues?.Where(set => Swept(set.Key) is null)
+        .ToDictionary(set => set.Key, set => string.Join(", ", set.Value.Select(key =>
+            $"{key.Key[(key.Key.LastIndexOf('.') + 1)..]} {key.Value}")), StringComparer.Ordinal);
+
+    /// <summary>The table of the values in which the sets differ; none without any.</summary>
+    public IEnumerable<SummaryTable> Differences()
+    {
+        const string Title = "Values in which the sets differ";
+        if (result.SetValues is not { } all) yield break;
+        string[] sets = [.. result.Sets.Where(all.ContainsKey)], keys = [.. all.Values.First().Keys];
+        if (sets.Length == 0) yield break;
+        yield return sets.Length > MostColumns && sets.Length > keys.Length
+            ? Table(sets, keys, (set, key) => all[set][key])
+            : Table(keys, sets, (key, set) => all[set][key]);
+
+        static SummaryTable Table(string[] rows, string[] columns, Func<string, string, string> cell) => new(Title,
+            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(one => cell(row, one))])], []);
+    }
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
     public string? Of(string label) => ByName.GetValueOrDefault(NameIn(label));

@@ -29,6 +29,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 
+    /// <summary>The operators that a finding on large operators is about.</summary>
+    public LargeOperators? Large { get; init; }
+
     /// <summary>An affected run that has no measurement.</summary>
     public RunKey? Unmeasured { get; init; }
 

@@ -90,12 +90,20 @@ public static class FindingCatalogue
             _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
             + "restarts](../divergence-study.md#the-procedure) can halt sealing."),
+        new("large-operator", Warning, OperatorFindings.Of, OperatorFindings.Say,
+            "Operators are [late](../divergence-study.md#what-operators-do), and one (the `cause`) has so much "
+            + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
+            + "operator, and `runs` counts the runs that did."),
         new("missed-expectation", Warning, ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
             + "condition are not checked."),
-        new("early-end", Warning, ProblemFindings.EarlyEnds, text => text.InRuns("The simulation ended too early"),
-            "A run used up its epochs before its `duration`, or ended before a fault began. Runs without the fault "
-            + "are not compared with runs that had it."),
+        new("early-end", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
+            "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
+            + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
+            + "causes leave the exit code alone. With `nodes-due-back`, `count` nodes [had not "
+            + "returned](../divergence.md#nodes-that-are-due-back), and `value` is the `duration` in seconds that "
+            + "observes them. With `action-too-late`, a governance transaction was not yet sealed, or a fault began "
+            + "after a study's window."),
         new("not-robust", Warning, ProblemFindings.Reversals, text => text.Each(),
             "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
             + "a verdict."),

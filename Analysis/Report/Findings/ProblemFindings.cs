@@ -57,18 +57,6 @@ internal static class ProblemFindings
             Detail = $"The expectation {limit.Text} was missed {FindingText.Runs(result, one)} ({worst}).",
         };
 
-    public static IEnumerable<Occurrence> EarlyEnds(ScenarioResult result) =>
-        from problem in result.Problems
-        where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached
-        let one = Of(problem)
-        select one with
-        {
-            Evidence = one.Evidence with { Cause = DivergenceText.NameOf(problem.Kind) },
-            Detail = problem.Kind is ProblemKind.EpochsUsedUp
-                ? "the epochs were used up before the duration; write longer epochs"
-                : $"a fault never began: {one.Detail}",
-        };
-
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
         Where(result, ProblemKind.VerdictReversed).Select(Of).Select(one => one with
         {

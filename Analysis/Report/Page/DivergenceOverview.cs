@@ -63,7 +63,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "") + basis, startsWithName: !isLone)
         {
             Set = arm.Set,
-            Tone = (role.Nodes.Events, unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated) switch
+            Tone = (role.Nodes.Events, unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated
+                + arm.Unobserved) switch
             {
                 ( > 0, _) => Tone.Bad,
                 (_, 0) => Tone.Good,

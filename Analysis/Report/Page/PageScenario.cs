@@ -61,6 +61,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
+    /// <inheritdoc cref="SetDescriptions.Values"/>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, string>? Values { get; init; }
+
     /// <summary>The labels of a sweep's sets; null without a sweep.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, SweepLabel>? Labels { get; init; }
@@ -111,6 +115,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
                 ? DivergenceList.Of(divergence)
                 : null,
             Descriptions = result.Descriptions is null ? null : new SetDescriptions(result).ByName,
+            Values = new SetDescriptions(result).Values,
             Labels = SweepLabels.All(result),
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };

@@ -46,12 +46,14 @@ const labelsIn = plot => [plot.querySelector('svg')?.dataset.subject,
     .map(one => one.textContent)].join('\n');
 
 /**
- * The descriptions of the sets that some labels name but do not describe.
+ * The descriptions of the sets that some labels name but do not describe. A set without one gets its values.
  * @param {string} labels
  * @param {Scenario[]} scenarios With several, as in a check, the labels must name the scenario too.
  * @returns {SetNote[]}
  */
-const setNotes = (labels, scenarios) => scenarios.flatMap(({ name: scenario, descriptions = {}, labels: swept }) => {
+const setNotes = (labels, scenarios) => scenarios.flatMap(of => {
+  const { name: scenario, labels: swept } = of;
+  const descriptions = { ...of.values, ...of.descriptions };
   if (scenarios.length > 1 && !hasName(labels, scenario)) return [];
   const lines = new Set(labels.split('\n').map(line => line.split(/ \(|@/)[0]));
   const bare = Object.values(swept ?? {}).filter(one => lines.has(one.values) && !hasName(labels, one.factors));

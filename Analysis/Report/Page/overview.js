@@ -219,7 +219,7 @@ const showFile = (scenarios, check) => {
   showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
     news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
   if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
-  const none = { ...scenarios[0], pictures: [], details: null, against: null, descriptions: {} };
+  const none = { ...scenarios[0], pictures: [], details: null, against: null, descriptions: {}, values: {} };
   const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
   showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
     title: 'Scenarios', hint: '', isBare: true,

@@ -20,6 +20,7 @@
  * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
  * @property {string[]} sets
  * @property {Record<string, string>} [descriptions] By set.
+ * @property {Record<string, string>} [values] By set, the values in which the sets differ.
  * @property {Record<string, { whole: string, values: string, factors: string }>} [labels] By swept set.
  * @property {{ file: string, options: string, seeds?: string }} repeat
  * @property {Panel[]} pictures

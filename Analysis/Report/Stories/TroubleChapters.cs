@@ -19,12 +19,26 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
 
     public string Headline => string.Join(' ', Outcomes()
-        .DefaultIfEmpty(run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged.")
+        .DefaultIfEmpty(Harmless)
         .Concat(Disruptions.Where(IsPlanned).Take(IsHalted ? 0 : 1)
             .Select(pause => $"Sealing paused for {Length(pause)} at the activation.")));
 
     /// <inheritdoc cref="RunStory.View"/>
     public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At));
+
+    /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
+    /// only the nodes that went offline in the last minute.</summary>
+    private string Harmless
+    {
+        get
+        {
+            if (run.Upgrade is not { End: var end }) return "The run did not halt.";
+            int open = UnobservedNode.Of(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
+                .Count(node => node.MayDiverge);
+            return open == 0 ? "The run did not halt, and no node diverged."
+                : $"The run did not halt, but ended before the return of {Count(open, "node")} that could diverge.";
+        }
+    }
 
     private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 

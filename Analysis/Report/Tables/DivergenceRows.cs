@@ -43,13 +43,13 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     {
         int nodes = arm.Of(Role)!.Nodes.Total / arm.Runs;
         Frequency own = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
-        // In a run that was cut short, any node that had not diverged might still have, in a case of any kind.
+        // A censored node might still have diverged, in a case of any kind.
         (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
         return own.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
 
         int Diverged(CountedRun run) => run.FirstDivergences(Role).Count(one => Kinds.Contains(one.Case.Kind));
 
-        int Undecided(CountedRun run) => run.IsCutShort ? nodes - run.DivergedNodes(Role) : 0;
+        int Undecided(CountedRun run) => run.OfNodes(Role, nodes, one => one.DivergedInWindow).Censored;
     }
 }
 

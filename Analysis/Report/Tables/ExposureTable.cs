@@ -50,11 +50,11 @@ internal sealed class ExposureTable(ScenarioResult result)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
         string least = Least(own.Diverged.Bound is not Bound.None);
-        foreach ((CaseKind kind, KindRate risk, int nodes) in own.Kinds)
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
             string share = $"{Least(risk.Censored > 0)}{DivergenceTable.Percent(risk.Diverged.Rate!.Value)}%";
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes),
-                own.IsSplit ? PerUpgrade(risk.Diverged.Total) : "",
+                own.IsSplit ? PerUpgrade(starts) : "",
                 own.IsSplit ? $"{share} = {DivergenceTable.Counts(risk.Diverged)}" : share);
         }
 

@@ -234,6 +234,8 @@ internal sealed class ArmText(ScenarioResult result)
     {
         var decision when IsCensored(decision) && CompressionText.Hidden(result, MainMetric(result)) is not null =>
             "More seeds cannot decide this. Use 'time-compression: 1'.",
+        var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
+            $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
         var decision when IsCensored(decision) =>
             "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),

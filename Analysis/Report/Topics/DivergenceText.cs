@@ -34,9 +34,16 @@ public static class DivergenceText
     public static string Answer(DivergenceResult result)
     {
         DivergenceArm[] counted = [.. result.Arms.Where(arm => arm.Runs > 0)];
-        DivergenceArm[] clean = [.. counted.Where(arm => arm.RunsWithDivergence.Events == 0)];
+        DivergenceArm[] open = [.. counted.Where(arm => arm is { RunsWithDivergence.Events: 0, Unobserved: > 0 })];
+        DivergenceArm[] clean = [.. counted.Where(arm => arm is { RunsWithDivergence.Events: 0, Unobserved: 0 })];
         DivergenceArm[] diverged = [.. counted.Where(arm => arm.RunsWithDivergence.Events > 0)];
         if (counted.Length == 0) return "No run can be counted.";
+        if (diverged.Length == 0 && open.Length > 0)
+        {
+            return $"It is unknown whether nodes diverge{Under(result, open)}: "
+                + $"{Count(open.Sum(arm => arm.Unobserved), "node")} had not returned by the end.";
+        }
+
         string none = "No node diverged" + (clean.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
             : clean.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
         if (diverged.Length == 0 && result.Arms is [var sole]
@@ -50,8 +57,7 @@ public static class DivergenceText
         if (diverged.Length == 0 && lucky.Length > 0)
         {
             return $"{none}, but {Count(lucky.Sum(UpgradeFindings.Unharmed), "node")} ran the wrong rules"
-                + (result.Arms.Count == 1 ? "" : " under " + (lucky.Length > 2 ? Arms(result, lucky.Length)
-                    : Joined(lucky.Select(Qualified), "and"))) + " and could have.";
+                + $"{Under(result, lucky)} and could have.";
         }
 
         if (diverged.Length == 0)
@@ -92,6 +98,7 @@ public static class DivergenceText
 
         string first = clean.Length == 0 ? "" : $"{none} under " + Joined(clean.Select(arm =>
             Qualified(arm) + (lucky.Contains(arm) ? " (by chance)" : "")), "or") + ". ";
+        if (open.Length > 0) first += $"Divergence is unknown{Under(result, open)}. ";
         DivergenceArm worst = diverged.MaxBy(arm =>
             (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
         string ofWorst = $"Worst: {Qualified(worst)}, with {Share(worst, Leading(result, worst), isNamed: true)}"
@@ -100,10 +107,14 @@ public static class DivergenceText
         [
             first + Clauses(result, diverged, hasCauses: true),
             first + Clauses(result, diverged, hasCauses: false),
-            .. clean.Length > 0 ? [first + ofWorst] : (string[])[],
+            .. first.Length > 0 ? [first + ofWorst] : (string[])[],
             Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. {ofWorst}"),
         ]);
     }
+
+    /// <summary>Names or counts some arms; empty if the result has only one.</summary>
+    private static string Under(DivergenceResult result, DivergenceArm[] arms) => result.Arms.Count == 1 ? ""
+        : " under " + (arms.Length > 2 ? Arms(result, arms.Length) : Joined(arms.Select(Qualified), "and"));
 
     /// <summary>
     /// Says whether the upgrade activated, and whether joining or other nodes on the old version stopped. Null if it

@@ -113,9 +113,12 @@ public static class RareCauseText
         .Select(DivergenceText.Qualified).FirstOrDefault(strategy);
 
     internal static string SizeOf(RareCauseResult result, StratumRisk risk) =>
-        risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
-        : result.IsTruncated ? "unknown"
-        : $"below {Chance(risk.Risk.High!.Value)}";
+        (risk.Events, result.IsTruncated || risk.UnfinishedRuns > 0) switch
+        {
+            ( > 0, var isBound) => (isBound ? "at least " : "") + Chance(risk.Risk.Value),
+            (_, true) => "unknown",
+            _ => $"below {Chance(risk.Risk.High!.Value)}",
+        };
 
     /// <summary>The denominator in which a stratum's risks are given, as in "per 1,000 upgrades".</summary>
     internal static double Per(RareCauseResult result, Stratum stratum)
@@ -149,7 +152,7 @@ public static class RareCauseText
         }
 
         StratumRisk[] clean = [.. result.Risks.Where(risk =>
-            risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0 })];
+            risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0, UnfinishedRuns: 0 })];
         if (clean.MaxBy(risk => risk.Risk.High) is { } widest)
         {
             yield return $"Under {Joined(clean.Select(risk => risk.Strategy), "and")}, no node diverged in "

@@ -101,7 +101,9 @@ internal sealed class SweepText(ScenarioResult result)
         {
             if (Ends(line)?.Difference?.Censoring is not (null or Bound.None))
             {
-                string hides = CompressionText.Hidden(result, metric) is null ? "halts hide" : "time compression hides";
+                string hides = CompressionText.Hidden(result, metric) is not null ? "time compression hides"
+                    : UnfinishedFindings.Censors(result) ? "the end of the runs hides"
+                    : "halts hide";
                 return $"Under {line[0].Series}, {hides} how {Called} {(isPlural ? "depend" : "depends")} on "
                     + $"{Factor}; the table has lower bounds.";
             }

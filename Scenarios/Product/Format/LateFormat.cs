@@ -4,16 +4,20 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
+/// <summary>The selector of the late operators' nodes.</summary>
+internal sealed record LateSelector(WrittenChoice Choice, YamlNode Written);
+
 /// <summary>The late operators of a study.</summary>
-/// <param name="Share">Their share, in millionths.</param>
+/// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
 /// <param name="By">How long after the activation they act.</param>
-internal sealed record StudyLate(Place At, long Share, SimDuration By);
+internal sealed record StudyLate(Place At, long Share, SimDuration By, LateSelector? Of = null);
 
 /// <summary>The late operators of an <c>upgrade</c>, before a seed has chosen them.</summary>
-/// <param name="Share">Their share, in millionths.</param>
+/// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
 /// <param name="Roles">The roles whose nodes are concerned.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenLate(Place At, long Share, IReadOnlyList<Role> Roles, Lateness Plan);
+internal sealed record WrittenLate(
+    Place At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Of = null);
 
 /// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to.</summary>
 internal static class LateFormat
@@ -32,6 +36,11 @@ internal static class LateFormat
         + "share of each role.", "25%")
     { Alias = Name, Label = "Late operators", Stops = "none 5..50/5%" };
 
+    private static readonly Field<LateSelector> Of = new("of", Applies.Always,
+        new MappedShape<WrittenChoice, LateSelector>(
+            ChoiceFormat.Replaced, (choice, node) => new LateSelector(choice, node)),
+        "Instead of 'share': the nodes whose operators are late, such as { operator: big }. Only these nodes wait.");
+
     private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", "24h")
     {
         Alias = "late-by",
@@ -44,8 +53,8 @@ internal static class LateFormat
 
     public static readonly Field<StudyLate?> InStudy = new(Name, Applies.Always,
             StudyFormat.OrNone("{ share: 25%, by: 1d }",
-            new Section<StudyLate?>("the late operators of a study", [Share, By],
-                at => ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at)) : null), Meant),
+            new Section<StudyLate?>("the late operators of a study", [Share, Of, By], BuildInStudy, Share, Of)
+            { IsChoiceOptional = true }, Meant),
         "Operators who do nothing until some time after the activation; under rolling and when-ready, after the "
         + $"rollout's end. {Meaning}", Field.None)
     { NoEstimateIf = late => late is not null };
@@ -66,8 +75,9 @@ internal static class LateFormat
 
     public static readonly Field<WrittenLate?> Key = new(Name, Applies.Always,
             StudyFormat.OrNone("{ share: 25%, by: 10m }",
-            new Section<WrittenLate?>("the late operators", [Share, Roles, By, After, AfterHeight, AfterView], Build),
-            Meant),
+            new Section<WrittenLate?>("the late operators", [Share, Of, Roles, By, After, AfterHeight, AfterView],
+                Build, Share, Of)
+            { IsChoiceOptional = true }, Meant),
         $"Operators who do nothing until 'by' has passed. {Meaning} Entries of 'mistakes' still take place.",
         Field.None);
 
@@ -84,7 +94,8 @@ internal static class LateFormat
             ActivationPoint.Time => (After, change.Time),
             _ => ((Field)After, (object)rolloutEnd),
         };
-        return Yaml.Mapping((Share.Key, Scalars.Percent.TextOf(late.Share)),
+        return Yaml.Mapping((Share.Key, late.Of is null ? Scalars.Percent.TextOf(late.Share) : null),
+            (Of.Key, late.Of?.Written),
             (Roles.Key, roles.Length < NodesFormat.Roles.Count ? Yaml.List(roles.Select(NodesFormat.NameOf)) : null),
             (By.Key, late.By), (key.Key, value));
     }
@@ -100,6 +111,9 @@ internal static class LateFormat
 
     private static SimDuration DelayOf(Values at) => at.Or(By, SimDuration.FromSeconds(86_400));
 
+    private static StudyLate? BuildInStudy(Values at) =>
+        ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at), at.Or(Of, null!)) : null;
+
     private static WrittenLate? Build(Values at)
     {
         if (Array.FindAll<Field>([After, AfterHeight, AfterView], at.Has) is [var one, var other, ..])
@@ -110,6 +124,6 @@ internal static class LateFormat
                 After = SimTime.Zero + at.Or(After, SimDuration.Zero),
                 AfterHeight = at.Has(AfterHeight) ? new Height((ulong)at.Get(AfterHeight)) : null,
                 AfterView = at.Has(AfterView) ? new View((ulong)at.Get(AfterView)) : null,
-            });
+            }, at.Or(Of, null!));
     }
 }

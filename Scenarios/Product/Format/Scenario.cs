@@ -54,6 +54,9 @@ public sealed record Scenario
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.Descriptions"/>
     internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.SetValues"/>
+    internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
+
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.Premise"/>
     internal string? Premise { get; init; }
 

@@ -1,4 +1,6 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Faults;
+using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
@@ -12,21 +14,78 @@ internal static class LateSelection
     public static bool HasOperators(IEnumerable<NodeSpec> nodes) =>
         nodes.Any(node => node.TwinOf is null && !node.Operator.Equals(node.Name, StringComparison.Ordinal));
 
+    /// <summary>Whether a node's operator can be late.</summary>
+    public static bool IsCandidate(WrittenLate late, NodeSpec node) =>
+        node is { FirstEpoch: 0, TwinOf: null } && late.Roles.Contains(node.Role);
+
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
     /// <param name="luck">Null to take the first by name.</param>
-    public static NodeSet Of(WrittenLate late, IReadOnlyList<NodeSpec> nodes, Luck? luck)
+    public static NodeSet Of(WrittenLate late, IReadOnlyList<NodeSpec> nodes, Luck? luck) => new(nodes.Count,
+        Pools(late, nodes).SelectMany(operators => operators
+            .OrderBy(own => luck?.For("late operators").Draw(Mix64.OfText(own.Key)))
+            .ThenBy(own => own.Key, StringComparer.Ordinal)
+            .Take(Drawn(late, operators.Length)).SelectMany(own => own)));
+
+    /// <summary>For each set with late operators, those of whom each alone can cost the quorum.</summary>
+    public static IEnumerable<LargeOperators> Large(IEnumerable<PlannedRun> runs) =>
+        runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name, StringComparer.Ordinal)
+            .Select(set => Large([.. set])).OfType<LargeOperators>();
+
+    private static LargeOperators? Large(PlannedRun[] runs)
+    {
+        (WrittenLate late, IReadOnlyList<NodeSpec> nodes) = (runs[0].Met.Upgrade!.Late!, runs[0].Spec.Nodes);
+        if (!late.Roles.Contains(Role.Consensus)) return null;
+        (string Name, double Share)[] large = [.. CostingQuorum(nodes, _ => true)];
+        if (large.Length == 0) return null;
+        PlannedRun[] hit =
+            [.. runs.Where(run => CostingQuorum(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
+        double? chance = late.Of switch
+        {
+            null => ChanceOfAny(late, nodes, large.Length),
+            { Choice.IsDrawn: false } => hit.Length > 0 ? 1 : 0,
+            _ => null,
+        };
+        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.World, large, chance, hit.Length, runs.Length)
+        {
+            Example = hit.FirstOrDefault()?.Key,
+        };
+    }
+
+    /// <summary>The operators without whose absent nodes the first epoch's committee has no quorum.</summary>
+    private static IEnumerable<(string Name, double Share)> CostingQuorum(
+        IReadOnlyList<NodeSpec> nodes, Func<int, bool> isAbsent)
+    {
+        (int Index, NodeSpec Item)[] committee =
+            [.. nodes.Index().Where(node => node.Item is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null })];
+        ulong total = WeightOf(committee);
+        return from own in committee.GroupBy(node => node.Item.Operator, StringComparer.Ordinal)
+               let absent = WeightOf(own.Where(node => isAbsent(node.Index)))
+               where total - absent < Quorum.ToCertify(total)
+               orderby absent descending
+               select (own.Key, (double)absent / total);
+
+        static ulong WeightOf(IEnumerable<(int Index, NodeSpec Item)> some) =>
+            some.Aggregate(0UL, (sum, node) => sum + node.Item.Weight);
+    }
+
+    /// <summary>The chance that a draw without replacement has any of some operators of consensus nodes.</summary>
+    private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int some)
+    {
+        int all = Pools(late, nodes).First(pool => pool.Any(own => own.Any(node => nodes[node].Role is Role.Consensus)))
+            .Length;
+        int drawn = Drawn(late, all);
+        return 1 - Enumerable.Range(0, some)
+            .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));
+    }
+
+    /// <summary>The groups of operators from which the share is drawn, each operator with its nodes.</summary>
+    private static IEnumerable<IGrouping<string, int>[]> Pools(WrittenLate late, IReadOnlyList<NodeSpec> nodes)
     {
         bool hasOperators = HasOperators(nodes);
-        return new NodeSet(nodes.Count, Enumerable.Range(0, nodes.Count)
-            .Where(node => nodes[node] is { FirstEpoch: 0, TwinOf: null } && late.Roles.Contains(nodes[node].Role))
-            .GroupBy(node => hasOperators ? default : nodes[node].Role).SelectMany(Late));
-
-        IEnumerable<int> Late(IEnumerable<int> pool)
-        {
-            IGrouping<string, int>[] operators = [.. pool.GroupBy(node => nodes[node].Operator, StringComparer.Ordinal)
-                .OrderBy(own => luck?.For("late operators").Draw(Mix64.OfText(own.Key)))
-                .ThenBy(own => own.Key, StringComparer.Ordinal)];
-            return operators.Take((int)(operators.Length * late.Share / StudyFormat.Everything)).SelectMany(own => own);
-        }
+        return Enumerable.Range(0, nodes.Count).Where(node => IsCandidate(late, nodes[node]))
+            .GroupBy(node => hasOperators ? default : nodes[node].Role)
+            .Select(pool => pool.GroupBy(node => nodes[node].Operator, StringComparer.Ordinal).ToArray());
     }
+
+    private static int Drawn(WrittenLate late, int operators) => (int)(operators * late.Share / StudyFormat.Everything);
 }

@@ -53,6 +53,12 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <summary>Draws the nodes of late operators.</summary>
     internal NodeSet Late(WrittenLate late)
     {
+        if (late.Of is { Choice: var choice })
+        {
+            return Of(choice, "choice of nodes: late operators", node => LateSelection.IsCandidate(late, node),
+                " that can be late: a member of the first epoch, in a role that gets the release");
+        }
+
         IsDrawn = true;
         return LateSelection.Of(late, nodes, luck);
     }

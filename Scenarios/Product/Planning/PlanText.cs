@@ -79,7 +79,7 @@ public static class PlanText
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         if (scenario.Chances.TextOf(scenario.Condition) is { } chance) to.Write($"  chance: {chance}\n");
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario))
-            .Concat(Analysis.Report.JoinerText.Lines(scenario.Joiners))
+            .Concat(Analysis.Report.JoinerText.Lines(scenario.Joiners)).Concat(LargeOperators(runs))
             .Concat(StudyEstimates.Of(scenario).Lines(runs.Select(run => run.Set.Name))))
             to.Write(Line($"  {sentence}"));
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
@@ -89,6 +89,9 @@ public static class PlanText
         if (scenario.Map is { Text: var map })
             to.Write(Line($"  map: {map.X.Levels.Count} × {map.Y.Levels.Count} cells, {map.Outcome.Text}"));
     }
+
+    private static string[] LargeOperators(IReadOnlyList<PlannedRun> runs) =>
+        LateSelection.Large(runs).ToArray() is [_, ..] sets ? [Analysis.Report.OperatorFindings.Sentences(sets)] : [];
 
     private static string NodesOf(Scenario scenario) => scenario.Sets.Any(set => set.Population is not null)
         ? $"{scenario.Profile}, nodes by set"

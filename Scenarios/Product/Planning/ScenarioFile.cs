@@ -231,6 +231,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Tags = text.Tags,
             Descriptions =
                 text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
+            DifferingValues = new(() => SetValues.Of(text, written, world)),
             Profile = profile.Name,
             Nodes = nodes,
             NodesAt = world.PlaceOf(WorldFormat.Nodes),

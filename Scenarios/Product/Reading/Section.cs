@@ -26,6 +26,9 @@ public sealed class Section<T>(
     /// </summary>
     internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
 
+    /// <summary>Whether a complete section may have none of the mutually exclusive keys.</summary>
+    internal bool IsChoiceOptional { get; init; }
+
     public override JsonObject Schema(bool isPartial)
     {
         JsonObject properties = [];
@@ -48,7 +51,8 @@ public sealed class Section<T>(
         };
         if (required.Count > 0 && !isPartial) whole["required"] = required;
         if (either.Count > 0 && !isPartial) whole["allOf"] = either;
-        if (exactlyOne.Count > 0) whole[isPartial ? "anyOf" : "oneOf"] = Choices(isPartial);
+        bool mayLackChoice = isPartial || IsChoiceOptional;
+        if (exactlyOne.Count > 0) whole[mayLackChoice ? "anyOf" : "oneOf"] = Choices(mayLackChoice);
         return whole;
     }
 
@@ -141,7 +145,7 @@ public sealed class Section<T>(
 
     private void RefuseNoChoice(YamlMapping mapping)
     {
-        if (exactlyOne.Count > 0 && Chosen(mapping) is null)
+        if (exactlyOne.Count > 0 && Chosen(mapping) is null && !IsChoiceOptional)
             throw mapping.At.Error($"{expected} needs one of {Names(exactlyOne)}");
     }
 

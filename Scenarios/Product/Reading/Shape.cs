@@ -83,6 +83,9 @@ public abstract class Shape
     {
         string said = $"expected {Expected}, found {node.Found}";
         if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{said}; {advice}");
+        // One of several items is no correction if another is not allowed: the user may mean a word for them all.
+        if (node is YamlList { Items: [_, _, ..] items } && items.Any(Takes) && !items.All(Takes))
+            return node.At.Error($"{said}; allowed: {Allowed}");
         string[] meant =
         [
             .. Guesses(node).Where(Takes).Select(guess => Pointed(guess).InOneLine).OfType<string>()

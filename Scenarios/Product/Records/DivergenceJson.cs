@@ -17,6 +17,7 @@ internal static class DivergenceJson
     private const string Phases = "phases";
     private const string Waves = "waves";
     private const string Heights = "heights";
+    private const string NextStarts = "nextStarts";
 
     /// <summary>
     /// The JSON array length for a <c>DivergenceCase</c> whose node neither used the wrong rules nor diverged.
@@ -47,6 +48,7 @@ internal static class DivergenceJson
         Time(log.GetProperty(Fallback)))
     {
         WrongSealAt = Time(log.GetProperty(WrongSeal)),
+        NextStarts = [.. Rows(log, NextStarts).Select(pair => WithState(Case([.. pair[0].EnumerateArray()]), pair[1]))],
         Performance = log.TryGetProperty(Performance, out JsonElement bins)
             ? [.. bins.EnumerateArray().Chunk(5).Select(bin => new PerformanceBin(
                 bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), Time(bin[4])!.Value))]
@@ -72,11 +74,13 @@ internal static class DivergenceJson
     }
 
     /// <summary>
-    /// Adds the optional members <c>states</c> and <c>performance</c>. Records of 0.2.0 have no states.
+    /// Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>. Records of 0.2.0 have none.
     /// </summary>
     private static JsonObject WithOptional(DivergenceLog of, JsonObject log)
     {
         if (of.Cases.Any(one => one.Group is not null)) log[States] = new JsonArray([.. of.Cases.Select(State)]);
+        if (of.NextStarts.Count > 0)
+            log[NextStarts] = new JsonArray([.. of.NextStarts.Select(one => new JsonArray(Row(one), State(one)))]);
         if (of.Performance is { } bins)
             log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
                 [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);

@@ -10,7 +10,7 @@ internal static class HealthJson
 {
     private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
-        Drift = "drift", Error = "scheduleError";
+        Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns";
 
     public static JsonObject? Of(Health? health)
     {
@@ -29,6 +29,9 @@ internal static class HealthJson
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
+            (Awaited, Rows(health.Awaited, one =>
+                new JsonArray(one.Node, one.Since.Nanoseconds, one.Cause.ToString(), one.Start.Nanoseconds))),
+            (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
         ];
         return new JsonObject(members.Where(one => one.Value is not null)
             .Select(one => KeyValuePair.Create(one.Name, one.Value)));
@@ -48,7 +51,7 @@ internal static class HealthJson
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = List(Stalls, StallOf),
             Waits = List(Waits, row => new OperatorWait(Named<Progression>(row[0]), Named<WaitKind>(row[1]),
-                Named<WaitEffect>(row[2]), new SimTime(row[3].GetInt64()), new SimTime(row[4].GetInt64()))),
+                Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
             Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
@@ -56,6 +59,9 @@ internal static class HealthJson
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
             Drift = Member(Drift)?.GetDouble(),
             ScheduleError = Member(Error)?.GetDouble(),
+            Awaited = List(Awaited, row =>
+                new AwaitedNode(row[0].GetInt32(), Time(row[1]), Named<StopCause>(row[2]), Time(row[3]))),
+            UnsealedActions = List(Actions, Time),
         };
 
         JsonElement? Member(string name) => health.TryGetProperty(name, out JsonElement value) ? value : null;
@@ -76,11 +82,13 @@ internal static class HealthJson
     ]);
 
     private static Stall StallOf(JsonElement row) =>
-        new(Named<Progression>(row[0]), new SimTime(row[1].GetInt64()), Duration(row[2]), row[3].GetBoolean())
+        new(Named<Progression>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
         {
             Planned = row.GetArrayLength() == 4 ? null
                 : new PauseBudget(Named<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
         };
+
+    private static SimTime Time(JsonElement value) => new(value.GetInt64());
 
     private static SimDuration Duration(JsonElement value) => new(value.GetInt64());
 

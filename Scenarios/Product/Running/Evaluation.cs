@@ -48,6 +48,8 @@ internal static class Evaluation
         {
             Question = frame.Question,
             Descriptions = frame.Descriptions,
+            SetValues = frame.SetValues,
+            LargeOperators = frame.LargeOperators,
             Premise = frame.Premise,
             Levels = frame.Levels,
             FaultPeriods = frame.FaultPeriods,
@@ -160,6 +162,8 @@ internal static class Evaluation
             Scenario = scenario.Name,
             Question = scenario.Question,
             Descriptions = scenario.Descriptions,
+            SetValues = scenario.DifferingValues?.Value,
+            LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Runs.Select(run => run.Run)))],
             Premise = scenario.Premise,
             Levels = [.. (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, Levels: arm.Factors))
                 : PageReport.LevelsOf(on)).SelectMany(one => one.Levels, (one, level) => (one.Set, level))],

@@ -119,7 +119,7 @@ internal static class ProblemSearch
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
-            .. OfGossip(records), .. OfDivergence(records),
+            .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
             .. OverloadSearch.Of(records, arms),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
@@ -255,7 +255,7 @@ internal static class ProblemSearch
     /// <summary>
     /// The key by which problems are grouped: the set's name, or null in a map or grid, which has too many cells.
     /// </summary>
-    private static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
+    public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 

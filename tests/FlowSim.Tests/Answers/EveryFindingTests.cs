@@ -36,6 +36,7 @@ public sealed partial class EveryFindingTests
                 new ShareRisk(share, new(share, Statistic.Share, 10) { Low = 0, High = 1 }, null))],
         }),
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
+        ["large-operator"] = () => Plain() with { LargeOperators = [new("a", null, [("big", 0.4)], 0.1, 0, 10)] },
         ["not-robust"] = () => With(ProblemKind.VerdictReversed),
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),

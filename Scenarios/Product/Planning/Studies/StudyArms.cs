@@ -37,7 +37,7 @@ internal static class StudyArms
                let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
-               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, strategy)
+               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, variant.World, strategy)
                    : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
         ];
         RunLimits.RefuseArms(arms.Length, hasOrderings: false, text.Study!.At);
@@ -82,9 +82,14 @@ internal static class StudyArms
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
-    private static StudyArm Cell(WrittenStudy study, StrategySetup strategy) => new(
-        $"{strategy.Name}+all+{GridStudy.LabelOf(study.Change.ChunksAffected / 1e6)}", strategy.Name,
-        strategy.Name);
+    /// <summary>The arm under the name that the grid gives its cell: by the share of chunks in the images' rules.
+    /// </summary>
+    private static StudyArm Cell(WrittenStudy study, StudyWorld world, StrategySetup strategy)
+    {
+        bool hasRules = study.ShipsRules || world.Outdated.Count > 0;
+        double share = hasRules ? study.Change.ChunksAffected / 1e6 : 0;
+        return new StudyArm($"{strategy.Name}+all+{GridStudy.LabelOf(share)}", strategy.Name, strategy.Name);
+    }
 
     private static StudyArm Arm(WrittenSet set, StrategySetup strategy, string[] series)
     {

@@ -64,8 +64,9 @@ internal static class StudyText
             : "";
         string?[] clauses =
         [
-            Clause("{0} of chunks change", one => Share(one.Change.ChunksAffected)),
-            Clause("{0} system chunks change", one => one.Change.ChangesSystemChunk ? "all" : null),
+            Clause("{0} of chunks change", one => Share(one.ChangedChunks)),
+            Clause("{0} system chunks change",
+                one => one is { ChangesResults: true, Change.ChangesSystemChunk: true } ? "all" : null),
             .. StudyBugs.Premises(variants),
             perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
             .. StudyOutages.Premises(all),
@@ -79,6 +80,7 @@ internal static class StudyText
             Clause("hcu's verifiers restart within {0}", one => one.TimesVerifiers
                 ? Interval(one.Procedure.Restarts.Before + one.Procedure.Restarts.After)
                 : null, [.. all.Where(one => one.Strategies.Contains(StrategySetup.Hcu))]),
+            StudyDefaults.Premise(variants),
         ];
         return $"Assumed: {string.Join("; ", clauses.OfType<string>())}.{StudyBugs.Canaries(variants)}";
 
@@ -90,6 +92,10 @@ internal static class StudyText
                     + (values.Any(one => one is null) ? " in some runs" : "");
         }
     }
+
+    /// <summary>The assumptions of a study whose release changes only consensus rules; null for none.</summary>
+    public static string? PremiseOfRules(IReadOnlyList<StudyVariant> variants) =>
+        StudyDefaults.Premise(variants) is { } times ? $"Assumed: {times}." : null;
 
     /// <summary>Says that consensus nodes do not upgrade during a DKG, where a reader could think that they do.
     /// </summary>
@@ -109,9 +115,9 @@ internal static class StudyText
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
         yield return $"The {(study.Change.IsPatch ? "patch " : "")}release changes "
-            + (study.Change.ChangesSystemChunk
+            + (study is { ChangesResults: true, Change.ChangesSystemChunk: true }
                 ? $"every system chunk and {Share(study.Change.ChunksAffected)} of the others"
-                : $"{Share(study.Change.ChunksAffected)} of chunks")
+                : $"{Share(study.ChangedChunks)} of chunks")
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
                 ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
                     + (real.Period.LastBugHeight is null ? "" : " in the window")
@@ -178,7 +184,7 @@ internal static class StudyText
             study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution)
             : Span(constant - world.StartUp);
         yield return $"Downtime {TimeOf("downtime", world.Downtime)}, "
-            + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
+            + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}, {StudyDefaults.LedgerOf(world)}.";
     }
 
     /// <summary>Describes the rollout's roles, phase, late operators and waits, where they are set.</summary>
@@ -201,13 +207,12 @@ internal static class StudyText
                 + $"{Span(StudySchedule.Seconds(real.Clock.Real(switchover)))}.";
         }
 
-        if (rollout.Late is { } late)
-        {
-            yield return (LateSelection.HasOperators(real.World.Nodes) ? $"{Share(late.Share)} of the operators"
-                    : $"The operators of {Share(late.Share)} of each role's nodes")
-                + $", rounded down, do nothing until {Interval(late.By)} after the activation, or without a planned "
-                + "one, after the rollout.";
-        }
+        if (rollout.Late is not { } late) yield break;
+        string who = late.Of is { } selector ? $"The operators of the nodes {FlowText.Inner(selector.Written)}"
+            : LateSelection.HasOperators(real.World.Nodes) ? $"{Share(late.Share)} of the operators, rounded down,"
+            : $"The operators of {Share(late.Share)} of each role's nodes, rounded down,";
+        yield return $"{who} do nothing until {Interval(late.By)} after the activation, or without a planned one, "
+            + "after the rollout.";
     }
 
     private static IEnumerable<string> Recovery(RealStudy real)

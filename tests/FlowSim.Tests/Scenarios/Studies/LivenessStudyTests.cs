@@ -78,7 +78,7 @@ public sealed class LivenessStudyTests
     {
         Measurement run = new(default, [new("halted", 1), new("next-epoch-missed", 0), new("finalization-stall", 0)],
             new DurationHistogram(), new ViewSeries(1, []));
-        Assert.That(HaltCensoring.ValuesOf(run).Select(value => value.Bound),
+        Assert.That(CensoredValues.ValuesOf(run).Select(value => value.Bound),
             Is.EqualTo([Bound.None, Bound.None, Bound.AtLeast]));
     }
 

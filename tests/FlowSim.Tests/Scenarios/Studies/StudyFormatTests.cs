@@ -129,7 +129,7 @@ public sealed class StudyFormatTests
             + "On average a node restarts every 30 min and is "
             + "restored every 1 h. Backups are 1 min to 6 min old, but no older than the run. 5 nodes join, with a 50% "
             + "chance of the old image.\n  Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. "
-            + "Activation: height or view 413, planned for 331 s.").And.Contain("Downtime 10 s, swap delay 20 s."));
+            + "Activation: height or view 413, planned for 331 s.").And.Contain("Downtime 10 s, swap delay 20 s,"));
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 

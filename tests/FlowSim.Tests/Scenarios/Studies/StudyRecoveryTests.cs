@@ -93,7 +93,7 @@ public sealed class StudyRecoveryTests
         Measurement measured = WindowValues.Of(
             new RunbookWorld(run).Measured, run.Spec, run.Scenario.DivergenceWindow!, null);
         Assert.That(measured["halted"], Is.EqualTo(1));
-        Assert.That(HaltCensoring.ValuesOf(measured), Is.EqualTo(measured.Values));
+        Assert.That(CensoredValues.ValuesOf(measured), Is.EqualTo(measured.Values));
         // The alert, the diagnosis, the response and the restart, then a few seconds to verify and to seal.
         Assert.That(measured["outage-time"], Is.InRange(60 + 90 + 20 + 10, 60 + 90 + 20 + 10 + 40));
     }

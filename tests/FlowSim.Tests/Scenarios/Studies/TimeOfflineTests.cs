@@ -76,8 +76,8 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay);
         Assert.That(Warnings(runs), Is.Empty);
-        Assert.That(runs[0].Scenario.Premise, Does.EndWith("offline for 1 min to 24 h: 1 execution node, once, until "
-            + "the activation; under hcu, a node that missed the height returns with the new image."));
+        Assert.That(runs[0].Scenario.Premise, Does.Contain("offline for 1 min to 24 h: 1 execution node, once, until "
+            + "the activation; under hcu, a node that missed the height returns with the new image;"));
     }
 
     [Test]

@@ -5,10 +5,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Finds the values of an upgrade run that a halt censored, and their worst case.</summary>
-/// <remarks>Censoring is derived from a run's metrics, so it also applies to baseline files, which store plain values.
-/// </remarks>
-internal static class HaltCensoring
+/// <summary>Finds the values of an upgrade run that a halt or an unobserved node censored, and their worst case.
+/// </summary>
+/// <remarks>A halt's censoring is derived from a run's metrics, so it also applies to baseline files, which store plain
+/// values.</remarks>
+internal static class CensoredValues
 {
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
         .Concat(ExposureMetrics.Counts)
@@ -30,11 +31,13 @@ internal static class HaltCensoring
     public static bool IsHalted(Measurement run) =>
         run[WindowMetrics.Halted.Name] > 0 && !RecoveryMetrics.HasRecovered(run);
 
-    /// <summary>A run's values, with those that a halt censored marked as bounds.</summary>
+    /// <summary>A run's values, with the censored ones marked as bounds.</summary>
     public static IEnumerable<MetricValue> ValuesOf(Measurement run)
     {
-        IEnumerable<MetricValue> values = run.Counts is null ? run.Values : run.Values.Select(value =>
-            RatioOfSums.IsCensored(run, value.Name) ? value with { Bound = Bound.AtLeast } : value);
+        IEnumerable<MetricValue> values = run is { Counts: null, Unobserved: null } ? run.Values : run.Values.Select(
+            value => RatioOfSums.IsCensored(run, value.Name) || run.Unobserved?.ContainsKey(value.Name) is true
+                ? value with { Bound = Bound.AtLeast }
+                : value);
         if (!IsHalted(run)) return values;
         bool isHaltedAtEnd = run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is Bound.AtLeast;
         return values.Select(value => value.Bound is Bound.None ? value with { Bound = BoundOf(value) } : value);
@@ -55,6 +58,8 @@ internal static class HaltCensoring
     public static double AtWorst(Measurement run, string metric, Bounded value)
     {
         if (value.Bound is Bound.None || !OfWindow.TryGetValue(metric, out MetricDefinition? known)) return value.Value;
+        if (run.Unobserved?.GetValueOrDefault(metric) is > 0 and var part)
+            return known.Unit is "share" ? Math.Min(1, value.Value + part) : value.Value + part;
         double? worst = known switch
         {
             { Unit: "share" } => 1,

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>An event rate, such as diverged restarts among all restarts, or halted runs among all runs.</summary>
+/// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
+public sealed record Frequency(int Events, int Total, Estimate? Rate)
+{
+    /// <summary>
+    /// The number of nodes or runs in which the event had not occurred when their observation ended. If nonzero, the
+    /// rate is a lower bound.
+    /// </summary>
+    internal int Censored { get; init; }
+
+    /// <summary>The rate as reports give it, with an upper limit that allows for the censored cases.</summary>
+    internal Estimate? Shown => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
+
+    private double? WorstHigh { get; init; }
+
+    /// <summary>Computes the pooled rate over runs.</summary>
+    /// <param name="runs">Each run's numerator and denominator.</param>
+    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
+    internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
+        Of([.. runs.Select((run, i) =>
+            new RateCount(run.Events, run.Cases, halted?[i] is true ? run.Cases - run.Events : 0))]);
+
+    /// <summary>Computes the pooled rate over runs, with their censored parts.</summary>
+    internal static Frequency Of(RateCount[] runs) =>
+        new Frequency(runs.Sum(run => run.Events), runs.Sum(run => run.Total),
+            ClusteredRate.Of([.. runs.Select(run => (run.Events, run.Total))]))
+        {
+            Censored = runs.Sum(run => run.Censored),
+        }.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
+
+    /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
+    internal Frequency AtWorst((int Events, int Cases)[] runs) =>
+        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Of(runs)!.High };
+
+    /// <summary>The share of runs with an event.</summary>
+    /// <param name="runs">Whether each run has it.</param>
+    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
+    public static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
+        Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))], halted);
+}

@@ -1,0 +1,137 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A node that was due back when its run ended: it was offline, loaded its state, or was still executing the
+/// old blocks that it had missed.</summary>
+/// <param name="Case">The case that its return has opened or will open; null for none, or if that is not stored.
+/// </param>
+internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, DivergenceCase? Case)
+{
+    /// <summary>Whether the end of the run censors its divergence: it went offline before the window closed, has not
+    /// diverged, and could.</summary>
+    public bool MayDiverge { get; private init; }
+
+    /// <summary>The unobserved nodes of a run. Restarts that began after the window are left out, unless they are
+    /// faults of the scenario.</summary>
+    /// <param name="window">In simulated time; null for a run without an upgrade.</param>
+    public static UnobservedNode[] Of(Measurement run, RunSpec plan, SimTime end, DivergenceWindow? window)
+    {
+        IEnumerable<AwaitedNode> absences = [.. HeldByFaults(plan, end), .. run.Health?.Awaited ?? []];
+        return
+        [
+            .. from absence in absences.Concat(Replaying(run, plan)).DistinctBy(one => one.Node)
+               let node = plan.Nodes[absence.Node]
+               let start = ReturnOf(run, node, absence, end)
+               let isInWindow = window is not null
+                   && (absence.Since <= window.LastEntry || LeftAgainTooSoon(run, plan, window, start))
+               where window is null || isInWindow || absence.Cause is StopCause.Fault
+               select new UnobservedNode(node, absence, start)
+               {
+                   MayDiverge = isInWindow && CouldDiverge(run, plan, window!, absence.Node, start),
+               },
+        ];
+    }
+
+    /// <summary>Whether a node returned late from an absence in the window, and left again before it caught up.
+    /// </summary>
+    private static bool LeftAgainTooSoon(Measurement run, RunSpec plan, DivergenceWindow window, DivergenceCase? next)
+    {
+        if (next is null) return false;
+        bool isBehind = window.LastHeight is { } last ? next.StateHeight < last : next.Group?.IsStateOld is true;
+        return isBehind && run.Divergence!.Cases.Any(one => IsOf(one.Node, next.Node) && one.BeganAt > window.LastEntry
+            && Absences.IsAwaited(run, plan, window, one, one.ObservedAt ?? one.BeganAt));
+    }
+
+    /// <summary>The nodes that a crash or pause with an end keeps offline, unless another one has no end.</summary>
+    private static IEnumerable<AwaitedNode> HeldByFaults(RunSpec plan, SimTime end) =>
+        from fault in plan.NodeFaults
+        where fault.Effect.KeepsAway && fault.During.From < end && fault.During.Until >= end
+        from node in fault.Nodes.Members.ToArray()
+        group fault.During by node into held
+        let until = held.Max(during => during.Until)
+        where until != SimTime.Never
+        select new AwaitedNode(held.Key, held.Min(during => during.From), StopCause.Fault, until);
+
+    /// <summary>The execution nodes that run the new image on old blocks at the end, without having diverged.</summary>
+    private static IEnumerable<AwaitedNode> Replaying(Measurement run, RunSpec plan)
+    {
+        if (run.Divergence is not { } log || ExposureRule.Of(plan) is not { EndsByItself: true } rule) yield break;
+        foreach (DivergenceCase start in log.Cases.Where(one =>
+            one is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Exposes(one)))
+        {
+            bool isRunning = run.Starts.Any(one => IsOf(one.Node, start.Node) && one.EndedBy is null);
+            if (isRunning && Absences.Before(run, start) is var (since, cause))
+                yield return new AwaitedNode(Absences.IndexOf(plan, start), since, cause, start.BeganAt);
+        }
+    }
+
+    private static DivergenceCase? ReturnOf(Measurement run, NodeSpec node, AwaitedNode absence, SimTime end)
+    {
+        if (run.Divergence is not { } log) return null;
+        if (absence.Start < end)
+            return log.Cases.LastOrDefault(one => IsOf(one.Node, node.Name) && one.BeganAt == absence.Start);
+        return log.NextStarts.FirstOrDefault(one => IsOf(one.Node, node.Name)) is { } next
+            ? next with { BeganAt = absence.Start }
+            : null;
+    }
+
+    private static bool CouldDiverge(
+        Measurement run, RunSpec plan, DivergenceWindow window, int node, DivergenceCase? start)
+    {
+        if (run.Divergence is not { } log || !CanDiverge(plan, plan.Nodes[node].Role)) return false;
+        if (log.Cases.Any(one => one.Divergence is not null && IsOf(one.Node, plan.Nodes[node].Name))) return false;
+        bool losesDisk =
+            plan.NodeFaults.Any(one => one.Effect.Loses is DiskLoss.Everything && one.Nodes.Contains(node));
+        if (start is null || losesDisk) return true;
+        bool hasOnlyNewBlocks = start.Group is { IsImageNew: true, IsStateOld: false };
+        return !(start.StateHeight >= window.LastHeight) && !(hasOnlyNewBlocks && ExposureRule.Of(plan).EndsByItself);
+    }
+
+    private static bool CanDiverge(RunSpec plan, Role role) => plan.MayDisputeLeaders || role switch
+    {
+        Role.Execution or Role.Verification => StructuralZeros.Of([plan], role, null, null) is null,
+        Role.Access => plan.Pipeline?.Workload.ScriptsPerMillion > 0
+            && StructuralZeros.Of([plan], Role.Execution, null, null) is not StructuralZero.SameRules,
+        _ => false,
+    };
+
+    private static bool IsOf(string node, string other) => node.Equals(other, StringComparison.Ordinal);
+}
+
+/// <summary>Relates a node's start to the time offline that it ended.</summary>
+internal static class Absences
+{
+    /// <summary>When and why a case's node last went offline before it; null if the node was never offline.</summary>
+    public static (SimTime Since, StopCause Cause)? Before(Measurement run, DivergenceCase start)
+    {
+        ProcessStart[] own = [.. run.Starts.Where(one => one.Node.Equals(start.Node, StringComparison.Ordinal))];
+        double began = start.BeganAt.TotalSeconds;
+        if (own.LastOrDefault(one => one.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
+            return (new SimTime((long)Math.Round(previous.EndedAtSeconds * SimDuration.NanosecondsPerSecond)), cause);
+        // Only a fault delays a node's first start.
+        return own is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;
+    }
+
+    /// <summary>Whether a start counts in a window however late it comes, as the node went offline before that closed.
+    /// </summary>
+    /// <remarks>That holds for the return from a fault or an outage. A window with a last height also counts any other
+    /// absence that is longer than the follow-up. An ordinary restart belongs to the period in which the node is back.
+    /// </remarks>
+    /// <param name="worksAt">When the node processed a block again, or at the earliest will.</param>
+    public static bool IsAwaited(
+        Measurement run, RunSpec plan, DivergenceWindow window, DivergenceCase start, SimTime worksAt)
+    {
+        if (!start.Kind.Traits().IsStart || start.StateHeight >= window.LastHeight) return false;
+        if (Before(run, start) is not var (since, cause) || since > window.LastEntry) return false;
+        if (cause is StopCause.Fault or StopCause.Outage) return true;
+        if (worksAt - since <= DivergenceWindow.FollowUp) return false;
+        return window.LastHeight is not null || (cause is StopCause.Crash && plan.Outages is { } outages
+            && outages.Nodes.Contains(IndexOf(plan, start)) && start.BeganAt - since >= outages.Lasting);
+    }
+
+    public static int IndexOf(RunSpec plan, DivergenceCase one) =>
+        plan.Nodes.Index().First(node => node.Item.Name.Equals(one.Node, StringComparison.Ordinal)).Index;
+}

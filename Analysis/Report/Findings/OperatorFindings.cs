@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The finding on operators who alone can cost the quorum. The plan prints the same sentences.</summary>
+internal static class OperatorFindings
+{
+    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+        from one in result.LargeOperators
+        let set = result.Arms.FirstOrDefault(arm => Same(arm.Set, one.Set))?.Label ?? one.Set
+        select new Occurrence(new FindingScope(set, one.Condition),
+            new FindingEvidence(one.Runs, one.OfRuns) { Value = one.Chance, Cause = one.All[0].Name })
+        {
+            IsIn = run => run.Key == one.Example,
+            Large = one,
+        };
+
+    public static string Say(FindingText text) => Sentences([.. text.All.Select(one => one.Large!)]);
+
+    /// <summary>Names the operators, and says how often they are late in some sets.</summary>
+    public static string Sentences(IReadOnlyList<LargeOperators> sets)
+    {
+        (string Name, double Share)[] all =
+            [.. sets.SelectMany(set => set.All).DistinctBy(one => one.Name, StringComparer.Ordinal)];
+        string names = Joined(all.Select(one => $"'{one.Name}' ({Percent(one.Share)} of the consensus weight)"), "and");
+        string first = all[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
+            ? all[0].Name
+            : Quote.Yaml(all[0].Name);
+        string who = all.Length == 1 ? "it" : "one of them";
+        double[] chances = [.. sets.Select(set => set.Chance).OfType<double>().Distinct().Order()];
+        (int runs, int ofRuns) = (sets.Sum(set => set.Runs), sets.Sum(set => set.OfRuns));
+        string seen = Invariant($"{runs} of {Count(ofRuns, "run")}");
+        string draw = chances is [] or [0] or [1] ? $"{Digits.Capitalized(who)} is late in {seen}"
+            : $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}";
+        return (all.Length == 1 ? $"Operator {names} alone" : $"Each of the operators {names} alone")
+            + $" can cost the quorum. {draw}"
+            + (runs == ofRuns ? "." : $"; to test that, write 'of: {{ operator: {first} }}' under 'late'.");
+    }
+
+    private static string Range(double[] chances) =>
+        chances.Length == 1 ? Percent(chances[0]) : $"{Percent(chances[0])} to {Percent(chances[^1])}";
+
+    private static string Percent(double share) => Invariant($"{100 * share:0.#}%");
+}

@@ -1,0 +1,72 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds the values in which a scenario's sets differ, including those that a set only inherits.</summary>
+internal static class SetValues
+{
+    /// <summary>Of a larger sweep, only the sets at its first combination are listed. Their names give the rest.
+    /// </summary>
+    private const int MostSets = 50;
+
+    /// <summary>Each set's value of each key that is not the same in all; null if there is no such key.</summary>
+    /// <param name="sets">The sets as written, under the names that they have in the results.</param>
+    public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Of(
+        WrittenScenario text, IReadOnlyList<WrittenSet> sets, WorldLayers world)
+    {
+        if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
+        YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();
+        YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
+            .Aggregate(world.Inherited, (all, key) => all.With(key, source.Find(key)));
+        if (sets.Count > MostSets)
+        {
+            IReadOnlyList<YamlEntry> first = sets.First(set => set.Levels.Count > 0 || set == sets[^1]).Levels;
+            sets = [.. sets.Where(set => set.Levels.Count == 0 || set.Levels.SequenceEqual(first))];
+        }
+
+        YamlMapping[] own = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
+        YamlMapping[] merged = [.. own.Select(keys => Overrides.Merged(inherited, keys))];
+        string[] written = [.. own.SelectMany(keys => Leaves(keys, "")).Distinct(StringComparer.Ordinal)];
+        (string Path, string[] Values)[] differing =
+        [
+            .. from path in written
+               where !written.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal))
+               let values = merged.Select(keys => ValueAt(keys, path)).ToArray()
+               where values.Distinct(StringComparer.Ordinal).Skip(1).Any()
+               select (path, values),
+        ];
+        if (differing.Length == 0) return null;
+        return sets.Index().ToDictionary(set => set.Item.Name, IReadOnlyDictionary<string, string> (set) =>
+            differing.ToDictionary(key => key.Path, key => key.Values[set.Index], StringComparer.Ordinal),
+            StringComparer.Ordinal);
+    }
+
+    private static IEnumerable<string> Leaves(YamlMapping keys, string above) => keys.Entries
+        .Where(entry => !entry.Value.SaysNothing).SelectMany(entry =>
+            entry.Value is YamlMapping { Entries.Count: > 0 } inner && !IsOneValue(above + entry.Key.Text)
+                ? Leaves(inner, $"{above}{entry.Key.Text}.")
+                : [above + entry.Key.Text]);
+
+    /// <summary>Whether a mapping is one value, such as a distribution or a node selector.</summary>
+    private static bool IsOneValue(string path) => KeyPath.FieldAt(SetFormat.Section, path) is { } field
+        && (field.Key is "of" || field.Shape is Shape<Quantiles>);
+
+    /// <summary>The written value, or the word that turns its section on or off, or else the default.</summary>
+    private static string ValueAt(YamlMapping keys, string path)
+    {
+        string[] steps = path.Split('.');
+        YamlNode? node = keys;
+        for (int depth = 1; depth <= steps.Length; depth++)
+        {
+            Field? field = KeyPath.FieldAt(SetFormat.Section, string.Join('.', steps[..depth]));
+            node = (node as YamlMapping)?.Find(steps[depth - 1]) is { SaysNothing: false } value ? value : null;
+            if (node is null && field?.Default is { } usual && (depth == steps.Length || usual is Field.None))
+                return usual;
+            if (node is YamlScalar word && depth < steps.Length && !Nearest.IsSame(word.Text, field?.OnWord ?? ""))
+                return word.Text;
+        }
+
+        return node is null ? "default" : ScenarioException.OneLine(FlowText.Inner(node));
+    }
+}

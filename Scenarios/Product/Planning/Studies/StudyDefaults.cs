@@ -1,0 +1,124 @@
+using FlowSim.Executing;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A key whose default in an upgrade study differs from its default in other scenarios.</summary>
+/// <param name="Path">The key in the expanded scenario.</param>
+/// <param name="InStudy">The study's default.</param>
+/// <param name="Otherwise">The other default, unless the profile has one.</param>
+internal sealed record StudyDefault(string Path, string InStudy, string Otherwise)
+{
+    /// <summary>The study's own key for it; null if a study takes <see cref="Path"/>, or no key.</summary>
+    public string? StudyPath { get; init; }
+}
+
+/// <summary>The defaults that an upgrade study changes, for the plan, the answer and the key reference.</summary>
+internal static class StudyDefaults
+{
+    private const string Fitted = "fitted to the schedule", Required = "required";
+
+    public static readonly IReadOnlyList<StudyDefault> All =
+    [
+        new("upgrade.operators.downtime", "10s", "median 2m") { StudyPath = "upgrade-study.operators.downtime" },
+        new("upgrade.operators.swap-delay", "20s", "median 5m") { StudyPath = "upgrade-study.operators.swap-delay" },
+        new("upgrade.strategy.verifiers", "like-execution", "by-operator") { StudyPath = "upgrade-study.verifiers" },
+        new("pipeline.switches.ledger", "service", "in-process"),
+        new("pipeline.workload.rate", "0.5", Required),
+        new("pipeline.clusters", "at most one per four collection nodes", Required),
+        new("network.broadcast", "gossip", "direct"),
+        new("epoch.views", Fitted, Required),
+        new("protocol.staking-views", Fitted, Required),
+        new("protocol.dkg-phase-views", "as short as a DKG allows", Required),
+        new("protocol.safety-threshold", "20", "1000"),
+        new("protocol.extension-views", "100", "100000"),
+        new("protocol.join-poll-interval", "2s", "1m"),
+        new("protocol.governance.freeze-period", "10", "1000"),
+        new("upgrade.operators.quiet-dkg", "true with restarts or restores, except in 'phase: dkg'", "false"),
+        new("upgrade.affected-chunks", "by-height", "by-block"),
+        new("may-halt", "true", "false"),
+    ];
+
+    /// <summary>A sentence with each default that a study changes, and that its file leaves alone; none without any.
+    /// </summary>
+    /// <param name="expanded">The scenario that the study expands to.</param>
+    public static IEnumerable<string> Changed(WrittenScenario text, Profile profile, YamlMapping expanded)
+    {
+        YamlNode[] layers =
+            [expanded, .. KeyPath.Values(expanded, "sets").Concat(KeyPath.Values(expanded, "grid.strategies"))];
+        string[] changed =
+        [
+            .. from one in All
+               where !IsWritten(text, one.StudyPath ?? one.Path)
+               let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, one.Path)))
+               where planned.Length > 0
+               let usual = Texts(KeyPath.Values(profile.World, one.Path)).FirstOrDefault(one.Otherwise)
+               // Time compression scales a study's own keys in the expansion.
+               let values = one.StudyPath is null ? planned.Except([usual], StringComparer.Ordinal) : [one.InStudy]
+               where values.Any()
+               select $"{NameOf(one)} {Range([.. values])}" + (usual is Required ? "" : $" ({usual})"),
+        ];
+        if (changed.Length > 0)
+            yield return $"Defaults that a study changes, with the usual ones in parentheses: "
+                + $"{string.Join(", ", changed)}.";
+    }
+
+    /// <summary>The operators' times and the ledger, as far as they bear on any arm; null if none does.</summary>
+    /// <param name="variants">The study's sets under all its conditions, in real time.</param>
+    public static string? Premise(IReadOnlyList<StudyVariant> variants)
+    {
+        string?[] clauses =
+        [
+            Clause("downtime", Restarts, operators => operators.Downtime),
+            Clause("swap delay", AwaitsOperators, operators => operators.SwapDelay),
+            Ledger([.. variants.Where(one => StartsExecutors(one.Study))]),
+        ];
+        return clauses.Any(one => one is not null) ? string.Join(", ", clauses.OfType<string>()) : null;
+
+        string? Clause(string name, Func<WrittenStudy, bool> applies, Func<OperatorSpec, Quantiles> time)
+        {
+            Quantiles[] all = [.. variants.Select(one => one.Study).Where(applies)
+                .Select(study => time(OperatorFormat.Section.Read(study.Operators).Spec))];
+            if (all.Length == 0) return null;
+            bool varies = all.Any(one => one.Value(0) != one.Value(ulong.MaxValue));
+            string[] medians = [.. all.Select(one => Math.Round(one.Value(1UL << 63) / 1e9, varies ? 0 : 3)).Distinct()
+                .Order().Select(seconds => StudyText.Interval(SimDuration.FromMilliseconds((long)(seconds * 1e3))))];
+            return $"{(varies ? "median " : "")}{name} {Range(medians)}";
+        }
+    }
+
+    public static string LedgerOf(StudyWorld world) =>
+        world.PipelineSpec.Execution.Ledger is LedgerPlace.InProcess ? "in-process ledger" : "ledger service";
+
+    private static string? Ledger(StudyVariant[] variants) => variants.Length == 0 ? null
+        : string.Join(" or ", variants.Select(one => LedgerOf(one.World)).Distinct(StringComparer.Ordinal));
+
+    private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
+        || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null, Change.Bug: null };
+
+    /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
+    private static bool AwaitsOperators(WrittenStudy study) =>
+        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
+
+    private static bool StartsExecutors(WrittenStudy study) =>
+        study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
+
+    private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()
+        || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());
+
+    /// <summary>The key, with its section if it means little without.</summary>
+    private static string NameOf(StudyDefault one) =>
+        one.Path.Split('.') is [.., var section, ("views" or "rate") and var key] ? $"{section}.{key}"
+            : one.Path.Split('.')[^1];
+
+    private static string[] Texts(IEnumerable<YamlNode> values) =>
+        [.. values.Select(FlowText.Inner).Distinct(StringComparer.Ordinal)];
+
+    private static string Range(string[] values)
+    {
+        if (values.All(value => value.All(char.IsAsciiDigit))) values = [.. values.OrderBy(long.Parse)];
+        return values.Length > 2 ? $"{values[0]} to {values[^1]}" : string.Join(" or ", values);
+    }
+}

@@ -1,0 +1,138 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Executing;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Finds what a scenario's runs ended too early to observe: returning nodes, and late actions. None of these
+/// problems affects the exit code.</summary>
+/// <param name="divergence">The divergence result that covers the runs; null for none.</param>
+internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? divergence)
+{
+    /// <summary>The draw that gives a distribution's 99th percentile.</summary>
+    private const ulong Slow = ulong.MaxValue / 100 * 99;
+
+    private const ulong Median = 1UL << 63;
+
+    private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
+
+    private Scenario Scenario => records.Scenario;
+
+    /// <summary>The divergence window in simulated time.</summary>
+    private DivergenceWindow Window => field ??= Scenario.DivergenceWindow
+        ?? (divergence is { Compression: null } ? divergence.Window
+            : PlannedWindow.Of([.. records.Runs.Select(run => run.Run)]));
+
+    public IEnumerable<ResultProblem> Problems() => records.Runs
+        .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name), StringComparer.Ordinal)
+        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, one) => one with { Set = set.Key });
+
+    private IEnumerable<ResultProblem> DueBack((PlannedRun Run, RunRecord Record)[] runs)
+    {
+        (PlannedRun Run, UnobservedNode Node)[] all = [.. runs.SelectMany(NodesOf, (run, node) => (run.Run, node))];
+        if (all.Length == 0) yield break;
+        SimDuration needed = Written(all.Max(one => ObservedBy(one.Run.Spec, one.Node)));
+        int affected = all.DistinctBy(one => one.Run.Key).Count();
+        string[] roles = [.. all.CountBy(one => one.Node.Spec.Role).OrderBy(role => role.Key)
+            .Select(role => Words.Count(role.Value, $"{NodesFormat.NameOf(role.Key)} node"))];
+        yield return new ResultProblem(ProblemKind.NodesDueBack, affected, runs.Length)
+        {
+            Example = all.MaxBy(one => one.Node.MayDiverge).Run.Key,
+            Nodes = all.Length,
+            Censors = all.Any(one => one.Node.MayDiverge),
+            Value = needed.TotalSeconds,
+            Detail = Words.List(roles) + (affected > 1 ? " in all" : ""),
+        };
+    }
+
+    private IEnumerable<UnobservedNode> NodesOf((PlannedRun Run, RunRecord Record) one)
+    {
+        (RunSpec spec, SimTime end) = (one.Run.Spec, new SimTime(one.Record.EndedAtNanoseconds));
+        if (spec.Upgrade is not null) return UnobservedNode.Of(one.Record.Measurement, spec, end, Window);
+        return UnobservedNode.Of(one.Record.Measurement, spec, end, null).Where(IsNotable);
+
+        // A fault that ends with the run is meant to last. Random outages go on however long a run is, so they matter
+        // only if most of their ends are missed.
+        bool IsNotable(UnobservedNode node) => node.Absence.Cause is StopCause.Fault
+            ? node.Absence.Start != end
+            : Length(spec, node, Median).Times(2) > end - SimTime.Zero;
+    }
+
+    /// <summary>When a node will have returned and caught up, which takes up to a quarter of its time offline.
+    /// </summary>
+    private SimTime ObservedBy(RunSpec spec, UnobservedNode node)
+    {
+        SimDuration length = Length(spec, node, Slow);
+        bool isRandom = node.Absence.Cause is StopCause.Crash or StopCause.Outage;
+        if (spec.Upgrade is not { } upgrade)
+            return isRandom ? SimTime.Zero + length.Times(2) + Minute : node.Absence.Since + length + Minute;
+
+        // In another run, a node may go offline just before the window closes.
+        SimTime since = isRandom ? SimTime.Max(Window.LastEntry, node.Absence.Since) : node.Absence.Since;
+        bool awaitsSwap = upgrade.Releases.Count > 0 && node.Case?.Group is not { IsImageNew: true };
+        SimDuration swap = !awaitsSwap ? SimDuration.Zero
+            : new SimDuration(upgrade.Operators.SwapDelay.Value(Slow)) + StartUp(spec, node.Spec.Role, Slow);
+        return SimTime.Max(Window.ObservedUntil, since + length.Times(5, 4) + swap + DivergenceWindow.FollowUp);
+    }
+
+    /// <summary>The time from a node's stop until it can process blocks again.</summary>
+    private static SimDuration Length(RunSpec spec, UnobservedNode node, ulong draw) =>
+        node.Absence.Start - node.Absence.Since + StartUp(spec, node.Spec.Role, draw);
+
+    private static SimDuration StartUp(RunSpec spec, Role role, ulong draw)
+    {
+        SimDuration launch = spec.Upgrade?.StartUpAt(draw) ?? SimDuration.Zero;
+        if (role is not Role.Execution || spec.Pipeline is not { Execution.Ledger: var ledger }) return launch;
+        return launch + new SimDuration(spec.AllProcessing.Max(work =>
+            (ledger is LedgerPlace.InProcess ? work.LoadState : work.ReachLedger).Value(draw)));
+    }
+
+    private IEnumerable<ResultProblem> TooLate((PlannedRun Run, RunRecord Record)[] runs) =>
+        from run in runs
+        from sentence in UnsealedActions(run.Run, run.Record).Concat(UncountedFaults(run.Run, run.Record)).Take(1)
+        group run.Run.Key by sentence into same
+        select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
+        {
+            Example = same.First(),
+            Detail = same.Key,
+        };
+
+    private IEnumerable<string> UnsealedActions(PlannedRun run, RunRecord record)
+    {
+        if (record.Measurement.Health?.UnsealedActions is not [_, ..] times) yield break;
+        int[] lines = [.. (run.Met.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
+            .Select(act => act.Written.At.Line).Distinct()];
+        string which = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
+        yield return $"governance's transaction{which}, sent at {PlannedLength.Format(times.Max())}, was not yet "
+            + $"sealed; write {UnfinishedFindings.Duration(Written(times.Max() + Minute).TotalSeconds)}, or send it "
+            + "earlier";
+    }
+
+    /// <summary>The faults that begin after a study's window has closed.</summary>
+    private IEnumerable<string> UncountedFaults(PlannedRun run, RunRecord record)
+    {
+        if (Scenario.Arms.Count == 0) yield break;
+        WrittenFault[] late =
+            [.. run.Met.Faults.Where(fault => fault.During.From > Window.Until && CutShort.Met(fault, record))];
+        if (late.Length == 0) yield break;
+        SimTime last = late.Max(fault => fault.During.From);
+        yield return $"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
+            + $"fault, or 'divergence-window: {StudyText.Of(Real(Window.From - SimTime.Zero))}.."
+            + $"{StudyText.Of(Written(last + SimDuration.FromSeconds(1)))}'";
+    }
+
+    /// <summary>A simulated time as the scenario would write it, rounded up to minutes.</summary>
+    private SimDuration Written(SimTime at) =>
+        Minute.Times((Real(at - SimTime.Zero).Nanoseconds + Minute.Nanoseconds - 1) / Minute.Nanoseconds);
+
+    /// <summary>A study's file gives its duration and window in real time.</summary>
+    private SimDuration Real(SimDuration simulated) =>
+        simulated.Times(records.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
+
+    private static string Number(int line) => line.ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,49 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>A node that is offline or loads its state when its run ends, and that is due to work again.</summary>
+/// <param name="Node">Its index.</param>
+/// <param name="Since">When it went offline.</param>
+/// <param name="Start">When its next process is due to start; if it is loading, when that process started.</param>
+internal sealed record AwaitedNode(int Node, SimTime Since, StopCause Cause, SimTime Start);
+
+/// <summary>Finds the nodes that a run ends too early for. It changes nothing in the run.</summary>
+/// <remarks>It leaves out the nodes that a fault holds, since the run's inputs say when they return. It also leaves out
+/// those that exited on an error, since a restart need not help them.</remarks>
+internal sealed class AwaitedNodes(RunSpec spec, Fleet fleet, Operations? operations, StartUps? startUps)
+{
+    /// <summary>Each node's last stop. A node that has never run is held down by a fault from the start.</summary>
+    private readonly (SimTime At, StopCause Cause)[] stops = new (SimTime, StopCause)[spec.Nodes.Count];
+
+    private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
+
+    public void Stopped(SimTime now, int node, StopCause cause) => stops[node] = (now, cause);
+
+    public void Started(SimTime now, int node) => starts[node] = now;
+
+    public AwaitedNode[] At(SimTime end) =>
+    [
+        .. from node in Enumerable.Range(0, stops.Length)
+           where stops[node].Cause is not StopCause.Failure
+           let start = fleet.IsUp(node) ? LoadsSince(node) : NextStart(node, end)
+           where start is not null
+           select new AwaitedNode(node, stops[node].At, stops[node].Cause, start.Value),
+    ];
+
+    private SimTime? LoadsSince(int node) =>
+        starts[node] > SimTime.Zero && fleet.CoreOf(node).Executor is { Executed: null } ? starts[node] : null;
+
+    private SimTime? NextStart(int node, SimTime end)
+    {
+        if (Orders.IsHeldDown(node, end, spec.NodeFaults)) return null;
+        SimTime? underWay = startUps?.ReadyAt(node) ?? fleet.DiskOf(node).MigratedAt;
+        if (underWay >= end) return underWay;
+        SimTime? planned = operations is null ? EndOfOutage(node) : operations.NextStartOf(node);
+        return planned >= end ? planned : null;
+    }
+
+    private SimTime? EndOfOutage(int node) =>
+        stops[node].Cause is StopCause.Crash ? stops[node].At + spec.Outages?.Lasting : null;
+}

@@ -1,0 +1,80 @@
+using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
+
+namespace FlowSim.Tests.Scenarios.Studies;
+
+/// <summary>The plan and the answer name the defaults that a study changes.</summary>
+public sealed class StudyDefaultTests
+{
+    private const string Everything = "strategies: hcu, restarts: { every: 10m }, joiners: {}";
+
+    [TestCase("strategies: hcu", "downtime 10 s, swap delay 20 s, ledger service.")]
+    [TestCase("strategies: hcu, operators: { swap-delay: 5m }", "downtime 10 s, swap delay 5 min, ledger service.")]
+    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", "; swap delay 20 s, ledger service.")]
+    [TestCase("strategies: rolling", "; downtime 10 s, ledger service.")]
+    [TestCase("strategies: rolling, rollout: { roles: [consensus] }", "; downtime 10 s.")]
+    [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }",
+        "median downtime 6 s, ledger service.")]
+    public void The_answer_assumes_those_that_bear_on_it(string study, string end) =>
+        Assert.That(Runs(study)[0].Scenario.Premise, Does.EndWith(end));
+
+    [Test]
+    public void It_gives_the_values_of_all_sets() => Assert.That(
+        Runs("strategies: hcu", "sets: [ { name: a }, { name: b, pipeline: { switches: { ledger: in-process } } } ]",
+            "sweep: { swap-delay: [1m, 20s, 5m] }")[0].Scenario.Premise,
+        Does.EndWith("swap delay 20 s to 5 min, ledger service or in-process ledger."));
+
+    [Test]
+    public void The_plan_lists_each_with_both_values_unless_the_file_sets_it()
+    {
+        Assert.That(Listed(Everything), Does.Contain("swap-delay 20s (median 5m)")
+            .And.Contain("ledger service (in-process)").And.Contain("workload.rate 0.5 (5)"));
+        Assert.That(Listed($"{Everything}, operators: {{ swap-delay: 1m }}", "pipeline: { workload: { rate: 1 } }"),
+            Does.Not.Contain("swap-delay").And.Not.Contain("rate").And.Contain("downtime"));
+    }
+
+    /// <summary>A default that the expansion gains must be added to the table.</summary>
+    [Test]
+    public void The_table_has_every_value_that_the_expansion_adds_beside_the_upgrade_itself()
+    {
+        YamlMapping expanded = Runs(Everything)[0].Scenario.Expansion!;
+        string[] added = [.. ((string[])["pipeline", "network", "protocol", "epoch", "may-halt", "upgrade"])
+            .SelectMany(key => expanded.Find(key) is { } value ? Leaves(value, key) : [])];
+        string[] asked = ["protocol.members", "upgrade.initial", "epoch.target-view-time"];
+        Assert.That(added.Where(path => !path.EndsWith("crash-every", StringComparison.Ordinal))
+            .Except(asked, StringComparer.Ordinal),
+            Is.Not.Empty.And.SubsetOf(StudyDefaults.All.Select(one => one.Path)));
+        foreach (StudyDefault one in StudyDefaults.All.Where(one => !one.InStudy.Any(char.IsWhiteSpace)))
+        {
+            IEnumerable<YamlNode> values = KeyPath.Values(expanded, "grid.strategies").Prepend(expanded)
+                .SelectMany(layer => KeyPath.Values(layer, one.Path));
+            Assert.That(values.Select(FlowText.Inner), Is.EqualTo([one.InStudy]), one.Path);
+        }
+
+        static IEnumerable<string> Leaves(YamlNode node, string path) => node is YamlMapping keys
+            ? keys.Entries.SelectMany(entry => Leaves(entry.Value, $"{path}.{entry.Key.Text}"))
+            : [path];
+    }
+
+    [Test]
+    public void Each_arm_is_a_set_whichever_roles_get_the_release(
+        [Values("consensus", "collection", "execution", "verification", "access", "[consensus, collection]")]
+        string roles,
+        [Values("change: {}", "change: { system-chunk: true }", "change: { bug: { chunks-affected: 1% } }",
+            "outdated: { execution: 1 }")] string keys)
+    {
+        Scenario scenario = Runs($"strategies: rolling, rollout: {{ roles: {roles} }}, {keys}")[0].Scenario;
+        Assert.That(scenario.Arms.Select(arm => arm.Set), Is.EqualTo(scenario.Sets.Select(set => set.Name)));
+    }
+
+    [Test]
+    public void A_release_to_consensus_nodes_changes_no_chunk()
+    {
+        ScenarioResult result =
+            Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
+        Assert.That(result.Premise, Does.StartWith("Assumed: 0% of chunks change"));
+        Assert.That(result.Answer, Does.StartWith("No node diverged"));
+    }
+
+    private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions
+        .Single(sentence => sentence.StartsWith("Defaults", StringComparison.Ordinal));
+}
