@@ -298,6 +298,9 @@ public sealed record ScenarioResult
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
+    /// <summary>The keys that the user wrote, and that take effect in no run of any set or condition.</summary>
+    internal IReadOnlyList<IdleKey> IdleKeys { get; init; } = [];
+
     /// <summary>The sets that a condition or model variant does not reach.</summary>
     internal IReadOnlyList<CancelledOverride> Cancelled { get; init; } = [];
 

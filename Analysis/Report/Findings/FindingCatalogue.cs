@@ -78,6 +78,8 @@ public static class FindingCatalogue
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
+        new(IdleKeyFindings.Code, Warning, IdleKeyFindings.Of, text => text.Each(all: true),
+            "Keys that you wrote (the `cause`) [take effect in no run](../compare-parameters.md#keys-without-effect)."),
         new("ignored-flag", Warning, StudyFindings.IgnoredFlags, text => text.Each(),
             "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
         new("estimate-contradicted", Warning, HaltRiskFindings.Contradicted, text => text.Each(),

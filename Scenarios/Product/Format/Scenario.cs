@@ -48,6 +48,9 @@ public sealed record Scenario
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
+    internal Lazy<IReadOnlyList<Analysis.Result.IdleKey>>? IdleKeys { get; init; }
+
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }
 

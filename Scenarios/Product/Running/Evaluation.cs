@@ -59,6 +59,7 @@ internal static class Evaluation
             Expectations = frame.Expectations,
             Samples = frame.Samples,
             Cancelled = frame.Cancelled,
+            IdleKeys = frame.IdleKeys,
             IgnoredFlags = frame.IgnoredFlags,
             SetsWithRules = frame.SetsWithRules,
             SetsWithLeaderOnlyFinality = frame.SetsWithLeaderOnlyFinality,
@@ -181,6 +182,7 @@ internal static class Evaluation
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
             Cancelled = [.. on.Cancelled],
+            IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
                 there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags, StringComparer.Ordinal),
                 (there, one) => $"Under '{there.Scenario.World}': {one}"))],

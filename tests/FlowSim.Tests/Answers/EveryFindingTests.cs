@@ -53,6 +53,7 @@ public sealed partial class EveryFindingTests
         }),
         ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 0, 1) }),
         ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 1, 0) }),
+        ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
         ["verifiers-stop"] = () => Upgrade(Run([]), arm => arm with { HasStoppingVerifiers = true }) is var result
             ? result with { Divergence = result.Divergence! with { PlannedActivation = At(100) } }

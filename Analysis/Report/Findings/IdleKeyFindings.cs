@@ -1,0 +1,29 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reports the keys that planning found to take effect in no run.</summary>
+internal static class IdleKeyFindings
+{
+    public const string Code = "no-effect";
+
+    /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
+    public static IEnumerable<Occurrence> Of(ScenarioResult result) => ByCause(result.IdleKeys).Select(same =>
+        new Occurrence(new FindingScope(), new FindingEvidence { Cause = string.Join(", ", Paths(same)) })
+        {
+            Detail = Sentence(same),
+        });
+
+    /// <summary>One sentence per cause, for commands that have no result.</summary>
+    public static IEnumerable<string> Sentences(IEnumerable<IdleKey> keys) => ByCause(keys).Select(Sentence);
+
+    private static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
+        keys.GroupBy(key => (key.Reason, key.Remedy), (_, same) => same.ToArray());
+
+    private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct(StringComparer.Ordinal)];
+
+    private static string Sentence(IdleKey[] same) =>
+        $"{Joined(Paths(same).Select(path => $"'{path}'"), "and")} {(Paths(same).Length > 1 ? "have" : "has")} no "
+        + $"effect, as {same[0].Reason}; {same[0].Remedy}.";
+}

@@ -1,0 +1,14 @@
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A key that the user wrote, and that takes effect in no planned run.</summary>
+/// <param name="Path">Its full path, such as <c>processing.load-state</c>, whatever name a sweep gave it.</param>
+/// <param name="Reason">A clause that follows "as". Keys with the same reason share a warning.</param>
+/// <param name="Remedy">An imperative clause.</param>
+internal sealed record IdleKey(string Path, string Reason, string Remedy)
+{
+    /// <summary>The sets or sweep cells that write it, by their names in the result.</summary>
+    public IReadOnlyList<string> Sets { get; init; } = [];
+
+    /// <summary>The conditions and model variants that write it.</summary>
+    public IReadOnlyList<string> Variants { get; init; } = [];
+}
