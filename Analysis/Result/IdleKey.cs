@@ -11,4 +11,10 @@ internal sealed record IdleKey(string Path, string Reason, string Remedy)
 
     /// <summary>The conditions and model variants that write it.</summary>
     public IReadOnlyList<string> Variants { get; init; } = [];
+
+    /// <summary>Names those writers in a sentence; null for a key of the scenario itself.</summary>
+    public string? Where { get; init; }
+
+    /// <summary>Whether it does move a study's schedule, but for all sets and conditions alike.</summary>
+    public bool IsOfSchedule { get; init; }
 }

@@ -56,6 +56,8 @@ internal static class ShardsVerb
             }
 
             PlanNotes.Tell(study.Sample, error);
+            foreach (var scenario in study.Sample.Select(run => run.Scenario).DistinctBy(one => one.IdleKeys))
+                error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
             output.Write(ShardScript.All.First(script => script.Name.Equals(wanted, StringComparison.Ordinal))
                 .Text(study));
             return ExitCode.Ok;

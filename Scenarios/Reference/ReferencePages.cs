@@ -197,6 +197,7 @@ internal sealed class KeysPage
             usual = "*profile*";
         }
 
+        if (field.Condition?.OnlyIf is { } condition) meaning += $" Takes effect only if {condition}.";
         if (InputPath.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
             { IsOfStudy: true, Names: [.. { Length: > 0 } names, _] })
             meaning += $" Short name in a study's sweep: {string.Join(" or ", names)}.";

@@ -19,11 +19,14 @@ internal static class IdleKeyFindings
     public static IEnumerable<string> Sentences(IEnumerable<IdleKey> keys) => ByCause(keys).Select(Sentence);
 
     private static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
-        keys.GroupBy(key => (key.Reason, key.Remedy), (_, same) => same.ToArray());
+        keys.GroupBy(key => (key.Reason, key.Remedy, key.IsOfSchedule), (_, same) => same.ToArray());
 
     private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct(StringComparer.Ordinal)];
 
-    private static string Sentence(IdleKey[] same) =>
-        $"{Joined(Paths(same).Select(path => $"'{path}'"), "and")} {(Paths(same).Length > 1 ? "have" : "has")} no "
-        + $"effect, as {same[0].Reason}; {same[0].Remedy}.";
+    private static string Sentence(IdleKey[] same)
+    {
+        string keys = Joined(same.Select(key => $"'{key.Path}'" + (key.Where is null ? "" : $" in {key.Where}")), "and");
+        string effect = same[0].IsOfSchedule ? "no effect beyond the schedule that all runs share" : "no effect";
+        return $"{keys} {(same.Length > 1 ? "have" : "has")} {effect}, as {same[0].Reason}; {same[0].Remedy}.";
+    }
 }

@@ -1,10 +1,97 @@
+using FlowSim.Chain;
+using FlowSim.Faults;
+using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions under which keys take effect.</summary>
+/// <summary>The conditions under which keys take effect. This part has those of consensus, the network and epochs.
+/// </summary>
+/// <remarks>A condition may be false only where its key can change neither a run nor the answer.</remarks>
 internal static partial class Applies
 {
     /// <summary>No plan rules out an effect, or planning refuses the key where it would have none.</summary>
     public static readonly KeyCondition Always = new(onlyIf: null);
+
+    /// <summary>For a flag or constant of consensus nodes, in a set or in an image.</summary>
+    public static RunCondition OnConsensusNodes => new("consensus nodes get this value",
+        "the images that consensus nodes run have another value",
+        "write it in an image that a rollout gives to consensus nodes", ReachesConsensus);
+
+    public static RunCondition WithCruiseControl => new RunCondition("cruise control is enabled",
+        "cruise control is disabled", "write 'cruise-ctl-enabled: true'", HasCruiseControl).And(OnConsensusNodes);
+
+    public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
+        "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
+        use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller") || use.Run
+            .ParametersWith(use.Image).Any(one => !one.CruiseControl.Enabled || one.Rules?.Controller is not null))
+        .And(OnConsensusNodes);
+
+    /// <summary>For a consensus rule that other roles do not follow.</summary>
+    public static RunCondition InConsensusImage => new("a consensus node runs the image that has it, if any",
+        "no consensus node gets that image", "roll the image out to consensus nodes",
+        use => RunsOn(use, Role.Consensus));
+
+    public static RunCondition WithSchedule => new("cruise control is enabled, or an epoch may end",
+        "cruise control is disabled and no epoch ends", "write 'cruise-ctl-enabled: true', or a longer 'duration'",
+        use => HasCruiseControl(use) || use.Run.MayEndEpoch || use.Spec.Protocol is not null);
+
+    public static RunCondition WithGossip => new("broadcasts use gossip", "broadcasts are direct",
+        "write 'broadcast: gossip' under 'network'", use => use.Spec.Network.Gossip is not null);
+
+    public static RunCondition WithBandwidth => new("the uplink is limited, or the size exceeds gossip's limit",
+        "the uplink is unlimited", "write a rate under 'network.uplink'",
+        use => use.Spec.Network.UplinkBitsPerSecond > 0
+            || use.AnyValue<long>(bytes => bytes > GossipSpec.MaxMessageBytes));
+
+    public static RunCondition WithUnplacedNodes => new("some node has no region in a node list",
+        "the node list gives every node a region", "change the regions in the list",
+        use => use.Run.Scenario.Inputs!.UsesPlacement);
+
+    public static RunCondition InOccupiedRegion => new("a node is in the region", "no node is in that region",
+        "place nodes there, or name a region that has some", IsOccupied)
+    { IsPerRow = true };
+
+    public static RunCondition WithBeaconKeys => new("nodes have keys to lose, which needs a 'protocol' section",
+        "nodes have no random beacon keys without a protocol state", "add a 'protocol' section",
+        use => use.Spec.Protocol is not null || use.AnyValue<DiskLoss>(lost => lost != DiskLoss.BeaconKeys));
+
+    public static RunCondition WithDkg => new("the run may reach a DKG", "the run ends before any DKG",
+        "write 'across: epoch-switchover' or 'phase: dkg' under a study's 'rollout', or else fewer 'staking-views'",
+        use => use.Run.MayHaveDkg);
+
+    public static RunCondition WithThreeAccessNodes => new RunCondition("there are three or more access nodes",
+        "there are fewer than three access nodes", "add some under 'nodes'", use => use.Run.CountOf(Role.Access) > 2)
+        .And(WithDkg);
+
+    public static RunCondition WithJoiners => new("a node joins", "no node joins during the run",
+        "write 'joiners' in a study, or else 'joins' under 'protocol.members'", use => use.Run.HasJoiners);
+
+    public static RunCondition WithEjection => new("governance ejects a node", "no node is ejected",
+        "write 'eject' under 'protocol.governance'", use => use.Spec.MayEject || use.Run.Operations.AreUnplanned);
+
+    private static bool HasCruiseControl(KeyUse use) => IsTuned(use, ParameterFormat.Enabled.Key)
+        || use.Run.ParametersWith(use.Image).Any(one => one.CruiseControl.Enabled);
+
+    private static bool IsTuned(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
+        .Any(range => range.Setting.Field.Key.Equals(key, StringComparison.Ordinal)) == true;
+
+    /// <summary>Whether a node of a role has the key: any node, or for an image's key, one with that image.</summary>
+    private static bool RunsOn(KeyUse use, Role role) =>
+        use.Image is { } image ? use.Run.Operations.MayRun(role, image) : use.Run.CountOf(role) > 0;
+
+    private static bool ReachesConsensus(KeyUse use)
+    {
+        if (use.Image is not null) return RunsOn(use, Role.Consensus);
+        // Governance starts from the set's values, whatever the image.
+        if (use.Spec.ImageParameters.Count == 0 || use.Spec.AgreedParameters.Count > 0) return true;
+        return use.Run.Scenario.Upgrade!.ImageTexts.Index().Any(image =>
+            use.Run.Operations.MayRun(Role.Consensus, image.Index) && !image.Item.Overrides(use.Field));
+    }
+
+    private static bool IsOccupied(KeyUse use)
+    {
+        int region = RttMatrix.IndexOf(new NameIndex(use.Spec.Network.Regions), use.Row!);
+        return use.Spec.Nodes.Any(node => node.Region == region);
+    }
 }

@@ -39,7 +39,7 @@ internal static class CanaryFormat
         Synonyms = ["soak-time"],
     };
 
-    public static readonly Field<StudyCanary?> Key = new("canary", Applies.Always,
+    public static readonly Field<StudyCanary?> Key = new("canary", Applies.WithWaves,
         new EitherShape<StudyCanary?>(Expected,
         new ScalarShape<StudyCanary?>(Expected, Parse, () => new JsonObject
         {

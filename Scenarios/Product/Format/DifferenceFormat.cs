@@ -9,7 +9,7 @@ public static class DifferenceFormat
     public static readonly IReadOnlyList<(string Name, Difference Value)> Kinds =
         [("state", Difference.State), ("events", Difference.Events), ("register", Difference.Register)];
 
-    internal static readonly Field<Difference> Key = new("difference", Applies.Always,
+    internal static readonly Field<Difference> Key = new("difference", Applies.WithChangedResults,
         Choices.Of("a kind of difference", Kinds),
         "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "

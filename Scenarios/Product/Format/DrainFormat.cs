@@ -40,7 +40,7 @@ internal static class DrainFormat
     private static readonly Field<long> Absent = new("absent-verifiers", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: the operators of this many verification nodes are absent.", "0");
 
-    private static readonly Field<SimDuration> AbsentFor = new("absent-for", Applies.Always,
+    private static readonly Field<SimDuration> AbsentFor = new("absent-for", Applies.WithAbsentVerifiers,
         Scalars.Duration(SimDuration.FromSeconds(1), Longest), "How late those operators are. ASSUMPTION.", "10m");
 
     private static readonly Field<long> RestartsOnChange = new("restarts-on-change", Applies.Always,
@@ -64,7 +64,7 @@ internal static class DrainFormat
     private static readonly Field[] Keys =
         [Window, Deadline, Grace, LostStops, AutoUpgrades, Absent, AbsentFor, RestartsOnChange, MissedChanges];
 
-    public static readonly Field<WrittenDrain?> Key = new("drain", Applies.Always,
+    public static readonly Field<WrittenDrain?> Key = new("drain", Applies.UnderHcu,
         StudyFormat.OrNone("{ window: 1m }", new Section<WrittenDrain?>("a drain", Keys, Build)),
         "Under hcu: execution nodes stop executing at the height but stay up, verification nodes restart once the last "
             + "old block is sealed, and execution nodes upgrade last. Its times are never compressed. In a study it "

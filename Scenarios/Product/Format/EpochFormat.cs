@@ -50,7 +50,7 @@ public static class EpochFormat
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
         "Target epoch duration in whole seconds; an alternative to target-view-time.");
 
-    public static readonly Field<SimDuration> BehindSchedule = new("behind-schedule", Applies.Always,
+    public static readonly Field<SimDuration> BehindSchedule = new("behind-schedule", Applies.WithSchedule,
         Scalars.Duration(new SimDuration(-Year.Nanoseconds), Year),
         "How far behind schedule the run starts, in whole seconds: target end times move that much earlier. Negative "
         + "means ahead of schedule.");

@@ -37,7 +37,7 @@ internal static class GateFormat
         + "own result differs from the seal; the check waits until it has one. A failure of shared, exit or "
         + "own-result also ends the image's other rollouts with one of these gates. Default false.");
 
-    public static readonly Field<RolloutGate?> InStudy = new("gate", Applies.Always, Shape,
+    public static readonly Field<RolloutGate?> InStudy = new("gate", Applies.WithWaves, Shape,
         "Why operators stop the rollout: a check after each wave's soak time, after whose failure no further wave "
         + "starts in any role. exit: an upgraded node has exited or stayed offline. true: also if it signed a "
         + "different result than others or reported a chunk fault, or sealing lags. This misses a node whose events "

@@ -194,7 +194,7 @@ public static class ProtocolFormat
     private static readonly Settings<ProtocolSpec> Settings =
         new(new ProtocolSpec { StakingViews = 0, DkgPhaseViews = 0 });
 
-    private static readonly Setting<ProtocolSpec> Agreement = Settings.Of("dkg-agreement", Applies.Always,
+    private static readonly Setting<ProtocolSpec> Agreement = Settings.Of("dkg-agreement", Applies.WithDkg,
         Scalars.Percent,
         "DKG success threshold: more than this share of the participants, and always more than half, must submit the "
         + "same result, or the network enters epoch fallback mode. Mainnet uses 70% (85% before November 2023).",
@@ -221,7 +221,7 @@ public static class ProtocolFormat
             "Views in each of the three DKG phases.",
             spec => (long)spec.DkgPhaseViews, (spec, views) => spec with { DkgPhaseViews = (ulong)views }),
         Agreement, Threshold, Extension,
-        Settings.Of("ejection", Applies.Always, Choices.Of("an activation rule",
+        Settings.Of("ejection", Applies.WithEjection, Choices.Of("an activation rule",
             [
                 ("at-next-phase", EjectionRule.AtNextPhase), ("at-seal", EjectionRule.AtSeal),
                 ("at-switchover", EjectionRule.AtSwitchover),
@@ -230,12 +230,12 @@ public static class ProtocolFormat
             + "flow-go; at-seal, once the ejection is finalized; or at-switchover, as before the dynamic protocol "
             + "state.",
             spec => spec.Ejection, (spec, rule) => spec with { Ejection = rule }),
-        Settings.Of("join-phase", Applies.Always, Choices.Of("an epoch phase",
+        Settings.Of("join-phase", Applies.WithJoiners, Choices.Of("an epoch phase",
                 [("at-once", JoinPhase.AtOnce), ("setup", JoinPhase.Setup), ("committed", JoinPhase.Committed)]),
             "The earliest phase of the preceding epoch from which a joining node accepts a snapshot. Epoch fallback "
             + "mode counts as the latest. Except with at-once, a node exits if its snapshot does not list it.",
             spec => spec.Joining.Phase, (spec, phase) => spec with { Joining = spec.Joining with { Phase = phase } }),
-        Settings.Of("join-poll-interval", Applies.Always,
+        Settings.Of("join-poll-interval", Applies.WithJoiners,
             Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3600)),
             "How often a joining node polls for a snapshot until it gets one from that phase.",
             spec => spec.Joining.PollInterval,
@@ -244,7 +244,7 @@ public static class ProtocolFormat
             "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
-        Settings.Of("access-failover", Applies.Always,
+        Settings.Of("access-failover", Applies.WithThreeAccessNodes,
             Choices.Of("a failover rule", [("in-order", false), ("alternate", true)]),
             "Which access node a DKG or root QC call takes after two failures: in-order, the next one; or alternate, "
             + "only the one that worked last and its successor, as in flow-go. They differ from three access nodes on.",
@@ -253,14 +253,14 @@ public static class ProtocolFormat
                 Dkg = spec.Dkg with { Posting = spec.Dkg.Posting with { Alternates = alternates } },
                 RootVotes = spec.RootVotes with { Voting = spec.RootVotes.Voting with { Alternates = alternates } },
             }),
-        Settings.Of("dkg-retries", Applies.Always, Scalars.Whole(0, 100), "How often a private DKG message is resent.",
+        Settings.Of("dkg-retries", Applies.WithDkg, Scalars.Whole(0, 100), "How often a private DKG message is resent.",
             spec => spec.Dkg.Shares.Retries ?? 0,
             (spec, count) => Resending(spec, spec.Dkg.Shares with { Retries = (int)count })),
-        Settings.Of("dkg-retry-wait", Applies.Always,
+        Settings.Of("dkg-retry-wait", Applies.WithDkg,
             Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
             "First retry delay of a private DKG message.", spec => spec.Dkg.Shares.FirstWait,
             (spec, wait) => Resending(spec, spec.Dkg.Shares with { FirstWait = wait })),
-        Settings.Of("dkg-retry-jitter-percent", Applies.Always, Scalars.Whole(1, 100),
+        Settings.Of("dkg-retry-jitter-percent", Applies.WithDkg, Scalars.Whole(1, 100),
             "Jitter of the retry delays, in percent.", spec => spec.Dkg.Shares.JitterPercent,
             (spec, percent) => Resending(spec, spec.Dkg.Shares with { JitterPercent = (int)percent })),
     ];

@@ -122,7 +122,7 @@ public static class GridFormat
         "The rows: the situations to test. Losses are compared with those of the first case. Default one case, 'all', "
         + "that adds nothing and counts all restarts and new nodes.");
 
-    private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities", Applies.Always,
+    private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities", Applies.WithBehaviours,
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
         "Overrides the sensitivity (fraction of chunks affected) of every image behaviour, in descending order: [1, "
         + "0.01, 0.0001]. Default the sensitivity written in each image.")

@@ -30,7 +30,7 @@ internal sealed class ImageCosts
 
     private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
     [
-        .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key, Applies.Always,
+        .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key, Applies.InImage(cost),
             Cost,
             $"Replaces or multiplies the scenario's '{cost.Field.Key}'.")),
     ];
@@ -71,11 +71,7 @@ internal sealed class ImageCosts
     public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
         changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
 
-    /// <summary>The keys whose factor has no effect because the base cost is zero.</summary>
-    public IEnumerable<string> FactorsOfZero(ProcessingSpec usual) => changes
-        .Where(one => one.Cost.In(usual).Tail[^1] == 0
-            && Written.Find(one.Cost.Field.Key) is YamlScalar scalar && FactorIn(scalar.Text) is not null)
-        .Select(one => one.Cost.Field.Key);
+    public static bool IsFactor(YamlNode value) => value is YamlScalar word && FactorIn(word.Text) is not null;
 
     private static Func<Quantiles, Quantiles> FromScalar(string text, YamlNode node)
     {

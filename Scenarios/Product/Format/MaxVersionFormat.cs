@@ -44,7 +44,7 @@ internal static class MaxVersionFormat
         + $"build suffix such as -arm, so {Price}. It also caps the blocks below the first boundary, at the "
         + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}.", "none");
 
-    public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key, Applies.Always,
+    public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key, Applies.UnderHcu,
         new ScalarShape<VersionCap>($"true, false or {Exact}", CapOf, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(Scalars.Truth.Schema(isPartial: false), new JsonObject { ["const"] = Exact }),

@@ -33,19 +33,6 @@ public sealed record WrittenNetwork(
         Sizes = Sizes,
         Gossip = HasGossip ? GossipSpec.FlowGo with { HopCost = GossipHop ?? GossipSpec.FlowGo.HopCost } : null,
     };
-
-    /// <summary>Warnings about settings that have no effect.</summary>
-    public IEnumerable<string> Notes(RttMatrix matrix, IReadOnlyList<NodeSpec> nodes)
-    {
-        foreach ((YamlScalar region, _) in ExtraRtt)
-        {
-            if (!nodes.Any(node => node.Region == matrix.IndexOf(region.Text)))
-                yield return $"no node is in region {region.Text}, so its 'extra-rtt' has no effect";
-        }
-
-        if (GossipHop is not null && !HasGossip)
-            yield return "'gossip-hop' has no effect with direct delivery; add 'broadcast: gossip' under 'network'";
-    }
 }
 
 /// <summary>The <c>network</c> section.</summary>
@@ -55,14 +42,14 @@ public static class NetworkFormat
         "Round-trip times between regions: 'aws', or the path of your own CSV in milliseconds.", true);
 
     public static readonly Field<IReadOnlyList<(YamlScalar Region, long Share)>> Placement = new("placement",
-        Applies.Always,
+        Applies.WithUnplacedNodes,
         new MappedShape<IReadOnlyList<(YamlScalar Region, long Share)>, IReadOnlyList<(YamlScalar Region, long Share)>>(
             new TableShape<long>("a mapping of regions to shares", Scalars.Millionths(1_000_000)), RefuseMixed),
         "Share of nodes per region, applied to each role. With a node list, used only for nodes without a "
         + "region.", true);
 
     internal static readonly Field<IReadOnlyList<(YamlScalar Role, IReadOnlyList<(YamlScalar, long)> Shares)>>
-        RolePlacement = new("role-placement", Applies.Always,
+        RolePlacement = new("role-placement", Applies.WithUnplacedNodes,
             new TableShape<IReadOnlyList<(YamlScalar, long)>>("a mapping of roles to their regions",
                 new TableShape<long>("a mapping of regions to percentages", Scalars.Percent),
                 Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)])),
@@ -70,7 +57,7 @@ public static class NetworkFormat
             + "'placement'. With a node list, used only for nodes without a region.", "none");
 
     private static readonly Field<IReadOnlyList<(YamlScalar Region, SimDuration Extra)>> ExtraRtt = new("extra-rtt",
-        Applies.Always,
+        Applies.InOccupiedRegion,
         new TableShape<SimDuration>("a mapping of regions to durations",
             Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
@@ -97,17 +84,17 @@ public static class NetworkFormat
         "How published messages travel. 'gossip': through one GossipSub mesh per topic, as in flow-go. 'direct': the "
         + "sender sends every copy itself. Default: the profile's mode, or direct; gossip in an upgrade study.");
 
-    private static readonly Field<SimDuration> GossipHop = new("gossip-hop", Applies.Always,
+    private static readonly Field<SimDuration> GossipHop = new("gossip-hop", Applies.WithGossip,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(10)),
         "With gossip, the time that a node takes to check a message's envelope before it reads or forwards it. "
         + "Default 1ms, an assumption.");
 
-    private static readonly Field<long> Proposal = new("proposal", Applies.Always, Scalars.Size,
+    private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
         "Size of a proposal, including header, certificates and payload.", true);
 
-    private static readonly Field<long> Vote = new("vote", Applies.Always, Scalars.Size, "Size of a vote.", true);
+    private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth, Scalars.Size, "Size of a vote.", true);
 
-    private static readonly Field<long> Timeout = new("timeout", Applies.Always, Scalars.Size,
+    private static readonly Field<long> Timeout = new("timeout", Applies.WithBandwidth, Scalars.Size,
         "Size of a timeout object, including its certificates.", true);
 
     private static readonly Field<MessageSizes> Sizes = new("sizes", Applies.Always, new Section<MessageSizes>(

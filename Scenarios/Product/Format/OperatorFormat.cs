@@ -22,17 +22,18 @@ public static class OperatorFormat
 {
     private static readonly OperatorSpec Assumed = OperatorSpec.Assumed;
 
-    private static readonly Field<Quantiles> Downtime = new("downtime", Applies.Always, Distributions.OfLongDurations,
+    private static readonly Field<Quantiles> Downtime = new("downtime", Applies.WithDowntime, Distributions.OfLongDurations,
         "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
 
     private static readonly IReadOnlyList<Field<Quantiles>> Downtimes = PerRole<Quantiles>(
-        "downtime", Distributions.OfLongDurations, "Downtime for this role. Default the value of 'downtime'.");
+        "downtime", Distributions.OfLongDurations, "Downtime for this role. Default the value of 'downtime'.",
+        Applies.WithDowntimeOf);
 
     private static readonly IReadOnlyList<Field<Quantiles>> Migrations = PerRole<Quantiles>(
         "migration", Distributions.OfLongDurations,
         "Time to migrate this role's database to a newer `schema`, after the downtime. Default 0s.");
 
-    private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Applies.Always,
+    private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Applies.WithSwaps,
         Distributions.OfLongDurations,
         "Response time of an available operator: from the exit of an outdated node to its start with the newest "
         + "release, or from the publication of a spork's root snapshot to the start. Default lognormal, median 5m, "
@@ -116,11 +117,12 @@ public static class OperatorFormat
         };
     }
 
-    private static List<Field<T>> PerRole<T>(string key, Shape<T> shape, string description)
+    private static List<Field<T>> PerRole<T>(
+        string key, Shape<T> shape, string description, Func<Role, KeyCondition>? applies = null)
     {
         List<Field<T>> fields = [];
-        foreach ((string name, _) in NodesFormat.Roles)
-            fields.Add(new Field<T>($"{name}-{key}", Applies.Always, shape, $"{description}"));
+        foreach ((string name, Role role) in NodesFormat.Roles)
+            fields.Add(new Field<T>($"{name}-{key}", applies?.Invoke(role) ?? Applies.Always, shape, description));
         return fields;
     }
 }

@@ -19,12 +19,12 @@ public static class ParameterFormat
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.Always, Scalars.Truth,
+    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.OnConsensusNodes, Scalars.Truth,
         "Whether cruise control, the block time controller, is enabled.",
         c => c.Enabled, (c, value) => c with { Enabled = value });
 
     private static readonly Setting<Parameters> Fallback = OfCruise("cruise-ctl-fallback-proposal-duration",
-        Applies.Always, Relative, "Proposal delay when cruise control is disabled.",
+        Applies.WithoutCruiseControl, Relative, "Proposal delay when cruise control is disabled.",
         c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
 
     /// <summary>The key that enables cruise control.</summary>
@@ -33,19 +33,19 @@ public static class ParameterFormat
     /// <summary>The command-line flags, in print order.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
-        OfPacemaker("hotstuff-min-timeout", Applies.Always, Relative, "View timeout on the happy path.",
+        OfPacemaker("hotstuff-min-timeout", Applies.OnConsensusNodes, Relative, "View timeout on the happy path.",
             p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout", "10..4000/10ms"),
-        OfPacemaker("hotstuff-timeout-adjustment-factor", Applies.Always, Scalars.Real(0, 1_000),
+        OfPacemaker("hotstuff-timeout-adjustment-factor", Applies.OnConsensusNodes, Scalars.Real(0, 1_000),
             "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
             p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
-        OfPacemaker("hotstuff-happy-path-max-round-failures", Applies.Always, Scalars.Whole(0, 1_000_000),
+        OfPacemaker("hotstuff-happy-path-max-round-failures", Applies.OnConsensusNodes, Scalars.Whole(0, 1_000_000),
             "How many more failed than successful views are tolerated before the timeout starts to grow.",
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
         Switch,
-        OfCruise("cruise-ctl-min-view-duration", Applies.Always, Relative,
+        OfCruise("cruise-ctl-min-view-duration", Applies.WithCruiseControl, Relative,
             "Lower limit on the view duration that cruise control sets.",
             c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration", ViewStops),
-        OfCruise("cruise-ctl-max-view-duration", Applies.Always, Relative,
+        OfCruise("cruise-ctl-max-view-duration", Applies.WithCruiseControl, Relative,
             "Upper limit on the view duration that cruise control sets.",
             c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration", ViewStops),
         Fallback,
@@ -54,26 +54,26 @@ public static class ParameterFormat
     /// <summary>Values that flow-go hard-codes, without a flag.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> ConstantSettings =
     [
-        OfCruise("KP", Applies.Always, Scalars.Real(-1_000, 1_000), "Proportional gain.",
+        OfCruise("KP", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Proportional gain.",
             c => c.Kp, (c, value) => c with { Kp = value }, stops: "0..6/0.1"),
-        OfCruise("KI", Applies.Always, Scalars.Real(-1_000, 1_000), "Integral gain.",
+        OfCruise("KI", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Integral gain.",
             c => c.Ki, (c, value) => c with { Ki = value }, stops: "0..0.19/0.01 0.2..2/0.05"),
-        OfCruise("KD", Applies.Always, Scalars.Real(-1_000, 1_000), "Derivative gain.",
+        OfCruise("KD", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Derivative gain.",
             c => c.Kd, (c, value) => c with { Kd = value }, stops: "0..8/0.1"),
-        OfCruise("N_ewma", Applies.Always, Scalars.Whole(1, 1_000_000),
+        OfCruise("N_ewma", Applies.WithCruiseControl, Scalars.Whole(1, 1_000_000),
             "Number of samples in the exponentially weighted moving average of the error.",
             c => c.EwmaSamples, (c, value) => c with { EwmaSamples = (uint)value }),
-        OfCruise("N_itg", Applies.Always, Scalars.Whole(1, 1_000_000),
+        OfCruise("N_itg", Applies.WithCruiseControl, Scalars.Whole(1, 1_000_000),
             "Number of samples in the memory of the leaky integrator.",
             c => c.IntegratorSamples, (c, value) => c with { IntegratorSamples = (uint)value }),
-        OfCruise("observe-own-block", Applies.Always, Choices.Of("an observation time",
+        OfCruise("observe-own-block", Applies.WithCruiseControl, Choices.Of("an observation time",
                 [("at-publication", OwnBlockObservation.AtPublication),
                     ("at-construction", OwnBlockObservation.AtConstruction)]),
             "When a leader's controller observes its own block; at-construction reproduces a former flow-go bug.",
             c => c.OwnBlock, (c, value) => c with { OwnBlock = value }),
-        OfPacemaker("max-timeout", Applies.Always, Limit, "Upper limit on the view timeout.",
+        OfPacemaker("max-timeout", Applies.OnConsensusNodes, Limit, "Upper limit on the view timeout.",
             p => p.MaxTimeout, (p, value) => p with { MaxTimeout = value }),
-        OfPacemaker("max-rebroadcast-interval", Applies.Always, Limit,
+        OfPacemaker("max-rebroadcast-interval", Applies.OnConsensusNodes, Limit,
             "Upper limit on the interval between rebroadcasts of a timeout object.",
             p => p.MaxRebroadcastInterval, (p, value) => p with { MaxRebroadcastInterval = value }),
     ];

@@ -93,7 +93,7 @@ public static class PipelineSwitches
 
     private static readonly Settings<PipelineSpec> Settings = new(Usual);
 
-    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing", Applies.Always,
+    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing", Applies.WithApprovals,
         new EitherShape<(bool All, WrittenChoice? Some)>("true, false or a selector of consensus nodes",
             new MappedShape<bool, (bool All, WrittenChoice? Some)>(Scalars.Truth, (isOn, _) => (isOn, null)), null,
             new MappedShape<WrittenChoice, (bool All, WrittenChoice? Some)>(
@@ -128,21 +128,21 @@ public static class PipelineSwitches
             "Whether every unanswered approval request is repeated, as in flow-go. Slow in a long sealing stall.",
             spec => spec.Sealing.RepeatsAllRequests,
             (spec, isSo) => spec with { Sealing = spec.Sealing with { RepeatsAllRequests = isSo } }),
-        Settings.Of("own-approval-suffices", Applies.Always, Scalars.Truth,
+        Settings.Of("own-approval-suffices", Applies.WithoutDescendantApproval, Scalars.Truth,
             "Without descendant-approval: whether a verifier trusts its own approval of the parent result.",
             spec => spec.Verification.OwnApprovalSuffices,
             (spec, isSo) => spec with { Verification = spec.Verification with { OwnApprovalSuffices = isSo } }),
-        Settings.Of("ledger", Applies.Always, Choices.Of("a ledger location",
+        Settings.Of("ledger", Applies.WithExecutionRestart, Choices.Of("a ledger location",
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
             "Where an execution node keeps its state; this determines how long a restart takes.",
             spec => spec.Execution.Ledger,
             (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } }),
-        Settings.Of("script-heights", Applies.Always, Scalars.Whole(1, 1_000_000),
+        Settings.Of("script-heights", Applies.WithAnyScripts, Scalars.Whole(1, 1_000_000),
             "How many heights below the latest sealed block scripts can read contract state: about 100 on an execution "
             + "node, any number on an indexing access node.",
             spec => (long)spec.Execution.ScriptHeights,
             (spec, heights) => spec with { Execution = spec.Execution with { ScriptHeights = (ulong)heights } }),
-        Settings.Of("script-execution", Applies.Always, Choices.Of("a mode",
+        Settings.Of("script-execution", Applies.WithScripts, Choices.Of("a mode",
                 [("execution-nodes-only", ScriptExecution.ExecutionNodesOnly),
                     ("local-only", ScriptExecution.LocalOnly), ("failover", ScriptExecution.Failover)]),
             "Where client scripts run: on execution nodes, as in flow-go, or on access nodes if their version control "
@@ -159,7 +159,7 @@ public static class PipelineSwitches
             + "2025. 0s requests all at once, as flow-go has done since.",
             spec => spec.Access.FetchInterval,
             (spec, pause) => spec with { Access = spec.Access with { FetchInterval = pause } }),
-        Settings.Of("stop-control-enabled", Applies.Always, Scalars.Truth,
+        Settings.Of("stop-control-enabled", Applies.WithBoundary, Scalars.Truth,
             "Whether access nodes exit after indexing the last block before a version boundary that their image is too "
             + "old for. Matches the flow-go flag of this name.",
             spec => spec.Access.StopControl,
@@ -198,11 +198,11 @@ public static class WorkloadFormat
 
     private static readonly Settings<Workload> Settings = new(new Workload { CallsPerThousandSeconds = 0 });
 
-    private static readonly Setting<Workload> Arrivals = Settings.Of("arrivals", Applies.Always,
+    private static readonly Setting<Workload> Arrivals = Settings.Of("arrivals", Applies.WithBursts,
         Choices.Of("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
-    private static readonly Setting<Workload> Burst = Settings.Of("burst", Applies.Always, Scalars.Whole(1, 100_000),
+    private static readonly Setting<Workload> Burst = Settings.Of("burst", Applies.WithRequests, Scalars.Whole(1, 100_000),
         "Requests per burst, with 'arrivals: bursts'.",
         work => work.BurstSize, (work, calls) => work with { BurstSize = (int)calls });
 
@@ -212,13 +212,13 @@ public static class WorkloadFormat
             "Requests per second, summed over all access nodes.", work => work.CallsPerThousandSeconds / Thousand,
             (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }),
         Arrivals, Burst,
-        Settings.Of("size", Applies.Always, Scalars.Size,
+        Settings.Of("size", Applies.WithClientTransactions, Scalars.Size,
             "Size of a transaction. Access nodes refuse more than 1.5 MB.",
             work => work.Bytes.Least, (work, bytes) => work with { Bytes = Quantiles.Constant(bytes) }),
-        Settings.Of("gas", Applies.Always, Scalars.Whole(0, 9_999),
+        Settings.Of("gas", Applies.WithClientTransactions, Scalars.Whole(0, 9_999),
             "Computation limit of a transaction. Access nodes refuse 0.",
             work => work.Gas.Least, (work, limit) => work with { Gas = Quantiles.Constant(limit) }),
-        Settings.Of("scripts", Applies.Always, Scalars.Real(0, 1),
+        Settings.Of("scripts", Applies.WithRequests, Scalars.Real(0, 1),
             "Fraction of requests that are scripts rather than transactions.", work => work.ScriptsPerMillion / Million,
             (work, share) => work with { ScriptsPerMillion = (long)Math.Round(share * Million) }),
     ];

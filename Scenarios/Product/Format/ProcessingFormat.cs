@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using FlowSim.Chain;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 
@@ -43,34 +44,34 @@ public static class ProcessingFormat
             "Time of one disk write: of the safety data before a vote, proposal or timeout object is "
             + "sent, and of the liveness data at each view change.",
             spec => spec.Persist, (spec, cost) => spec with { Persist = cost }),
-        Cost("build-collection", Applies.Always,
+        Cost("build-collection", Applies.On(Role.Collection),
             "Time for a cluster leader to build a collection and sign the proposal.",
             spec => spec.BuildCollection, (spec, cost) => spec with { BuildCollection = cost }),
-        Cost("validate-collection", Applies.Always,
+        Cost("validate-collection", Applies.On(Role.Collection),
             "Time for a cluster member to validate a cluster proposal; proposals are processed sequentially. One draw "
             + "per proposal serves all members.",
             spec => spec.ValidateCollection, (spec, cost) => spec with { ValidateCollection = cost }),
-        Cost("deduplicate-transaction", Applies.Always,
+        Cost("deduplicate-transaction", Applies.On(Role.Collection),
             "Time per transaction that a cluster hashes to find duplicates, with one draw per proposal. It adds to "
             + "build-collection for the transactions of about 1,185 blocks, and to validate-collection for those of "
             + "600 or more, so both grow with the load.",
             spec => spec.DeduplicateTransaction ?? Free,
             (spec, cost) => spec with { DeduplicateTransaction = cost.Equals(Free) ? null : cost }),
-        Cost("execute-block", Applies.Always,
+        Cost("execute-block", Applies.On(Role.Execution),
             "Time to execute a block, excluding its transactions. One draw per height serves all nodes.",
             spec => spec.ExecuteBlock, (spec, cost) => spec with { ExecuteBlock = cost }),
-        Cost("execute-transaction", Applies.Always,
+        Cost("execute-transaction", Applies.WithTransactions,
             "Time to execute one transaction. One draw serves all nodes and forks.",
             spec => spec.ExecuteTransaction, (spec, cost) => spec with { ExecuteTransaction = cost }),
-        Cost("load-state", Applies.Always, "Time for an execution node to load its state after a restart.",
+        Cost("load-state", Applies.WithLedgerInProcess, "Time for an execution node to load its state after a restart.",
             spec => spec.LoadState, (spec, cost) => spec with { LoadState = cost }),
-        Cost("reach-ledger", Applies.Always,
+        Cost("reach-ledger", Applies.WithLedgerService,
             "Time for an execution node to reconnect to its ledger service after a restart.",
             spec => spec.ReachLedger, (spec, cost) => spec with { ReachLedger = cost }),
-        Cost("verify-chunk", Applies.Always,
+        Cost("verify-chunk", Applies.On(Role.Verification),
             "Time for a verification node to re-execute a chunk. One draw serves all nodes.",
             spec => spec.VerifyChunk, (spec, cost) => spec with { VerifyChunk = cost }),
-        Cost("serve-call", Applies.Always, "Time for an access node to handle a client request.",
+        Cost("serve-call", Applies.On(Role.Access), "Time for an access node to handle a client request.",
             spec => spec.ServeCall, (spec, cost) => spec with { ServeCall = cost }),
     ];
 

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to.</summary>
 internal static class RealTimeFormat
 {
-    public static readonly Field<bool> InStudy = new("real-time", Applies.Always,
+    public static readonly Field<bool> InStudy = new("real-time", Applies.WithCompressedRestarts,
         Choices.Of("a period", [("throughout", false), ("around-height", true)]),
         "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
             + "compressed, but not these restarts, nor downtimes and swap delays.", "throughout")

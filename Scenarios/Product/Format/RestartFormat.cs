@@ -91,7 +91,7 @@ internal static class RestartFormat
         "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
 
-    private static readonly Field<bool> ReturnsWith = new("returns-with", Applies.Always,
+    private static readonly Field<bool> ReturnsWith = new("returns-with", Applies.WithReturningExecutors,
         new MappedShape<string, bool>(Scalars.OneOf("an image to return with", [NewImage, ImageOnDisk],
                 meant: _ => $"write '{NewImage}', or '{ImageOnDisk}' for the old one unless the new one is staged"),
             (word, _) => word is NewImage),

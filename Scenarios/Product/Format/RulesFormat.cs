@@ -52,21 +52,21 @@ internal static class RulesFormat
 
     private static readonly Setting<Parameters>[] Direct =
     [
-        Setting("broadcast-qc", Applies.Always, Scalars.Truth,
+        Setting("broadcast-qc", Applies.InConsensusImage, Scalars.Truth,
             "Votes also go to the current leader, who broadcasts the QC.",
             rules => rules.BroadcastsQc, (rules, value) => rules with { BroadcastsQc = value }),
         Setting("finalize-on-qc", Applies.Always, Scalars.Truth,
             "Nodes of all roles finalize on a QC, without waiting for a block that carries it.",
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
-        Setting("build-late", Applies.Always, LeadTime(),
+        Setting("build-late", Applies.InConsensusImage, LeadTime(),
             "The leader starts to build its block this long before the publication time, instead of on entering the "
             + $"view; true is {UsualLead}. Building that takes longer delays the block.",
             rules => rules.BuildLead, (rules, value) => rules with { BuildLead = value }),
         Leaders,
-        Setting("controller", Applies.Always, OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
+        Setting("controller", Applies.InConsensusImage, OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
             "Your own rule instead of cruise control's PID law.",
             rules => rules.Controller, (rules, value) => rules with { Controller = value }),
-        Setting("timeouts", Applies.Always, OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
+        Setting("timeouts", Applies.InConsensusImage, OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
             "Your own rule instead of exponential backoff.",
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];

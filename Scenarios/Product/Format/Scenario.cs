@@ -51,6 +51,9 @@ public sealed record Scenario
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
     internal Lazy<IReadOnlyList<Analysis.Result.IdleKey>>? IdleKeys { get; init; }
 
+    /// <summary>What the scenario was planned from; null if it comes from stored runs.</summary>
+    internal WrittenInputs? Inputs { get; init; }
+
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }
 

@@ -47,7 +47,7 @@ public static class StrategyFormat
     private const string Flag = "flag";
     private const string LikeExecution = "like-execution";
 
-    internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Applies.Always, Choices.Of(
+    internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Applies.WithSnapshots, Choices.Of(
         "a source of version beacons",
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),

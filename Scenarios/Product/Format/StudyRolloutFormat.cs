@@ -11,25 +11,25 @@ internal static class StudyRolloutFormat
 
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly Field<WrittenWaves> Waves = new("waves", Applies.Always, StudyWaveFormat.Shape,
+    private static readonly Field<WrittenWaves> Waves = new("waves", Applies.WithOwnWaves, StudyWaveFormat.Shape,
         "The share of each role that each wave adds, or a number of equal waves. one-by-one: each execution node has "
             + "its own wave, and the other roles have the default waves in the same period.", "[25%, 40%, rest]")
     { Alias = "waves", Label = "Waves", Stops = "" };
 
-    private static readonly Field<SimDuration> Over = new("over", Applies.Always,
+    private static readonly Field<SimDuration> Over = new("over", Applies.WithTimedWaves,
         Scalars.Duration(SimDuration.FromMilliseconds(1), Month),
         "The time for all waves, without their soak times; each gets an equal part. Default 3m, or as long as the "
-            + "waves need. It has no effect with 'waves: one-by-one'.")
+            + "waves need.")
     { Alias = "over", Label = "Rollout time", Stops = $"{Times} 48h", CompressedAs = "the rollout" };
 
     private static readonly Field<string> Across = new("across", Applies.Always,
         Scalars.OneOf("an event", [Switchover, "none"]),
         "epoch-switchover: an epoch ends halfway through the rollout.", "none");
 
-    private static readonly Field<long> MaxOffline = new("max-offline", Applies.Always, ShareFormat.Share,
+    private static readonly Field<long> MaxOffline = new("max-offline", Applies.WithWaves, ShareFormat.Share,
         "Share of a role's weight that the rollout takes offline at a time; at least one node.", "25%");
 
-    private static readonly Field<long> Never = new("never", Applies.Always, ShareFormat.Share,
+    private static readonly Field<long> Never = new("never", Applies.WithWaves, ShareFormat.Share,
         "Probability that a node misses its wave and still runs the old image at activation.", "0%")
     { Alias = "never", Label = "Miss their wave", Stops = "0..4/1% 5..50/5%" };
 
@@ -56,7 +56,7 @@ internal static class StudyRolloutFormat
             + "and the run continues until the next epoch is due.", Field.None)
     { Alias = "phase", Label = "Epoch phase", Stops = "none staking dkg committed", Synonyms = ["during"] };
 
-    private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
+    private static readonly Field<SimDuration> Soak = new("soak", Applies.WithWaves,
         Scalars.Duration(SimDuration.Zero, Month),
         "Soak time: the pause after every wave, including the last. With 'wait-for: caught-up', it begins when the "
             + "wave's nodes have caught up. It lengthens the rollout. Beside 'waves: one-by-one', roles whose waves "
@@ -71,7 +71,7 @@ internal static class StudyRolloutFormat
 
     private static readonly ScalarShape<long> WaveSize = Scalars.Whole(1, 1_000);
 
-    private static readonly Field<IReadOnlyList<long>> Together = new("together", Applies.Always,
+    private static readonly Field<IReadOnlyList<long>> Together = new("together", Applies.WithOneByOne,
         new EitherShape<IReadOnlyList<long>>("a number of nodes such as 2, or a list such as [1, 2]",
             new MappedShape<long, IReadOnlyList<long>>(WaveSize, (size, _) => [size]),
             new ListShape<long>("a list of numbers of nodes", WaveSize, 1, 100), null),
@@ -79,7 +79,7 @@ internal static class StudyRolloutFormat
             + "upgraded them at once. A list gives the first waves, so [1, 2] puts two nodes into the second.", "1")
     { Alias = "together", Label = "Upgraded together", Stops = "1 2" };
 
-    private static readonly Field<VerifierOrder> Order = new("order", Applies.Always, Choices.Of("an order of roles",
+    private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves, Choices.Of("an order of roles",
         [
             ("alongside", VerifierOrder.Alongside), ("verifiers-first", VerifierOrder.First),
             ("verifiers-last", VerifierOrder.Last),

@@ -126,6 +126,14 @@ public static class Plan
         return seed => new PlannedRun(scenario, set, SpecOf(met, set, seed, Under(any, seed)), isWatched);
     }
 
+    /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
+    /// </summary>
+    internal static RunSpec OfAnySeed(Scenario scenario, ParameterSet set)
+    {
+        Scenario met = scenario.In(set);
+        return SpecOf(met, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(met));
+    }
+
     /// <summary>Each set's run with the scenario's first seed.</summary>
     internal static PlannedRun[] OnePerSet(Scenario scenario) =>
         [.. scenario.Sets.Select(set => BySeed(scenario, set, isWatched: true)(scenario.Seeds[0]))];

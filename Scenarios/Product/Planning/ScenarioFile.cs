@@ -114,6 +114,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
         List<Scenario> scenarios = [];
+        IdleKeySearch search = new(files, format);
         foreach (WrittenScenario text in texts)
         {
             IReadOnlyList<ulong> seeds = choice.Of(text.Seeds);
@@ -123,15 +124,19 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 HasBareSeed = text.HasBareSeed && choice.Count is null,
                 CommaNotes = [.. DecimalCommas.Notes(text.Source!), .. JoinedValues.Notes(text.Source!)],
             };
+            List<Scenario> variants = [];
+            var idle = search.Add(variants);
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
             foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder),
                 StringComparer.Ordinal))
-                scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world),
+                variants.Add(SeedScreening.Of(Resolved(extended, format, files, world),
                     screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause, seeds, choice.More) with
                 {
                     HasAddedSeeds = seeds.Count > text.Seeds.Count,
+                    IdleKeys = idle,
                 });
+            scenarios.AddRange(variants);
         }
 
         return new ScenarioFile(files.Root.Name, files, scenarios, choice.Least, others ?? [], choice.More)
@@ -190,6 +195,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;
         profile = saved?.Profile ?? profile;
+        WrittenScenario unexpanded = text;
         if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile) { Files = files };
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
@@ -238,13 +244,15 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Notes =
             [
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
-                .. network.Notes(Regions(nodes), nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
+                .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
                 .. AmbiguousNumbers.Notes(text.Source), .. commas,
                 .. text.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
                     .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
             ],
             CommaNotes = commas,
+            Inputs = new WrittenInputs(unexpanded, text.Expanded?.Source?.Sets ?? unexpanded.Sets,
+                usesPlacement: list is null || list.Nodes.Any(node => node.Region is null)),
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Premise = text.Expanded?.Premise,
             Expansion = text.Expanded?.Scenario,

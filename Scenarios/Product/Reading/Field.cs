@@ -88,6 +88,9 @@ public abstract class Field(string key, Shape shape, string description, bool is
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 
     internal virtual bool PreventsEstimate(YamlNode value) => false;
+
+    /// <summary>Whether two words mean the same value, as <c>60s</c> and <c>1m</c> do.</summary>
+    internal virtual bool AreSame(YamlNode one, YamlNode other) => false;
 }
 
 /// <summary>A key with a typed value.</summary>
@@ -119,6 +122,19 @@ public sealed class Field<T> : Field
     internal Predicate<T>? NoEstimateIf { get; init; }
 
     internal override bool PreventsEstimate(YamlNode value) => NoEstimateIf?.Invoke(Read(value)) is true;
+
+    internal override bool AreSame(YamlNode one, YamlNode other)
+    {
+        try
+        {
+            return (one, other) is (YamlScalar, YamlScalar) && Equals(Read(one), Read(other));
+        }
+        catch (ScenarioException)
+        {
+            // A relative duration has no value of its own, and a default may be a phrase.
+            return false;
+        }
+    }
 
     public T Read(YamlNode node) => shape.Read(node);
 

@@ -24,6 +24,7 @@ internal static class KeyPath
         return field;
     }
 
-    private static IEnumerable<Field> FieldsIn(Shape shape) =>
+    /// <summary>The keys that a value may have, in any of its forms or list entries.</summary>
+    public static IEnumerable<Field> FieldsIn(Shape shape) =>
         shape.Fields.Count > 0 ? shape.Fields : shape.Inner.SelectMany(FieldsIn);
 }

@@ -120,7 +120,7 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
     /// <summary>The output file's content, with file references rebased to its folder.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
-        string told = $"# To reproduce: {CommandHint.Program} run "
+        string told = $"{IdleKeySearch.Shrunk}{CommandHint.Program} run "
             + $"{ScenarioException.OneLine(Quote.Argument(Path.GetFileName(to)))}\n"
             + string.Concat(Told(smallest).Select(line => Regex.Replace(line, "(.{1,100})( |$)", "# $1\n")));
         return Encoding.UTF8.GetBytes(told + LoneScenario.TextOf(smallest.Scenario, files, path, to));

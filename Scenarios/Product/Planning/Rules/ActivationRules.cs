@@ -23,7 +23,7 @@ internal static class ActivationRules
             ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
                 .Where(node => nodes[node] is { FirstEpoch: 0, LastEpoch: int.MaxValue }
                     && activation.Stops(nodes[node].Role, upgrade.FirstOf(node))
-                    && !ImageRules.Given(upgrade, one => one == node)
+                    && !PlannedOperations.Given(upgrade, one => one == node)
                         .Any(image => activation.Allows(nodes[node].Role, upgrade.Images[image])))
                 .ToLookup(node => nodes[node].Role);
             if (stranded.Count == 0) continue;

@@ -52,7 +52,7 @@ internal static class BehaviourRules
     {
         if (run.Met.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
             || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
-        foreach (int index in ImageRules.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
+        foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {
             (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
             (Behaviour own, Behaviour due) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade

@@ -203,25 +203,9 @@ internal static class ImageRules
 
     private static IEnumerable<Image> UnusedIn(UpgradeSpec upgrade)
     {
-        SortedSet<int> given = Given(upgrade, _ => true);
+        SortedSet<int> given = PlannedOperations.Given(upgrade, _ => true);
         return upgrade.Images.Where((_, i) => !given.Contains(i));
     }
-
-    /// <summary>Warns if a grid varies the fraction of affected chunks but no image has behaviours.</summary>
-    public static IEnumerable<Note> Alike(PlannedRun[] sets)
-    {
-        if (sets[0].Scenario.Grid is { KeepsSensitivities: false }
-            && sets.All(run => run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0)))
-            yield return new Note("alike", "no image has 'behaviours', so all execute identically and 'sensitivities' "
-                + "has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image");
-    }
-
-    /// <summary>Warns if an image scales a processing time that is zero.</summary>
-    public static IEnumerable<Note> FactorsOfZero(PlannedRun run) =>
-        from image in run.Met.Upgrade?.ImageTexts ?? []
-        from key in image.Costs?.FactorsOfZero(run.Spec.Processing) ?? []
-        select new Note($"factor {image.Name.Text} {key}", $"'{key}' takes no time in this scenario, so the factor of "
-            + $"image '{image.Name.Text}' has no effect; write a duration such as '{key}: 5ms' instead");
 
     /// <summary>Warns about a downgrade to an image that cannot start on the migrated database.</summary>
     public static IEnumerable<Note> NoWayBack(PlannedRun run)
@@ -256,35 +240,4 @@ internal static class ImageRules
     private static bool IsHeld(Role role, UpgradeSpec upgrade) =>
         upgrade.Strategy.Awaits == AwaitedEvent.ProtocolVersion
         || upgrade.Images.Any(image => upgrade.Strategy.StopOf(role, image, default) is not null);
-
-    /// <summary>The indexes of the images that the selected nodes may get. Releases and sporks apply to all nodes.
-    /// </summary>
-    public static SortedSet<int> Given(UpgradeSpec upgrade, Func<int, bool> isMeant)
-    {
-        SortedSet<int> given = [.. upgrade.Initial.Where((_, node) => isMeant(node))];
-        given.UnionWith(upgrade.Releases.Select(release => release.Image));
-        if (upgrade.Strategy.Spork is { } spork) given.Add(spork.Image);
-        if (upgrade.Strategy.InitialRange is not null) given.Add(0);
-        if (upgrade.Runbook?.Fix is { } fix) given.Add(fix);
-        if (upgrade.Runbook?.PreviousFix is { } previous) given.Add(previous);
-        bool AreMeant(NodeSet nodes) => nodes.Members.ToArray().Any(isMeant);
-        foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => AreMeant(rollout.Nodes)))
-        {
-            given.Add(rollout.Image);
-            if (rollout.WrongPerMillion > 0) given.Add(rollout.WrongImage);
-        }
-
-        given.UnionWith(upgrade.Recoveries.SelectMany(recovery => recovery.Steps)
-            .Where(step => AreMeant(step.Nodes)).Select(step => step.Image).OfType<int>());
-        foreach (OperatorAct act in upgrade.Acts.Where(act => AreMeant(act.Nodes)))
-        {
-            if (act is OperatorAct.Swap swap) given.Add(swap.Image);
-            if (act is OperatorAct.Stage stage) given.Add(stage.Image);
-            if (act is OperatorAct.ForgetMigration forget) given.Add(forget.Image);
-            if (act is OperatorAct.Restore { Image: { } image }) given.Add(image);
-            if (act is OperatorAct.CopyDisk { Image: { } copied }) given.Add(copied);
-        }
-
-        return given;
-    }
 }

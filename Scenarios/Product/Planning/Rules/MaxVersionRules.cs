@@ -66,7 +66,7 @@ internal static class MaxVersionRules
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
         VersionBoundary[] ranges = [initial, .. Boundaries(run)];
         return
-            from index in ImageRules.Given(
+            from index in PlannedOperations.Given(
                 upgrade, node => run.Spec.Nodes[node].Role is Role.Execution or Role.Verification)
             let image = upgrade.Images[index]
             where !ranges.Any(image.Fits) && ranges.Any(range => range.HasExactMax() && image.Exceeds(range))

@@ -106,27 +106,16 @@ internal static class ParameterRules
 
     private static string Text(SimDuration duration) => GoDuration.FormatFlag(duration);
 
-    /// <summary>Warns if an image's parameters add a timing conflict, or if no node uses them.</summary>
+    /// <summary>Warns if an image's parameters add a timing conflict.</summary>
     public static IEnumerable<Note> OfImages(PlannedRun run)
     {
         if (run.Spec.ImageParameters.Count == 0) yield break;
         UpgradeSpec upgrade = run.Spec.Upgrade!;
-        IReadOnlyList<WrittenImage> texts = run.Met.Upgrade!.ImageTexts;
-        SortedSet<int> given = ImageRules.Given(upgrade, node => run.Spec.Nodes[node].Role == Role.Consensus);
+        SortedSet<int> given = PlannedOperations.Given(upgrade, node => run.Spec.Nodes[node].Role == Role.Consensus);
         Note[] ofSet = [.. LimitsOf(run.Set)];
-        for (int i = 0; i < texts.Count; i++)
+        foreach (int i in given)
         {
             string image = upgrade.Images[i].Name;
-            if (!given.Contains(i))
-            {
-                // Do not warn about an image that changes consensus rules: those affect other roles too.
-                if (texts[i].Parameters is not null && run.Spec.ImageParameters[i].Rules == run.Spec.Parameters.Rules)
-                    yield return new Note($"unused parameters: {image}",
-                        $"the 'parameters' of image '{image}' have no effect: they apply only to consensus nodes, and "
-                        + "none gets this image; remove them, or write a rollout to consensus nodes");
-                continue;
-            }
-
             foreach (Note note in LimitsOf(run.Set with { Parameters = run.Spec.ImageParameters[i] }))
             {
                 if (!ofSet.Contains(note))

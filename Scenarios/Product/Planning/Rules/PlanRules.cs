@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
@@ -73,8 +74,6 @@ internal static class PlanRules
         new Noted<PlannedRun[]>(BoundRules.CannotFail),
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths),
         new Noted<PlannedRun[]>(ImageRules.Unused),
-        new Noted<PlannedRun[]>(ImageRules.Alike),
-        new Noted<PlannedRun[]>(ProcedureRules.IdleSettings),
 
         // Warnings checked on one run of each set.
         new Noted<PlannedRun>(ParameterRules.Limits),
@@ -95,7 +94,6 @@ internal static class PlanRules
         new Noted<PlannedRun>(WaitRules.Late),
         new Noted<PlannedRun>(StrategyRules.LateSpork),
         new Noted<PlannedRun>(ImageRules.NoWayBack),
-        new Noted<PlannedRun>(ImageRules.FactorsOfZero),
         new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
         new Noted<PlannedRun>(BehaviourRules.Untied),
         new Noted<PlannedRun>(BehaviourRules.Unspecified),
@@ -193,6 +191,11 @@ public static class PlanNotes
                 ? Once(asked.DistinctBy(run => run.Set).ToArray(), run => run.Set.Name, StrategyRules.AheadOfFlowGo)
                 : [];
     }
+
+    /// <summary>The finding on a scenario's keys without effect, for commands that have no result to report it.
+    /// </summary>
+    internal static IEnumerable<string> Warnings(Scenario scenario) => IdleKeyFindings
+        .Sentences(scenario.IdleKeys?.Value ?? []).Select(text => $"warning: {text} [{IdleKeyFindings.Code}]");
 
     /// <summary>The notes on a scenario: each once, however many of its sets or cells it concerns.</summary>
     /// <param name="runs">The scenario's selected runs.</param>

@@ -19,12 +19,4 @@ internal static class ProcedureRules
                 throw at.Error("a procedure runs in real time, but this scenario is compressed; remove 'compressed'");
         }
     }
-
-    /// <summary>Warns about settings that no procedure of the scenario has.</summary>
-    public static IEnumerable<Note> IdleSettings(PlannedRun[] runs) =>
-        from name in runs.SelectMany(run => run.Met.Upgrade?.ProcedureSettings ?? []).Select(one => one.Name)
-            .Except(runs.SelectMany(run => run.Spec.Upgrade?.Procedures ?? []).SelectMany(one => one.Settings)
-                .Select(one => one.Name), StringComparer.Ordinal)
-        select new Note($"idle setting {name}",
-            $"'{OwnProcedureFormat.Settings.Key}.{name}' has no effect, as no selected procedure has that setting");
 }

@@ -25,7 +25,7 @@ public static class ExpandedFile
                 continue;
             }
 
-            text.Append($"# {study.NameInFile} is an expanded upgrade study.\n");
+            text.Append($"# {Heading(study.NameInFile)}\n");
             foreach (string sentence in study.StudyAssumptions) text.Append($"# {sentence}\n");
             Assumption[] ofStudy = [.. study.Assumed.Where(one => one.Instead.Any(ChangesUpgrade))];
             if (ofStudy.Length > 0)
@@ -38,6 +38,12 @@ public static class ExpandedFile
 
         return text + BlockText.Of(Yaml.Mapping(("format", wanted[0].Format.Number), ("scenarios", written)));
     }
+
+    /// <summary>The comment by which an expanded scenario is known.</summary>
+    internal static string Heading(string name) => $"{name} is an expanded upgrade study.";
+
+    /// <summary>The beginning of the same for a variant that became a scenario.</summary>
+    internal static string OfVariant(string name) => $"{name} has the runs of";
 
     private static bool ChangesUpgrade(OtherWorld variant) => variant is { Study: not null, IsInput: false };
 
@@ -63,7 +69,7 @@ public static class ExpandedFile
                 string name = LoneVariant.NameOf(variant);
                 for (int number = 2; !names.Add(name); number++)
                     name = FormattableString.Invariant($"{LoneVariant.NameOf(variant)}-{number}");
-                comments.Append($"# {name} has the runs of {variant.Name}.\n");
+                comments.Append($"# {OfVariant(name)} {variant.Name}.\n");
                 // Expectations apply only to the base case.
                 own = own.With("name", name).With("expect", null);
             }

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Warnings about upgrade study settings that bias its results or have no effect.</summary>
+/// <summary>Warnings about upgrade study settings that bias its results, or do less than they seem to.</summary>
 internal static class StudyNotes
 {
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
@@ -15,7 +15,7 @@ internal static class StudyNotes
         .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
             .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one),
             .. StudyOutages.Notes(one)]),
-        .. IdleKeys([.. variants[0].All]), .. IdleWaveKeys([.. variants[0].All]),
+        .. WeakSafeguards([.. variants[0].All]),
     ];
 
     /// <summary>Warns about similar studies whose rates are not comparable because their windows or time compression
@@ -68,60 +68,21 @@ internal static class StudyNotes
         }
     }
 
-    /// <summary>Warns about keys that have no effect under the selected strategies.</summary>
-    private static IEnumerable<string> IdleKeys(WrittenStudy[] studies)
+    /// <summary>Warns about safeguards that change the runs, but cannot protect them in any set.</summary>
+    private static IEnumerable<string> WeakSafeguards(WrittenStudy[] studies)
     {
-        bool IsIdle(Func<WrittenStudy, bool> has, Func<StrategySetup, bool> applies) =>
-            studies.Any(has) && !studies.Where(has).Any(one => one.Strategies.Any(applies));
-        if (IsIdle(one => one.StopsLate, one => one == StrategySetup.ProtocolVersion || one == StrategySetup.WhenReady))
-            yield return "'old-image-stops' applies only to protocol-version and when-ready, which are not among the "
-                + "'strategies'";
-        if (IsIdle(one => one.Cap != VersionCap.None, one => one == StrategySetup.Hcu))
-            yield return "'max-version' applies only to hcu, which is not among the 'strategies'";
-        if (IsIdle(one => one.Procedure.ByOperatorAt is not null, one => one == StrategySetup.Hcu))
-            yield return "'verifiers' applies only to hcu, which is not among the 'strategies'";
-        if (IsIdle(one => one.Procedure.Early is not null, one => one == StrategySetup.Hcu))
-            yield return "'early' applies only to hcu, as the other strategies upgrade all nodes before activation";
-        if (studies.Any(one => one.Procedure.HasWrittenRestarts) && !studies.Any(one => one.TimesVerifiers))
-            yield return "'verifier-restarts' applies only to hcu with 'verifiers: by-operator'"
-                + (studies.Any(one => one.Drain is not null) ? ", and 'drain' replaces it" : "")
-                + (studies.Any(one => one.OwnAtHeight is not null) ? ", and 'procedure' replaces it" : "");
-        if (IsIdle(one => one.Procedure.Drain is not null, one => one == StrategySetup.Hcu))
-            yield return "'drain' applies only to hcu, which is not among the 'strategies'";
-        if (IsIdle(one => one.Rollout.Roles.SparesOthersUnderHcu, one => one == StrategySetup.Hcu))
-            yield return "'roles' applies only to hcu, which is not among the 'strategies'; for the others, write a "
-                + "list, such as [execution, verification]";
-        if (studies.Any(one => one.Restarts?.WrittenNewImage is not null) && !studies.Any(StudyOutages.ChoosesImage))
-            yield return "'returns-with' applies only to hcu, and to execution or verification nodes that restart "
-                + "with 'for'";
-        if (studies.Any(one => one.Rollout.WaitsForCatchUp) && !studies.Any(one => one.HasWaves))
-            yield return "'wait-for' applies only to waves, and this study has none";
-        if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
+        bool IsWeak(Func<WrittenStudy, bool> has, Func<WrittenStudy, bool> works) =>
+            studies.Any(has) && !studies.Where(has).Any(works);
+        if (IsWeak(one => one.Rollout.Canary is not null, one => one.Strategies.Any(own => own != StrategySetup.Hcu)))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
-    }
-
-    /// <summary>Warns about keys of the rollout that have no effect in any set that has them.</summary>
-    private static IEnumerable<string> IdleWaveKeys(WrittenStudy[] studies)
-    {
-        bool IsIdle(Func<StudyRollout, bool> has, Func<WrittenStudy, bool> applies) =>
-            studies.Any(one => has(one.Rollout)) && !studies.Any(one => has(one.Rollout) && applies(one));
-        if (studies.Where(one => one.Rollout.Over is not null).GroupBy(one => one.Rollout.Over!.Value.At)
-            .Any(same => same.All(one => one.GoesOneByOne)))
-            yield return "'over' has no effect beside 'waves: one-by-one', whose length follows from the number of "
-                + "execution nodes, their restarts and 'soak'; remove it";
-        if (IsIdle(one => one.IsOneByOne, one => one.GoesOneByOne))
-            yield return "'waves: one-by-one' applies only to execution nodes in waves, and this study has none";
-        if (IsIdle(one => one.Together?.Sizes.Max() > 1, one => one.GoesOneByOne))
-            yield return "'together' applies only to execution nodes under 'waves: one-by-one'";
-        if (IsIdle(one => one.Order != VerifierOrder.Alongside, one => one.OrdersVerifiers))
-            yield return "'order' applies only to 'waves: one-by-one' with execution and verification nodes in waves";
-        if (IsIdle(one => one.Soak > SimDuration.Zero, one => one.HasWaves))
-            yield return "'soak' applies only to waves, and this study has none";
-        if (IsIdle(one => one is { Gate: not null, Canary: null },
-            one => one.GoesOneByOne || (one.HasWaves && one.Rollout.Due.Count > 1)))
+        if (IsWeak(one => one.Rollout.Soak > SimDuration.Zero, one => one.HasWaves))
+            yield return "'soak' only delays the activation, as this study has no waves";
+        if (IsWeak(one => one is { HasWaves: true, Rollout: { Gate: not null, Canary: null } },
+            one => one.GoesOneByOne || one.Rollout.Due.Count > 1))
             yield return "'gate' holds back the next wave, and this study has at most one";
-        else if (IsIdle(one => one.Gate == RolloutGate.OwnResult, one => one.HasWavesOf(Role.Execution)))
+        else if (IsWeak(one => one.HasWaves && one.Rollout.Gate == RolloutGate.OwnResult,
+            one => one.HasWavesOf(Role.Execution)))
             yield return "'gate: own-result' compares only execution nodes in waves, and this study has none, so it "
                 + "acts as 'gate: true'";
     }

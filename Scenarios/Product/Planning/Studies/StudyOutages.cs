@@ -142,11 +142,6 @@ internal static class StudyOutages
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
     }
 
-    /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
-    public static bool ChoosesImage(WrittenStudy study) => study.Strategies.Contains(StrategySetup.Hcu)
-        && study.Restarts is { For: not null } restarts
-        && restarts.Of?.Choice.Role is null or Role.Execution or Role.Verification;
-
     /// <summary>The most nodes of a role that the selector can take.</summary>
     private static int Selected(StudyVariant variant, Role role)
     {
@@ -183,7 +178,7 @@ internal static class StudyOutages
         };
     }
 
-    private static string? Image(WrittenStudy study) => !ChoosesImage(study) ? null
+    private static string? Image(WrittenStudy study) => !study.ChoosesImage ? null
         : study.Restarts!.ReturnsWithNewImage ? "with the new image"
         : study.Rollout.Staged is null ? "with the old image"
         : "with the staged image";

@@ -1,0 +1,83 @@
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The conditions of an upgrade study's keys. Planning checks by itself whether such a key still moves the
+/// schedule that all sets share.</summary>
+internal static partial class Applies
+{
+    private const string NoWaves = "no node is upgraded in waves";
+
+    private const string AddWaves = "add a strategy such as rolling, or write 'roles: all' under 'rollout'";
+
+    public static RunCondition UnderHcu => InStudy("a study has the strategy hcu", "hcu is not among the 'strategies'",
+        "add it", (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
+
+    public static RunCondition UnderProtocolVersion => InStudy("the study has protocol-version or when-ready",
+        "neither protocol-version nor when-ready is among the 'strategies'", "add one",
+        (study, _) => study.Strategies.Any(one => one == StrategySetup.ProtocolVersion || one == StrategySetup.WhenReady));
+
+    public static RunCondition UnderBeacons => InStudy("the study has hcu, beacon-flag or a 'recovery'",
+        "no strategy compares software versions", "add hcu to the 'strategies'",
+        (study, use) => study.Runbook is not null
+            || use.Run.Governance.Any(call => call is Chain.ContractCall.SetBoundary));
+
+    public static RunCondition WithTimedVerifiers => UnderHcu.And(InStudy(
+        "it has 'verifiers: by-operator' without a 'drain' or 'procedure'",
+        "verification nodes stop by themselves, or a 'drain' or 'procedure' restarts them",
+        "write 'verifiers: by-operator' without those", (study, _) => study.TimesVerifiers));
+
+    public static RunCondition WithCompressedRestarts => InStudy(
+        "time is compressed, and operators restart verification nodes under hcu",
+        "no restart of verification nodes around the height could be compressed",
+        "use it with hcu, 'verifiers: by-operator' and a rollout of hours",
+        (study, use) => study.SwapsVerifiers && use.Run.Scenario.Compression is not null);
+
+    public static RunCondition WithEarlyNodes => InStudy("some node is early", "no node is early",
+        "write 'execution: 1' or 'verification: 1' beside it", (study, _) => study.Procedure.Early is not null);
+
+    public static RunCondition WithReturningExecutors => UnderHcu.And(InStudy(
+        "execution or verification nodes restart with 'for'", "no execution or verification node stays offline",
+        "write 'for' under 'restarts', with such nodes in 'of'", (study, _) => study.ChoosesImage));
+
+    public static RunCondition WithExecutingRoles => InStudy("the release reaches nodes that compute results",
+        "the release reaches no node that computes results", "add execution or verification to 'roles'",
+        (study, _) => study.Rollout.Roles.Listed.Any(role => role is not (Chain.Role.Consensus or Chain.Role.Collection))
+            || study.Procedure.Outdated is not null);
+
+    public static RunCondition WithChangedResults => InStudy("a study's change affects some chunk",
+        "the change affects no chunk", "write a 'chunks-affected' above 0%",
+        (study, use) => study.Change.ChunksAffected > 0 || study.Change.ChangesSystemChunk || study.CountsCriticalChunks
+            || study.Change.Bug?.Difference is not (null or Chain.Difference.State));
+
+    public static RunCondition WithOwnRoles => InStudy("the study has hcu, for execution-and-verification",
+        "execution-and-verification means all roles unless the strategy is hcu", "write [execution, verification]",
+        (study, use) => study.Strategies.Contains(StrategySetup.Hcu) || !study.Rollout.Roles.SparesOthersUnderHcu
+            || use.AnyValue<StudyRoles>(roles => roles.Listed.Count < RolesFormat.All.Count));
+
+    /// <summary>A procedure that replaces the waves takes their length, and the nodes that miss them.</summary>
+    public static RunCondition WithWaves => InStudy("a study upgrades some role in waves", NoWaves, AddWaves,
+        (study, _) => study.HasWaves || study.OwnWaves is not null);
+
+    public static RunCondition WithOwnWaves => WithWaves.And(InStudy("that role is execution, for one-by-one",
+        "no execution node is upgraded in waves", "add a strategy such as rolling, with execution among the 'roles'",
+        (study, use) => study.GoesOneByOne || use.AnyValue<WrittenWaves>(waves => !waves.IsOneByOne)));
+
+    /// <summary>Without waves, a study's own value still sets the schedule.</summary>
+    public static RunCondition WithTimedWaves => InStudy("execution nodes do not go one by one",
+        "the length of 'waves: one-by-one' follows from the execution nodes, their restarts and 'soak'", "remove it",
+        (study, _) => !study.GoesOneByOne).And(InStudy("there are waves, for a set's own value", NoWaves, AddWaves,
+        (study, use) => study.HasWaves || study.OwnWaves is not null || !use.IsCompared));
+
+    public static RunCondition WithOneByOne => InStudy("execution nodes go one by one",
+        "no execution nodes go one by one", "write 'waves: one-by-one', under a strategy such as rolling",
+        (study, _) => study.GoesOneByOne);
+
+    public static RunCondition WithVerifierWaves => WithOneByOne.And(InStudy("verification nodes are in waves",
+        "no verification node is upgraded in waves", "add verification to 'roles'",
+        (study, _) => study.HasWavesOf(Chain.Role.Verification)));
+
+    /// <summary>A condition that concerns only a study's key. The same key may also have a place in an
+    /// <c>upgrade</c>.</summary>
+    private static RunCondition InStudy(
+        string onlyIf, string reason, string remedy, Func<WrittenStudy, KeyUse, bool> holds) =>
+        new(onlyIf, reason, remedy, use => !use.IsOfStudy || use.Run.Study is not { } study || holds(study, use));
+}

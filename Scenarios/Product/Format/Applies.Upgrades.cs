@@ -1,0 +1,81 @@
+using FlowSim.Chain;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The conditions of the keys of images and operators.</summary>
+internal static partial class Applies
+{
+    public static RunCondition WithSwaps => new("operators replace the image of a node that has stopped",
+        "no node waits for its operator to replace its image",
+        "use a strategy that stops outdated nodes, or write 'downtime' for ordinary restarts",
+        use => use.Run.Operations.MaySwap);
+
+    public static RunCondition WithDowntime => new("operators may restart a node whose role has no downtime of its own",
+        "no restart takes this downtime: a fault has its own length, an outdated node its 'swap-delay', and a role may "
+        + "have its own downtime", "change one of those", TakesCommonDowntime);
+
+    public static RunCondition WithSnapshots => new("a node joins, or the network may spork",
+        "no node starts from a snapshot", "write 'joins' under 'protocol.members'",
+        use => use.Run.HasJoiners || use.Run.Operations.AreUnplanned);
+
+    public static RunCondition WithAbsentVerifiers => new("'absent-verifiers' is above 0", "no operator is absent",
+        "write 'absent-verifiers: 1' or more", use => use.Spec.Upgrade?.Drain is not { Absent: 0 });
+
+    public static RunCondition InExecutingImage => new("a node that executes or verifies runs the image",
+        "no node that executes or verifies gets that image", "roll it out to execution or verification nodes",
+        use => RunsOn(use, Role.Execution) || RunsOn(use, Role.Verification)
+            || (use.Run.HasLocalScripts && RunsOn(use, Role.Access))
+            || (use.IsOfStudy && use.Run.Study is not { Change.Bug.IsInBoth: false }));
+
+    public static RunCondition WithVersionControl => new(
+        "an access node with the image executes scripts, or has 'stop-control-enabled'",
+        "no access node with that image heeds version boundaries",
+        "roll it out to access nodes, with 'stop-control-enabled' or scripts that they execute",
+        use => RunsOn(use, Role.Access) && (use.Run.HasLocalScripts || use.Spec.Pipeline?.Access.StopControl == true));
+
+    public static RunCondition WithExecutionVersion => new("governance sets an execution version",
+        "the execution version stays 0", "write an 'execution-version' under 'protocol.governance'",
+        use => use.Run.Governance.Any(call => call is ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade })
+            || !use.Spec.Upgrade!.Images[use.Image!.Value].Execution.Reads(0));
+
+    public static RunCondition WithSenders => new("a node with the image sends or reads such messages",
+        "no node with that image sends or reads such messages", "roll it out to the role that does",
+        use => use.Spec.Upgrade!.Images[use.Image!.Value].Messages
+            .Any(format => RolesWith(format.Kind).Any(role => RunsOn(use, role))));
+
+    public static RunCondition WithBehaviours => new("an image has 'behaviours'",
+        "no image has 'behaviours', so all execute identically",
+        "add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image",
+        use => use.Spec.Upgrade!.Images.Any(image => image.Behaviours.Count > 0));
+
+    public static RunCondition InSelectedProcedure => new("a selected procedure has the setting",
+        "no selected procedure has that setting", "select such a 'procedure', or remove the setting",
+        use => (use.Spec.Upgrade?.Procedures ?? []).SelectMany(one => one.Settings)
+            .Any(one => Nearest.IsSame(one.Name, use.Row!)))
+    { IsPerRow = true };
+
+    public static RunCondition WithDowntimeOf(Role role) => new("operators may restart a node of this role",
+        "no node of that role has an ordinary restart: a fault has its own length, and an outdated node its "
+        + "'swap-delay'", "change one of those, or add a rollout", use => use.Run.Operations.MayTakeDowntime(role));
+
+    /// <summary>For an image's value of a processing time.</summary>
+    public static RunCondition InImage(Setting<Network.ProcessingSpec, Quantiles> cost)
+    {
+        RunCondition scales = new("a factor has a time to multiply",
+            "that step takes no time in this scenario, and a factor cannot change that", "write a duration such as 5ms",
+            use => !ImageCosts.IsFactor(use.Value) || cost.In(use.Spec.Processing).Tail[^1] > 0 || use.Others.Any());
+        return cost.Field.Condition is RunCondition own ? own.And(scales) : scales;
+    }
+
+    private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.Respond || RolesFormat.All.Any(role =>
+        use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)
+        && use.Spec.Upgrade?.Operators.Downtimes.Any(own => own.Role == role) != true);
+
+    private static IReadOnlyList<Role> RolesWith(MessageKind kind) => kind switch
+    {
+        MessageKind.Vote or MessageKind.Timeout => [Role.Consensus],
+        MessageKind.ClusterProposal or MessageKind.ClusterVote or MessageKind.ClusterTimeout => [Role.Collection],
+        _ => RolesFormat.All,
+    };
+}

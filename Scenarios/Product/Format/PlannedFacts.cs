@@ -1,0 +1,94 @@
+using FlowSim.Access;
+using FlowSim.Chain;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>What can happen in a set's runs under any seed. In doubt, a thing counts as possible.</summary>
+/// <param name="scenario">The scenario with the set's overrides.</param>
+/// <param name="spec">The run, with all candidates of its random selectors.</param>
+/// <param name="study">The set's <c>upgrade-study</c> in real time; null without one, and with orderings.</param>
+internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy? study)
+{
+    /// <summary>How many times its downtime an offline leader delays the chain's height.</summary>
+    private const int HeightLag = 3;
+
+    public Scenario Scenario => scenario;
+
+    public RunSpec Spec => spec;
+
+    public WrittenStudy? Study => study;
+
+    public PlannedOperations Operations => field ??= new PlannedOperations(this);
+
+    public bool HasRequests => spec.Pipeline?.Workload.CallsPerThousandSeconds > 0;
+
+    public bool HasScripts => HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion > 0;
+
+    public bool HasLocalScripts => HasScripts && spec.Pipeline!.Access.Scripts != ScriptExecution.ExecutionNodesOnly;
+
+    public bool HasClientTransactions =>
+        HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion < StudyFormat.Everything;
+
+    public bool HasJoiners => scenario.Protocol?.Members.Any(entry => entry.Joins > 0) == true;
+
+    public bool HasFaults => spec is not { NodeFaults: [], LinkFaults: [], Liars: [], Outages: null };
+
+    public IEnumerable<ContractCall> Governance => (spec.Protocol?.Governance ?? []).Select(act => act.Call);
+
+    /// <summary>Whether the run may reach an epoch's setup phase, with its DKG and root QC votes.</summary>
+    public bool MayHaveDkg => spec.Protocol is { } protocol
+        && (protocol.BeginsInFallback || protocol.BeginsCommitted || spec.Upgrade?.MaySpork == true
+            || Governance.Any(call => call is ContractCall.Recover) || MostViews >= protocol.StakingViewsOf(0));
+
+    public bool MayEndEpoch => MostViews >= spec.Epochs[0].FinalView.Value;
+
+    /// <summary>An upper bound on the run's last view.</summary>
+    private ulong MostViews
+    {
+        get
+        {
+            if (spec.Stop.Time == SimTime.Never) return spec.Stop.View.Value;
+            if (Operations.MayExtendRun) return ulong.MaxValue;
+            SimDuration time = spec.Stop.Time - SimTime.Zero;
+            if (study is not null && IsUneventful)
+            {
+                // A study holds the target view time. Its run goes on until the chain has made up for the waves.
+                SimDuration lag = new(spec.Upgrade!.Operators.Downtime.Tail[^1]);
+                time += (lag + spec.Upgrade.StartUpAt(ulong.MaxValue)).Times(HeightLag);
+                return (ulong)(time.TotalSeconds / spec.Epochs[0].TargetViewTimeSeconds);
+            }
+
+            // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
+            long shortest = AllParameters.Select(one => one.CruiseControl)
+                .Min(one => one.Enabled ? one.MinViewDuration.Nanoseconds / 2 : one.FallbackProposalDelay.Nanoseconds);
+            return spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0
+                ? ulong.MaxValue
+                : (ulong)(time.Nanoseconds / shortest) + 1;
+        }
+    }
+
+    /// <summary>Whether only the upgrade takes nodes offline, and no node is slower than the others.</summary>
+    private bool IsUneventful => !HasFaults && spec.ImageProcessing is null
+        && spec.Upgrade?.Operators is { Crashes: [], Restarts: null, Restores: null };
+
+    private IEnumerable<Parameters> AllParameters =>
+        spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters);
+
+    /// <summary>The consensus parameters that an image's key, or with null any other key, can become part of.
+    /// </summary>
+    public IEnumerable<Parameters> ParametersWith(int? image) =>
+        image is { } own ? spec.AgreedParameters.Append(spec.ParametersOf(own)) : AllParameters;
+
+    public int CountOf(Role role) => spec.Nodes.Count(node => node.Role == role);
+
+    public bool Includes(NodeSet nodes, Role role) =>
+        nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == role);
+
+    /// <summary>Whether a node of a role may start again. Joiners and all nodes of an upgrade count.</summary>
+    public bool MayRestart(Role role) => spec.Upgrade is not null || HasJoiners
+        || (spec.Outages is { } outages && Includes(outages.Nodes, role))
+        || spec.NodeFaults.Any(fault => fault.Effect.IsDown && Includes(fault.Nodes, role));
+}

@@ -1,0 +1,52 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Something that a planned run must have for a key to take effect.</summary>
+/// <param name="OnlyIf">The requirement as a clause, for the key reference.</param>
+/// <param name="Reason">A clause that says how a run misses it.</param>
+/// <param name="Remedy">An imperative clause.</param>
+/// <param name="Holds">False only if the key cannot change the run, whatever the seed.</param>
+internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func<KeyUse, bool> Holds);
+
+/// <summary>The requirements that must all hold for a key to take effect.</summary>
+internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)
+    : KeyCondition(string.Join(", and ", all.Select(one => one.OnlyIf)))
+{
+    public RunCondition(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds)
+        : this([new KeyNeed(onlyIf, reason, remedy, holds)])
+    {
+    }
+
+    public IReadOnlyList<KeyNeed> All => all;
+
+    /// <summary>Whether the key is a table whose rows are judged one by one.</summary>
+    public bool IsPerRow { get; init; }
+
+    public RunCondition And(RunCondition other) => new([.. all, .. other.All]);
+}
+
+/// <summary>A written key in one of the runs that it reaches.</summary>
+internal sealed record KeyUse(PlannedFacts Run, Field Field, YamlNode Value)
+{
+    /// <summary>The index of the image that has the key; null outside images and a study's <c>change</c>.</summary>
+    public int? Image { get; init; }
+
+    /// <summary>The name of the table's row; null unless the condition is per row.</summary>
+    public string? Row { get; init; }
+
+    /// <summary>Whether the key is a study's own, and not one of the scenario that it expands to.</summary>
+    public bool IsOfStudy { get; init; }
+
+    /// <summary>Whether a set, sweep or variant writes the key.</summary>
+    public bool IsCompared { get; init; }
+
+    /// <summary>The values that the profile and the run's other layers have for the key.</summary>
+    public IEnumerable<YamlNode> Others { get; init; } = [];
+
+    public RunSpec Spec => Run.Spec;
+
+    /// <summary>Whether the key's value, or one that it may replace, meets a test.</summary>
+    public bool AnyValue<T>(Func<T, bool> test) => Others.Prepend(Value).Select(((Field<T>)Field).Read).Any(test);
+}

@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds the keys of a file that take effect in no run. Nothing is judged until a command asks.</summary>
+internal sealed class IdleKeySearch(Closure files, FileFormat format)
+{
+    /// <summary>How the output of <c>shrink</c> begins. The command that runs the file follows, and then its failure.
+    /// </summary>
+    public const string Shrunk = "# To reproduce: ";
+
+    private const int MostNamed = 3;
+
+    private readonly List<Lazy<KeyVerdicts>> scenarios = [];
+
+    /// <summary>Whether the file's heading says that a command wrote it.</summary>
+    private bool IsGenerated
+    {
+        get
+        {
+            string[] heading = [.. files.Root.Text.Split('\n').TakeWhile(line => line.StartsWith('#'))];
+            return heading.Any(line => line.Contains(" overwrites this file", StringComparison.Ordinal))
+                || (heading is [var first, _, ..] && first.StartsWith(Shrunk, StringComparison.Ordinal)
+                    && first.Contains($" run {Path.GetFileName(files.Root.Name)}", StringComparison.Ordinal));
+        }
+    }
+
+    /// <summary>Adds a scenario of the file.</summary>
+    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is
+    /// asked for.</param>
+    public Lazy<IReadOnlyList<IdleKey>> Add(IReadOnlyList<Scenario> variants)
+    {
+        Lazy<KeyVerdicts> own = new(() => new KeyVerdicts(variants, Resolved));
+        scenarios.Add(own);
+        return new(() => IsGenerated ? [] :
+        [
+            .. own.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
+                .Where(key => !scenarios.Exists(other => other != own && other.Value.Uses(key))).Select(Describe),
+        ]);
+    }
+
+    private static IdleKey Describe(KeyVerdict key)
+    {
+        KeyNeed[] causes = [.. key.Obstacles.DistinctBy(one => one.Reason, StringComparer.Ordinal)];
+        return new IdleKey(key.Key.Path, string.Join(", or ", causes.Select(one => one.Reason)), causes[0].Remedy)
+        {
+            Sets = Distinct(key.Writers.Where(one => one.Layer.Writer == KeyWriter.Set).Select(one => one.Set)),
+            Variants = Distinct(key.Writers.Where(one => one.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
+                .Select(one => one.Layer.Name!)),
+            Where = Where(Distinct(key.Writers.Select(one => one.Layer.IsSwept ? "the sweep" : one.Layer.Name))),
+            IsOfSchedule = key.IsOfSchedule,
+        };
+    }
+
+    private static string[] Distinct(IEnumerable<string?> names) =>
+        [.. names.OfType<string>().Distinct(StringComparer.Ordinal)];
+
+    private static string? Where(string[] writers) => writers.Length switch
+    {
+        0 => null,
+        > MostNamed => FormattableString.Invariant($"{writers[0]} and {writers.Length - 1} others"),
+        _ => Words.List(writers),
+    };
+
+    /// <summary>Whether <c>plan --expand</c> wrote a key. The other keys of its output are the user's.</summary>
+    private bool IsExpanded(Scenario scenario, WrittenKey key) => key.Root is "upgrade" or "protocol" or "epoch"
+        && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}", StringComparison.Ordinal)
+            || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}", StringComparison.Ordinal));
+
+    private Scenario? Resolved(WrittenScenario text, string? world)
+    {
+        try
+        {
+            return ScenarioFile.Resolve(text, format, files, world);
+        }
+        catch (ScenarioException)
+        {
+            return null;
+        }
+    }
+}

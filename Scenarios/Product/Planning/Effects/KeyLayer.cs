@@ -1,0 +1,49 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Who writes a layer of keys.</summary>
+internal enum KeyWriter { Scenario, Variant, Challenge, Set }
+
+/// <summary>Keys that a scenario, a variant, a set or a grid's row or column writes.</summary>
+/// <param name="name">The name of the variant or set; null for the scenario.</param>
+/// <param name="keys">The keys, as a scenario would write them.</param>
+internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
+{
+    /// <summary>Keys whose entries are layers of their own.</summary>
+    private static readonly string[] Nested = ["sets", "sweep", "conditions", "assumed"];
+
+    public KeyWriter Writer => writer;
+
+    public string? Name => name;
+
+    public YamlMapping Keys => keys;
+
+    /// <summary>Whether a sweep gave the set some of its keys.</summary>
+    public bool IsSwept { get; private init; }
+
+    public static KeyLayer Of(WrittenScenario text)
+    {
+        YamlMapping own = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
+        if (own.Find("grid") is YamlMapping grid)
+            own = own.With("grid", grid.With("strategies", null).With("cases", null));
+        if (own.Find(WorldFormat.Parameters.Key) is YamlMapping parameters)
+            own = own.With(WorldFormat.Parameters.Key, Flags.Expand(parameters));
+        return new KeyLayer(KeyWriter.Scenario, null, own);
+    }
+
+    /// <summary>A set's layer. Its <c>state</c> is left out, as a scenario's snapshot also changes the profile.
+    /// </summary>
+    public static KeyLayer Of(WrittenSet set) =>
+        new(KeyWriter.Set, set.Name, set.Sections.With("state", null).With(WorldFormat.Parameters.Key, set.Parameters))
+        {
+            IsSwept = set.Levels.Count > 0,
+        };
+
+    public static KeyLayer Of(GridLayer line) =>
+        new(KeyWriter.Set, line.Name.Text, Yaml.Mapping(("upgrade", line.Upgrade), ("protocol", line.Protocol)));
+
+    public static KeyLayer Of(KeyWriter writer, string name, OtherWorld variant) => new(writer, name,
+        variant.Keys with { Entries = [.. variant.Keys.Entries, .. variant.Additions] });
+}

@@ -1,0 +1,122 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A key of a scenario, or the same key in all its sets and variants, and what keeps it from the runs.
+/// </summary>
+internal sealed class KeyVerdict(WrittenKey first)
+{
+    /// <summary>The first key that is written.</summary>
+    public WrittenKey Key => first;
+
+    public bool IsUsed { get; set; }
+
+    /// <summary>Whether it only moves the schedule that all sets and variants of a study share.</summary>
+    public bool IsOfSchedule { get; set; }
+
+    public List<KeyNeed> Obstacles { get; } = [];
+
+    public HashSet<(Place, string)> Origins { get; } = [];
+
+    /// <summary>The layers that write it, each with a set that has the layer.</summary>
+    public List<(KeyLayer Layer, string Set)> Writers { get; } = [];
+}
+
+/// <summary>Judges each written key of one scenario over all its sets and variants.</summary>
+internal sealed class KeyVerdicts
+{
+    private readonly Dictionary<(bool IsCompared, string Path), KeyVerdict> verdicts = [];
+
+    private readonly Dictionary<KeyLayer, WrittenKey[]> judged = [];
+
+    private readonly KeyLayer common;
+
+    private readonly Scenario first;
+
+    /// <summary>The parameters to which a relative duration refers. They take effect through it.</summary>
+    private readonly HashSet<string> referenced;
+
+    /// <param name="variants">The scenario as written, and then under each variant that the command plans.</param>
+    /// <param name="resolve">Plans the scenario, or a changed one, under a variant; null if it is refused.</param>
+    public KeyVerdicts(IReadOnlyList<Scenario> variants, Func<WrittenScenario, string?, Scenario?> resolve)
+    {
+        first = variants[0];
+        WrittenScenario text = first.Inputs!.Text;
+        common = KeyLayer.Of(text);
+        referenced = [.. Scalars(text.Source!).Concat(Scalars(first.OfProfile))
+            .Select(value => RelativeDuration.Relation(value)?.To).OfType<string>()];
+        foreach (LayeredRun run in variants.SelectMany(variant => LayeredRun.AllOf(variant, common)))
+            Judge(run, run.Layers);
+
+        // A key may be meant for one of the scenario's own assumptions, which only some commands run.
+        IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
+            one.Instead.Select(other => OtherWorlds.NameOf((one.Name.Text, other.Name.Text))));
+        foreach (string world in assumed.TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
+        {
+            foreach (LayeredRun run in resolve(text, world) is { } other ? LayeredRun.AllOf(other, common) : [])
+                Judge(run, run.Layers.Where(layer => layer.Writer != KeyWriter.Variant));
+        }
+
+        if (text.Study is null) return;
+        foreach (KeyVerdict verdict in Idle.ToArray())
+        {
+            if (!SharedSchedule.DependsOn(first, verdict, changed => resolve(changed, null))) continue;
+            verdict.IsOfSchedule = true;
+            verdict.IsUsed = !SharedSchedule.IsSameInAll(variants, verdict);
+        }
+    }
+
+    /// <summary>The keys that take effect in no run, without those inside another such key.</summary>
+    public IEnumerable<KeyVerdict> Idle =>
+        verdicts.Where(one => !one.Value.IsUsed && !IsInsideIdle(one.Key.IsCompared, one.Value.Key))
+            .Select(one => one.Value);
+
+    /// <summary>Whether a key that may be shared with other scenarios takes effect in this one.</summary>
+    public bool Uses(KeyVerdict other) =>
+        verdicts.Values.Any(own => own.IsUsed && own.Origins.Overlaps(other.Origins));
+
+    private static IEnumerable<YamlNode> Scalars(YamlNode node) => node switch
+    {
+        YamlMapping mapping => mapping.Entries.SelectMany(entry => Scalars(entry.Value)),
+        YamlList list => list.Items.SelectMany(Scalars),
+        _ => [node],
+    };
+
+    private bool IsInsideIdle(bool isCompared, WrittenKey key) => key.Parent is { } parent
+        && (verdicts.GetValueOrDefault((isCompared, parent.Path)) is { IsUsed: false } or { IsOfSchedule: true }
+            || IsInsideIdle(isCompared, parent));
+
+    private void Judge(LayeredRun run, IEnumerable<KeyLayer> layers)
+    {
+        foreach (KeyLayer layer in layers)
+        {
+            if (!judged.TryGetValue(layer, out WrittenKey[]? keys))
+                judged[layer] = keys = [.. WrittenKey.AllIn(layer.Keys).Where(key => IsJudged(layer, key))];
+            foreach (WrittenKey key in keys)
+            {
+                // The user chose a challenge as a whole, so its keys share one verdict.
+                (bool, string) id = (layer.Writer != KeyWriter.Scenario,
+                    layer.Writer == KeyWriter.Challenge ? $"@{layer.Name}" : key.Path);
+                if (!verdicts.TryGetValue(id, out KeyVerdict? verdict)) verdicts[id] = verdict = new KeyVerdict(key);
+                verdict.Origins.Add(key.Origin);
+                if (verdict.IsUsed) continue;
+                KeyNeed? obstacle = referenced.Contains(key.Name) ? null : run.Obstacle(layer, key);
+                verdict.IsUsed = obstacle is null;
+                if (obstacle is null) continue;
+                verdict.Obstacles.Add(obstacle);
+                verdict.Writers.Add((layer, run.Set));
+            }
+        }
+    }
+
+    /// <summary>Whether the user could leave a key out, and expects something of its value.</summary>
+    private bool IsJudged(KeyLayer layer, WrittenKey key)
+    {
+        if (layer.Writer == KeyWriter.Challenge) return !key.HasKeys;
+        YamlNode? inherited = key.IsInList ? null : key.ValueIn(first.OfProfile);
+        if (inherited is not null) return !key.HasValue(inherited);
+        if (key.Field.Default is { } usual && key.HasValue(Yaml.Word(usual))) return false;
+        return !key.Field.IsRequired || key.Needs.Count > 0;
+    }
+}

@@ -1,0 +1,103 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The runs of one set in one variant, with the layers of keys that they are planned from.</summary>
+/// <param name="own">The set as written; null if it is unknown.</param>
+/// <param name="layers">The layers that the user wrote or selected.</param>
+internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet? own, IReadOnlyList<KeyLayer> layers)
+{
+    private static readonly KeyNeed NotOverridden =
+        new("no set overrides it", "the sets override it", "remove it", _ => false);
+
+    public Scenario Scenario => scenario;
+
+    public string Set => set.Name;
+
+    public IReadOnlyList<KeyLayer> Layers => layers;
+
+    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.In(set), Plan.OfAnySeed(scenario, set),
+        scenario.Inputs!.Text is { Study: not null } text && own is not null
+            ? StudyFormat.Key.Read(Overrides.Study(text, own, scenario.VariantLayers.Above))
+            : null);
+
+    /// <summary>The runs of a scenario's sets.</summary>
+    /// <param name="common">The scenario's own layer.</param>
+    public static IEnumerable<LayeredRun> AllOf(Scenario scenario, KeyLayer common)
+    {
+        WrittenInputs inputs = scenario.Inputs!;
+        KeyLayer[] shared = [common, .. VariantsOf(scenario)];
+        // The cells of a map and of orderings do not say which set they come from.
+        bool isUnknown = scenario.Map is not null || scenario.OrderingArms.Count > 0;
+        Dictionary<WrittenSet, KeyLayer> sets = new(ReferenceEqualityComparer.Instance);
+        foreach (WrittenSet one in inputs.Sets) sets.TryAdd(one, KeyLayer.Of(one));
+        KeyLayer[][] cells = CellsOf(inputs.Text.Grid);
+        foreach ((int index, ParameterSet set) in scenario.Sets.Index())
+        {
+            if (isUnknown)
+            {
+                foreach (KeyLayer layer in sets.Values) yield return new(scenario, set, null, [.. shared, layer]);
+                continue;
+            }
+
+            WrittenSet own = inputs.Sets[cells.Length > 0 ? 0 : index];
+            KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
+            yield return new LayeredRun(scenario, set, own, [.. shared, sets[own], .. cell]);
+        }
+    }
+
+    /// <summary>What keeps a key of one of the layers from taking effect here; null if nothing does.</summary>
+    public KeyNeed? Obstacle(KeyLayer layer, WrittenKey key)
+    {
+        // A variant that a set overrides has a finding of its own.
+        if (layer.Writer == KeyWriter.Scenario
+            && layers.Any(upper => upper.Writer == KeyWriter.Set && key.IsReplacedBy(upper.Keys)))
+            return NotOverridden;
+        return Unmet(layer, key);
+    }
+
+    /// <summary>The layers of the variants that the scenario defines, or lists under <c>challenge</c>.</summary>
+    private static IEnumerable<KeyLayer> VariantsOf(Scenario scenario)
+    {
+        WrittenScenario text = scenario.Inputs!.Text;
+        bool isChallenge = scenario.Challenge.Contains(scenario.World, StringComparer.Ordinal);
+        foreach (OtherWorld variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
+        {
+            if (text.Conditions.Concat(text.Assumed.SelectMany(one => one.Instead)).Contains(variant))
+                yield return KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant);
+            else if (isChallenge)
+                yield return KeyLayer.Of(KeyWriter.Challenge, scenario.World!, variant);
+        }
+    }
+
+    /// <summary>The layers of each strategy and case of a grid, in the order of its cells.</summary>
+    private static KeyLayer[][] CellsOf(WrittenGrid? grid) => grid is null ? [] :
+    [
+        .. from strategy in grid.Strategies.Select(KeyLayer.Of)
+           from one in grid.Cases.Select(KeyLayer.Of)
+           select (KeyLayer[])[strategy, one],
+    ];
+
+    private KeyNeed? Unmet(KeyLayer layer, WrittenKey key)
+    {
+        if (key.Parent is { } parent && Unmet(layer, parent) is { } outer) return outer;
+        if (key.Needs.Count == 0) return null;
+        int? image = Facts.Spec.Upgrade?.Images.Index()
+            .Where(one => one.Item.Name.Equals(key.Image, StringComparison.Ordinal)).Select(one => (int?)one.Index)
+            .FirstOrDefault();
+        // Without the image or the pipeline, these runs are not made from the key, and others decide.
+        if ((key.Image is not null && image is null) || (key.Root is "pipeline" && Facts.Spec.Pipeline is null))
+            return null;
+        KeyUse use = new(Facts, key.Field, key.Value)
+        {
+            Image = image,
+            Row = key.IsRow ? key.Name : null,
+            IsOfStudy = key.Root.Equals(StudyFormat.Key.Key, StringComparison.Ordinal),
+            IsCompared = layer.Writer != KeyWriter.Scenario,
+            Others = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
+                .Append(scenario.OfProfile).Select(key.ValueIn).OfType<YamlNode>(),
+        };
+        return key.Needs.FirstOrDefault(one => !one.Holds(use));
+    }
+}

@@ -1,0 +1,69 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Tests whether a key moves a study's schedule, which allows time even for what does not happen.</summary>
+internal static class SharedSchedule
+{
+    /// <summary>Whether the study has another schedule without a key, or cannot be planned.</summary>
+    /// <param name="resolve">Plans a changed scenario; null if it is refused.</param>
+    public static bool DependsOn(Scenario study, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
+    {
+        WrittenScenario text = study.Inputs!.Text, without;
+        try
+        {
+            without = ScenarioFormat.Section.Read(Without(text.Source!, key.Origins));
+        }
+        catch (ScenarioException)
+        {
+            return true;
+        }
+
+        return resolve(without with { IsOfRelease020 = text.IsOfRelease020 }) is not { } other
+            || Times(other) != Times(study) || !EpochsOf(other).SetEquals(EpochsOf(study));
+    }
+
+    /// <summary>Whether a key is written to be compared, and all runs of the comparison have the same epochs.</summary>
+    public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
+        key.Writers[0].Layer.Writer switch
+        {
+            KeyWriter.Scenario or KeyWriter.Challenge => false,
+            KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,
+            _ => variants.SelectMany(EpochsOf).Distinct().Count() == 1,
+        };
+
+    private static (SimTime?, RunLength, SimTime?, SimTime?, int?) Times(Scenario study) => (study.StudyActivation,
+        study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);
+
+    private static HashSet<(ulong, ulong?, ulong?, ulong?)> EpochsOf(Scenario study) =>
+    [
+        .. from set in study.Sets
+           let protocol = (set.Protocol ?? study.Protocol)?.Spec
+           select (set.Epoch.Views, set.Epoch.State?.Views, protocol?.StakingViews, protocol?.DkgPhaseViews),
+    ];
+
+    /// <summary>A scenario without some keys, and without the rows of its sweep that write them.</summary>
+    private static YamlMapping Without(YamlMapping scenario, HashSet<(Place At, string)> origins)
+    {
+        if (scenario.Find(SweepFormat.Sweep.Key) is YamlMapping sweep)
+        {
+            YamlEntry[] rows = [.. sweep.Entries
+                .Where(row => !row.Value.Each.Any(level => origins.Any(origin => origin.At == level.At)))];
+            scenario = scenario.With(SweepFormat.Sweep.Key, rows.Length == 0 ? null : sweep with { Entries = rows });
+        }
+
+        return (YamlMapping)Pruned(scenario);
+
+        YamlNode Pruned(YamlNode node) => node switch
+        {
+            YamlList list => list with { Items = [.. list.Items.Select(Pruned)] },
+            YamlMapping mapping => mapping with
+            {
+                Entries = [.. mapping.Entries.Where(entry => !origins.Contains((entry.Value.At, entry.Key.Text)))
+                    .Select(entry => entry with { Value = Pruned(entry.Value) })],
+            },
+            _ => node,
+        };
+    }
+}

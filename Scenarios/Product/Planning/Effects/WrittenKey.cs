@@ -1,0 +1,111 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A key in a layer of a scenario, with the sections around it.</summary>
+/// <param name="parent">The enclosing key; null at the top.</param>
+/// <param name="name">The field's key, or the name of a table's row.</param>
+internal sealed class WrittenKey(WrittenKey? parent, string name, Field definition, YamlNode value)
+{
+    /// <summary>The name of a study's new image.</summary>
+    private const string Release = "new";
+
+    public WrittenKey? Parent => parent;
+
+    public string Name => name;
+
+    public Field Field => definition;
+
+    public YamlNode Value => value;
+
+    /// <summary>Its path in a scenario. An image's keys name the image: <c>upgrade.images[new].bugs</c>.</summary>
+    public string Path => field ??= parent is null ? name
+        : parent.Name is "images" && parent.Parent?.Parent is null ? $"{parent.Path}[{Image}].{name}"
+        : $"{parent.Path}.{name}";
+
+    public string Root => parent?.Root ?? name;
+
+    /// <summary>The name of the image that has the key; null outside images and a study's <c>change</c>.</summary>
+    public string? Image { get; private init; }
+
+    public bool IsRow { get; private init; }
+
+    /// <summary>Whether it is part of a list's entry, which layers replace only with the whole list.</summary>
+    public bool IsInList { get; private init; }
+
+    /// <summary>Whether other keys of this layer lie inside it.</summary>
+    public bool HasKeys { get; private set; }
+
+    /// <summary>Its field's requirements; none for a table whose rows have them.</summary>
+    public IReadOnlyList<KeyNeed> Needs =>
+        Field.Condition is RunCondition condition && condition.IsPerRow == IsRow ? condition.All : [];
+
+    /// <summary>The same in all scenarios that share the key through a YAML alias.</summary>
+    public (Place, string) Origin => (value.At, name);
+
+    /// <summary>The keys of a layer, each section before its keys.</summary>
+    /// <param name="layer">Keys of a scenario.</param>
+    public static List<WrittenKey> AllIn(YamlMapping layer)
+    {
+        List<WrittenKey> all = [];
+        Collect(null, ScenarioFormat.Section.Fields, layer, all);
+        return all;
+    }
+
+    /// <summary>Another layer's value of this key; null if it has none.</summary>
+    public YamlNode? ValueIn(YamlMapping layer) =>
+        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { SaysNothing: false } own
+            ? own
+            : null;
+
+    /// <summary>Whether a higher layer replaces this key, or a section around it, by another value.</summary>
+    public bool IsReplacedBy(YamlMapping layer)
+    {
+        if (IsInList || ValueIn(layer) is not { } other) return parent?.IsReplacedBy(layer) == true;
+        return (value, other) is not (YamlMapping, YamlMapping) && !HasValue(other);
+    }
+
+    /// <summary>Whether a value differs from the key's at most in spelling.</summary>
+    public bool HasValue(YamlNode other) => (!IsRow && Field.AreSame(value, other))
+        || FlowText.Of(value).Equals(FlowText.Of(other), StringComparison.Ordinal);
+
+    private static void Collect(WrittenKey? parent, IEnumerable<Field> fields, YamlMapping keys, List<WrittenKey> all)
+    {
+        foreach (YamlEntry entry in keys.Entries.Where(entry => !entry.Value.SaysNothing))
+        {
+            if (fields.FirstOrDefault(one => one.Key.Equals(entry.Key.Text, StringComparison.Ordinal)) is not { } own)
+                continue;
+            WrittenKey key = new(parent, own.Key, own, entry.Value)
+            {
+                Image = ImageIn(parent, own, keys),
+                IsInList = parent is not null && (parent.IsInList || !ReferenceEquals(parent.Value, keys)
+                    || !parent.Field.Shape.Forms.Any()),
+            };
+            all.Add(key);
+            int before = all.Count;
+            key.CollectInner(all);
+            key.HasKeys = all.Count > before;
+        }
+    }
+
+    private static string? ImageIn(WrittenKey? parent, Field own, YamlMapping keys) => parent?.Path switch
+    {
+        "upgrade.images" => (keys.Find("name") as YamlScalar)?.Text,
+        "upgrade-study" when own.Key is "change" => Release,
+        _ => parent?.Image,
+    };
+
+    private void CollectInner(List<WrittenKey> all)
+    {
+        if (Field.Condition is RunCondition { IsPerRow: true })
+        {
+            all.AddRange(((value as YamlMapping)?.Entries ?? [])
+                .Select(row => new WrittenKey(this, row.Key.Text, Field, row.Value) { IsRow = true }));
+            return;
+        }
+
+        foreach (YamlMapping inner in value.Each.OfType<YamlMapping>())
+            Collect(this, KeyPath.FieldsIn(Field.Shape), inner, all);
+    }
+}
