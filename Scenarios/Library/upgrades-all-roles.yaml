@@ -35,7 +35,7 @@ scenarios:
         - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 1 } ] }
       strategy: { name: hcu, also-stop: { collection: 0, consensus: 0, verification: 0, access: 0 } }
       releases: [ { image: new, at: 0s } ]
-      operators: &operators { downtime: 10s, swap-delay: { lognormal: { median: 20s, sigma: 0.6 } } }
+      operators: &operators { swap-delay: { lognormal: { median: 20s, sigma: 0.6 } } }
     seeds: 1..3
     duration: { time: 330s }
     sets: [ { name: base } ]

@@ -61,7 +61,7 @@ scenarios:
     question: What if the next epoch is not ready in time?
     profile: mainnet-2025
     nodes: *small
-    pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+    pipeline: { clusters: 1, workload: { rate: 0.5 } }
     epoch: { views: 150, target-view-time: 800ms }
     protocol: { staking-views: 20, dkg-phase-views: 10, safety-threshold: 20, extension-views: 60 }
     seeds: 1..1
@@ -123,7 +123,7 @@ scenarios:
         - { image: new, of: { role: consensus }, from: 20s, window: 40s, max-offline: 20% }
         - { image: new, of: { role: execution }, from: 20s, window: 40s, max-offline: 34% }
         - { image: new, of: { role: verification }, from: 20s, window: 40s, max-offline: 34% }
-      operators: { downtime: 5s, swap-delay: 5s }
+      operators: { downtime: 5s }
     seeds: 1..2
     duration: { time: 150s }
     sets: [ { name: shipped } ]

@@ -115,6 +115,6 @@ scenarios:
     decides: [halt-or-incorrect-seal]
     upgrade-study:
       <<: *study
-      rollout: { roles: execution-and-verification, waves: 1, over: 1m }
+      rollout: { roles: execution-and-verification, over: 1m }
       change: { chunks-affected: 0%, bug: { chunks-affected: 2%, when: cold, memory: 20 } }
     sets: [*guide, *drain]

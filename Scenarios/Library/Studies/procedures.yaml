@@ -14,7 +14,7 @@ scenarios:
     upgrade-study:
       <<: &hcu
         strategies: [hcu]
-        rollout: { roles: execution-and-verification, waves: 1, over: 1m }
+        rollout: { roles: execution-and-verification, over: 1m }
         verifiers: by-operator
         operators: { swap-delay: 0s }
       change: { chunks-affected: 0.01% }

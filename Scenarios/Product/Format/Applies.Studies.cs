@@ -1,3 +1,5 @@
+using FlowSim.Chain;
+
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions of an upgrade study's keys. Planning checks by itself whether such a key still moves the
@@ -8,17 +10,18 @@ internal static partial class Applies
 
     private const string AddWaves = "add a strategy such as rolling, or write 'roles: all' under 'rollout'";
 
-    public static RunCondition UnderHcu => InStudy("a study has the strategy hcu", "hcu is not among the 'strategies'",
-        "add it", (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
+    public static RunCondition UnderHcu => InStudy("a study has hcu among its strategies",
+        "hcu is not among the 'strategies'", "add it",
+        (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
 
     public static RunCondition UnderProtocolVersion => InStudy("the study has protocol-version or when-ready",
         "neither protocol-version nor when-ready is among the 'strategies'", "add one",
-        (study, _) => study.Strategies.Any(one => one == StrategySetup.ProtocolVersion || one == StrategySetup.WhenReady));
+        (study, _) => study.Strategies.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady]).Any());
 
     public static RunCondition UnderBeacons => InStudy("the study has hcu, beacon-flag or a 'recovery'",
         "no strategy compares software versions", "add hcu to the 'strategies'",
         (study, use) => study.Runbook is not null
-            || use.Run.Governance.Any(call => call is Chain.ContractCall.SetBoundary));
+            || use.Run.Governance.Any(call => call is ContractCall.SetBoundary));
 
     public static RunCondition WithTimedVerifiers => UnderHcu.And(InStudy(
         "it has 'verifiers: by-operator' without a 'drain' or 'procedure'",
@@ -40,15 +43,17 @@ internal static partial class Applies
 
     public static RunCondition WithExecutingRoles => InStudy("the release reaches nodes that compute results",
         "the release reaches no node that computes results", "add execution or verification to 'roles'",
-        (study, _) => study.Rollout.Roles.Listed.Any(role => role is not (Chain.Role.Consensus or Chain.Role.Collection))
-            || study.Procedure.Outdated is not null);
+        (study, _) => study.Rollout.Roles.Listed.Any(role => role is not (Role.Consensus or Role.Collection))
+            || study.Procedure.Outdated is not null
+            || study.Change is { ChunksAffected: 0, ChangesSystemChunk: false });
 
     public static RunCondition WithChangedResults => InStudy("a study's change affects some chunk",
         "the change affects no chunk", "write a 'chunks-affected' above 0%",
-        (study, use) => study.Change.ChunksAffected > 0 || study.Change.ChangesSystemChunk || study.CountsCriticalChunks
-            || study.Change.Bug?.Difference is not (null or Chain.Difference.State));
+        (study, _) => study.Change.ChunksAffected > 0 || study.Change.ChangesSystemChunk || study.CountsCriticalChunks
+            || study.Change.Bug?.Difference is not (null or Difference.State));
 
-    public static RunCondition WithOwnRoles => InStudy("the study has hcu, for execution-and-verification",
+    public static RunCondition WithOwnRoles => InStudy(
+        "it is not execution-and-verification, or the study has hcu",
         "execution-and-verification means all roles unless the strategy is hcu", "write [execution, verification]",
         (study, use) => study.Strategies.Contains(StrategySetup.Hcu) || !study.Rollout.Roles.SparesOthersUnderHcu
             || use.AnyValue<StudyRoles>(roles => roles.Listed.Count < RolesFormat.All.Count));
@@ -57,14 +62,14 @@ internal static partial class Applies
     public static RunCondition WithWaves => InStudy("a study upgrades some role in waves", NoWaves, AddWaves,
         (study, _) => study.HasWaves || study.OwnWaves is not null);
 
-    public static RunCondition WithOwnWaves => WithWaves.And(InStudy("that role is execution, for one-by-one",
+    public static RunCondition WithOwnWaves => WithWaves.And(InStudy("one-by-one has execution nodes in waves",
         "no execution node is upgraded in waves", "add a strategy such as rolling, with execution among the 'roles'",
         (study, use) => study.GoesOneByOne || use.AnyValue<WrittenWaves>(waves => !waves.IsOneByOne)));
 
     /// <summary>Without waves, a study's own value still sets the schedule.</summary>
     public static RunCondition WithTimedWaves => InStudy("execution nodes do not go one by one",
         "the length of 'waves: one-by-one' follows from the execution nodes, their restarts and 'soak'", "remove it",
-        (study, _) => !study.GoesOneByOne).And(InStudy("there are waves, for a set's own value", NoWaves, AddWaves,
+        (study, _) => !study.GoesOneByOne).And(InStudy("a set with its own value has waves", NoWaves, AddWaves,
         (study, use) => study.HasWaves || study.OwnWaves is not null || !use.IsCompared));
 
     public static RunCondition WithOneByOne => InStudy("execution nodes go one by one",
@@ -73,7 +78,7 @@ internal static partial class Applies
 
     public static RunCondition WithVerifierWaves => WithOneByOne.And(InStudy("verification nodes are in waves",
         "no verification node is upgraded in waves", "add verification to 'roles'",
-        (study, _) => study.HasWavesOf(Chain.Role.Verification)));
+        (study, _) => study.HasWavesOf(Role.Verification)));
 
     /// <summary>A condition that concerns only a study's key. The same key may also have a place in an
     /// <c>upgrade</c>.</summary>

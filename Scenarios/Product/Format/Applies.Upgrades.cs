@@ -1,5 +1,7 @@
 using FlowSim.Chain;
+using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -15,9 +17,9 @@ internal static partial class Applies
         "no restart takes this downtime: a fault has its own length, an outdated node its 'swap-delay', and a role may "
         + "have its own downtime", "change one of those", TakesCommonDowntime);
 
-    public static RunCondition WithSnapshots => new("a node joins, or the network may spork",
-        "no node starts from a snapshot", "write 'joins' under 'protocol.members'",
-        use => use.Run.HasJoiners || use.Run.Operations.AreUnplanned);
+    public static RunCondition WithSnapshots => new("a node joins, or a joiner would learn of an earlier version",
+        "no node joins, and the latest beacon tells nothing of earlier blocks",
+        "write 'joins' under 'protocol.members'", MayLearnBeacons);
 
     public static RunCondition WithAbsentVerifiers => new("'absent-verifiers' is above 0", "no operator is absent",
         "write 'absent-verifiers: 1' or more", use => use.Spec.Upgrade?.Drain is not { Absent: 0 });
@@ -25,7 +27,7 @@ internal static partial class Applies
     public static RunCondition InExecutingImage => new("a node that executes or verifies runs the image",
         "no node that executes or verifies gets that image", "roll it out to execution or verification nodes",
         use => RunsOn(use, Role.Execution) || RunsOn(use, Role.Verification)
-            || (use.Run.HasLocalScripts && RunsOn(use, Role.Access))
+            || (use.Run.HasLocalScripts && RunsOn(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
             || (use.IsOfStudy && use.Run.Study is not { Change.Bug.IsInBoth: false }));
 
     public static RunCondition WithVersionControl => new(
@@ -60,13 +62,18 @@ internal static partial class Applies
         + "'swap-delay'", "change one of those, or add a rollout", use => use.Run.Operations.MayTakeDowntime(role));
 
     /// <summary>For an image's value of a processing time.</summary>
-    public static RunCondition InImage(Setting<Network.ProcessingSpec, Quantiles> cost)
+    public static RunCondition InImage(Setting<ProcessingSpec, Quantiles> cost)
     {
         RunCondition scales = new("a factor has a time to multiply",
             "that step takes no time in this scenario, and a factor cannot change that", "write a duration such as 5ms",
             use => !ImageCosts.IsFactor(use.Value) || cost.In(use.Spec.Processing).Tail[^1] > 0 || use.Others.Any());
         return cost.Field.Condition is RunCondition own ? own.And(scales) : scales;
     }
+
+    /// <summary>Even without joiners, the metrics of history count what a new node would be told.</summary>
+    private static bool MayLearnBeacons(KeyUse use) => use.Run.HasJoiners || use.Run.Operations.AreUnplanned
+        || use.AnyValue<BeaconKnowledge>(known => known == BeaconKnowledge.ProtocolState)
+        || use.Run.Governance.OfType<ContractCall.SetBoundary>().Skip(1).Any() || use.Spec.Upgrade!.Specified.Count > 0;
 
     private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.Respond || RolesFormat.All.Any(role =>
         use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)

@@ -13,22 +13,22 @@ internal static partial class Applies
     /// <summary>No plan rules out an effect, or planning refuses the key where it would have none.</summary>
     public static readonly KeyCondition Always = new(onlyIf: null);
 
-    /// <summary>For a flag or constant of consensus nodes, in a set or in an image.</summary>
+    /// <summary>For a timeout. Metrics read the set's other parameters even if every image overrides them.</summary>
     public static RunCondition OnConsensusNodes => new("consensus nodes get this value",
-        "the images that consensus nodes run have another value",
+        "every consensus node runs an image with another value",
         "write it in an image that a rollout gives to consensus nodes", ReachesConsensus);
 
     public static RunCondition WithCruiseControl => new RunCondition("cruise control is enabled",
-        "cruise control is disabled", "write 'cruise-ctl-enabled: true'", HasCruiseControl).And(OnConsensusNodes);
+        "cruise control is disabled", "write 'cruise-ctl-enabled: true'", HasCruiseControl).And(InConsensusImage);
 
     public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
         "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
         use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller") || use.Run
             .ParametersWith(use.Image).Any(one => !one.CruiseControl.Enabled || one.Rules?.Controller is not null))
-        .And(OnConsensusNodes);
+        .And(InConsensusImage);
 
-    /// <summary>For a consensus rule that other roles do not follow.</summary>
-    public static RunCondition InConsensusImage => new("a consensus node runs the image that has it, if any",
+    /// <summary>For a parameter or rule that other roles do not follow.</summary>
+    public static RunCondition InConsensusImage => new("as an image's key, a consensus node runs that image",
         "no consensus node gets that image", "roll the image out to consensus nodes",
         use => RunsOn(use, Role.Consensus));
 

@@ -71,6 +71,7 @@ internal sealed class ImageCosts
     public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
         changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
 
+    /// <summary>Whether a value multiplies a time instead of replacing it.</summary>
     public static bool IsFactor(YamlNode value) => value is YamlScalar word && FactorIn(word.Text) is not null;
 
     private static Func<Quantiles, Quantiles> FromScalar(string text, YamlNode node)

@@ -59,13 +59,15 @@ public sealed class ExampleTests
     }
 
     [TestCaseSource(nameof(Scenarios))]
-    public void Scenarios_can_be_planned(Example example)
+    public void Scenarios_can_be_planned_and_all_their_keys_take_effect(Example example)
     {
         using Written folder = new();
         foreach (Example file in PageOf(example).Where(one => one is { File: not null, Kind: not "diff" }))
             folder.With(file.File!, file.Text);
         folder.With("example.yaml", Whole(example.Text));
-        Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
+        ScenarioFile loaded = ScenarioFile.Load(folder.PathOf("example.yaml"));
+        Assert.That(Plan.Of(loaded), Is.Not.Empty);
+        Assert.That(loaded.Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
     }
 
     [Test]

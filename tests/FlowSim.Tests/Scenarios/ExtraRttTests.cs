@@ -65,7 +65,7 @@ public sealed class ExtraRttTests
     }
 
     [Test]
-    public void A_region_without_nodes_has_a_note() => Assert.That(
-        Written.Load(Text.Replace("us-east-1: 10ms", "af-south-1: 10ms", StringComparison.Ordinal)).Scenarios[0].Notes,
-        Is.EqualTo(new[] { "no node is in region af-south-1, so its 'extra-rtt' has no effect" }));
+    public void A_region_without_nodes_has_no_effect() => Assert.That(
+        Written.Load(Text.Replace("us-east-1: 10ms", "af-south-1: 10ms", StringComparison.Ordinal)).Scenarios[0]
+            .IdleKeys!.Value.Single().Path, Is.EqualTo("network.extra-rtt.af-south-1"));
 }

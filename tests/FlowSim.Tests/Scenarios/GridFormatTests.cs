@@ -144,8 +144,9 @@ public sealed class GridFormatTests
         using StringWriter plan = new();
         PlanText.Write(plan, Plan.Of(Written.Load(Text.Replace(
             ", behaviours: [ { name: metering, sensitivity: 0.5 } ]", "", StringComparison.Ordinal))));
-        Assert.That(plan.ToString(), Does.Contain("  note: no image has 'behaviours', so all execute identically and "
-            + "'sensitivities' has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image\n"));
+        Assert.That(plan.ToString(), Does.Contain(
+            "  warning: 'grid.sensitivities' has no effect, as no image has 'behaviours', so all execute identically; "
+            + "add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image. [no-effect]\n"));
     }
 
     [Test]

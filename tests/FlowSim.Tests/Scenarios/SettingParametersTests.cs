@@ -77,7 +77,7 @@ public sealed class SettingParametersTests
         PlanText.Write(plan, Plan.Of(Written.Load(Good.Replace("of: { role: consensus }", "of: { role: execution }",
             StringComparison.Ordinal).Replace("hotstuff-min-timeout: 2s", "hotstuff-min-timeout: 700ms",
             StringComparison.Ordinal))));
-        Assert.That(plan.ToString(), Does.Contain("note: the 'parameters' of image 'flags' have no effect")
+        Assert.That(plan.ToString(), Does.Contain("'upgrade.images[flags].parameters.hotstuff-min-timeout' ")
             .And.Not.Contain("with image 'flags'"));
     }
 }

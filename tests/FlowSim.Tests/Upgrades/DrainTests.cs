@@ -147,7 +147,7 @@ public sealed class DrainTests
         Assert.That(runs.Select(run => run.Spec.Upgrade!.Drain?.Window.TotalSeconds),
             Is.EqualTo((double?[])[60, null]));
         Assert.That(runs[0].Scenario.Compression, Is.Null);
-        Assert.That(Warnings(Runs("strategies: rolling, drain: {}")), Has.One.StartsWith("'drain' applies only"));
+        Assert.That(Warnings(Runs("strategies: rolling, drain: {}")), Has.One.Contains(".drain' has no effect"));
         Assert.That(Runs("drain: none").Select(run => run.Id), Is.EqualTo(Runs("").Select(run => run.Id)));
     }
 

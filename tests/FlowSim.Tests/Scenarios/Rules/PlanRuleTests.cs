@@ -46,8 +46,6 @@ public sealed class PlanRuleTests
             "no activation height"),
         ["StrategyRules.TimeInImage"] = (World($"upgrade: {{ strategy: {{ name: compiled-time }}, {Images} }}"),
             "no activation time"),
-        ["ImageRules.FactorsOfZero"] = (World("upgrade: { images: [ { name: a, version: 0.41.0, processing: { "
-            + "serve-call: 2x } } ] }", "processing: { serve-call: 0s }"), "has no effect"),
         ["ImageRules.Bugs"] = (Newer("bugs: [ { name: slip, chance: 0.1 }, { name: slip, chance: 0.2 } ]"),
             "bugs with the same name"),
         ["StrategyRules.Spork"] = (Spork("20s", Boundary), "a spork already changes the software"),
@@ -86,7 +84,6 @@ public sealed class PlanRuleTests
         ["FaultRules.UnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",
             "sets: [ { name: one }, { name: two, epoch: { target-view-time: 700ms } } ]"), "the same fault covers"),
         ["ImageRules.Unused"] = (World($"upgrade: {{ {Images} }}"), "no node gets image 'new'"),
-        ["ImageRules.Alike"] = (Grid("{ name: two }"), "no image has 'behaviours'"),
         ["ParameterRules.Limits"] = (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs can end early"),
         ["ParameterRules.OfImages"] = (Newer("parameters: { cruise-ctl-max-view-duration: 5s }"),
             "with image 'newer' views time out"),
@@ -129,8 +126,6 @@ public sealed class PlanRuleTests
                 + " }"), "stops only after the first block of protocol version 3"),
         ["DrainRules.OneBoundary"] = (Upgrades.DrainTests.Scripted("name: beacon-flag", ""), "a procedure for 'hcu'"),
         ["ProcedureRules.Room"] = (SomeProcedure.Scripted(keys: "duration: { views: 100 }"), "must be a time"),
-        ["ProcedureRules.IdleSettings"] = (Studies.SomeStudy.Text(
-            $"{SomeProcedure.Rolling}, procedure: mine, procedure-settings: {{ window: 5s }}"), "has no effect"),
         ["DrainRules.Hazards"] = (Upgrades.DrainTests.Scripted("name: hcu", "absent-verifiers: 99"), "at most that"),
         ["MaxVersionRules.Enforced"] = (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
         ["MaxVersionRules.TooWide"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),

@@ -134,11 +134,12 @@ public sealed class OneByOneTests
         Assert.That(text.ToString(), Does.Contain(sentences));
     }
 
-    [TestCase("rolling", "waves: one-by-one, over: 1s", "'over' has no effect")]
-    [TestCase("hcu", "waves: one-by-one", "'waves: one-by-one' applies only")]
+    [TestCase("rolling", "waves: one-by-one, over: 1s", "'upgrade-study.rollout.over' has no effect")]
+    [TestCase("hcu", "waves: one-by-one", "'upgrade-study.rollout.waves' has no effect")]
     [TestCase("hcu", "gate: own-result", "'gate: own-result' compares only")]
-    [TestCase("rolling", "together: 2", "'together' applies only")]
-    [TestCase("rolling", "waves: one-by-one, roles: [execution], order: verifiers-last", "'order' applies only")]
+    [TestCase("rolling", "together: 2", "'upgrade-study.rollout.together' has no effect")]
+    [TestCase("rolling", "waves: one-by-one, roles: [execution], order: verifiers-last",
+        "'upgrade-study.rollout.order' has no effect")]
     [TestCase("rolling", "waves: 1, gate: exit", "'gate' holds back the next wave")]
     [TestCase("rolling", "waves: one-by-one, order: verifiers-last, together: 2, gate: exit, soak: 1m", null)]
     public void A_key_without_effect_gets_a_note(string strategy, string rollout, string? start)

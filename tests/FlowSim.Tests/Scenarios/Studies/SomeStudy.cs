@@ -18,9 +18,12 @@ internal static class SomeStudy
 
     public static string StrategyOf(PlannedRun run) => run.Set.Upgrade!.WrittenStrategy.Name;
 
-    /// <summary>The notes on a plan, except that flow-go lacks a strategy.</summary>
+    /// <summary>The warnings and notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
-        [.. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go", StringComparison.Ordinal))];
+    [
+        .. FlowSim.Analysis.Report.IdleKeyFindings.Sentences(runs.First().Scenario.IdleKeys!.Value),
+        .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go", StringComparison.Ordinal)),
+    ];
 
     /// <summary>When the rollouts take each node down and have it back.</summary>
     public static IEnumerable<(int Node, int Wave, SimTime Down, SimTime Back)> Steps(RunSpec spec)

@@ -134,7 +134,7 @@ public sealed class StudyArmTests
         SimDuration swap = SimDuration.FromSeconds(20) + StudyWorld.Long(plain.Spec.Processing.ReachLedger);
         Assert.That((capped[0].Scenario.DivergenceWindow!.Until - plain.Scenario.DivergenceWindow!.Until).TotalSeconds,
             Is.EqualTo(2 * swap.TotalSeconds).Within(1));
-        Assert.That(Warnings(Runs("max-version: true, strategies: [rolling]")).Single(), Does.Contain("only to hcu"));
+        Assert.That(Warnings(Runs("max-version: true, strategies: [rolling]")).Single(), Does.Contain("hcu is not"));
     }
 
     [Test]

@@ -96,7 +96,7 @@ public sealed class StudyAssumptionTests
 
     [Test]
     public void The_stop_has_a_note_without_its_strategy() => Assert.That(
-        Warnings(Runs("strategies: hcu, old-image-stops: one-block-later")).Single(), Does.Contain("applies only to"));
+        Warnings(Runs("strategies: hcu, old-image-stops: one-block-later")).Single(), Does.Contain("has no effect"));
 
     private sealed class ChunkCounts : IProbe
     {
