@@ -12,7 +12,10 @@ internal sealed record IdleKey(string Path, string Reason, string Remedy)
     /// <summary>The conditions and model variants that write it.</summary>
     public IReadOnlyList<string> Variants { get; init; } = [];
 
-    /// <summary>Names those writers in a sentence; null for a key of the scenario itself.</summary>
+    /// <summary>The value that the scenario itself writes, if it is a single word; otherwise null.</summary>
+    public string? Value { get; init; }
+
+    /// <summary>Names the sets and variants in a sentence; null for a key of the scenario itself.</summary>
     public string? Where { get; init; }
 
     /// <summary>Whether it does move a study's schedule, but for all sets and conditions alike.</summary>

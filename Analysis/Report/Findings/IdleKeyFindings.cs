@@ -23,9 +23,12 @@ internal static class IdleKeyFindings
 
     private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct(StringComparer.Ordinal)];
 
+    private static string Named(IdleKey key) => $"'{key.Path}'" + (key.Value is null ? "" : $" ({key.Value})")
+        + (key.Where is null ? "" : $" in {key.Where}");
+
     private static string Sentence(IdleKey[] same)
     {
-        string keys = Joined(same.Select(key => $"'{key.Path}'" + (key.Where is null ? "" : $" in {key.Where}")), "and");
+        string keys = Joined(same.Select(Named), "and");
         string effect = same[0].IsOfSchedule ? "no effect beyond the schedule that all runs share" : "no effect";
         return $"{keys} {(same.Length > 1 ? "have" : "has")} {effect}, as {same[0].Reason}; {same[0].Remedy}.";
     }

@@ -70,7 +70,8 @@ public static class FaultFormat
     private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "For slow-node and clock-skew: the affected nodes.");
 
-    private static readonly Field<DiskLoss> Loses = new("loses", Applies.WithBeaconKeys, Choices.Of("a kind of data loss",
+    private static readonly Field<DiskLoss> Loses = new("loses", Applies.WithBeaconKeys,
+        Choices.Of("a kind of data loss",
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
         "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 

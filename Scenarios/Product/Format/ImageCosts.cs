@@ -30,7 +30,8 @@ internal sealed class ImageCosts
 
     private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
     [
-        .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key, Applies.InImage(cost),
+        .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key,
+            Applies.InImage(cost),
             Cost,
             $"Replaces or multiplies the scenario's '{cost.Field.Key}'.")),
     ];

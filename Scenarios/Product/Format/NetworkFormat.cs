@@ -92,7 +92,8 @@ public static class NetworkFormat
     private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
         "Size of a proposal, including header, certificates and payload.", true);
 
-    private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth, Scalars.Size, "Size of a vote.", true);
+    private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth,
+        Scalars.Size, "Size of a vote.", true);
 
     private static readonly Field<long> Timeout = new("timeout", Applies.WithBandwidth, Scalars.Size,
         "Size of a timeout object, including its certificates.", true);

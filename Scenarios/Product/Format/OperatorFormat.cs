@@ -22,7 +22,8 @@ public static class OperatorFormat
 {
     private static readonly OperatorSpec Assumed = OperatorSpec.Assumed;
 
-    private static readonly Field<Quantiles> Downtime = new("downtime", Applies.WithDowntime, Distributions.OfLongDurations,
+    private static readonly Field<Quantiles> Downtime = new("downtime", Applies.WithDowntime,
+        Distributions.OfLongDurations,
         "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
 
     private static readonly IReadOnlyList<Field<Quantiles>> Downtimes = PerRole<Quantiles>(

@@ -61,7 +61,8 @@ internal static class OwnProcedureFormat
             + "and verification nodes from the height on. Under other strategies, it replaces the waves.", Field.None)
     { NoEstimateIf = own => own is not null, OnlyInSets = OneSetEach };
 
-    public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings", Applies.InSelectedProcedure,
+    public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings",
+        Applies.InSelectedProcedure,
         new MappedShape<IReadOnlyList<(YamlScalar, string)>, IReadOnlyList<ProcedureSetting>>(
             new TableShape<string>("settings with their numbers or durations", Number, mergesKeys: true),
             (_, node) =>

@@ -19,7 +19,8 @@ public static class ParameterFormat
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.InConsensusImage, Scalars.Truth,
+    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.InConsensusImage,
+        Scalars.Truth,
         "Whether cruise control, the block time controller, is enabled.",
         c => c.Enabled, (c, value) => c with { Enabled = value });
 

@@ -93,7 +93,8 @@ public static class PipelineSwitches
 
     private static readonly Settings<PipelineSpec> Settings = new(Usual);
 
-    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing", Applies.WithApprovals,
+    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing",
+        Applies.WithApprovals,
         new EitherShape<(bool All, WrittenChoice? Some)>("true, false or a selector of consensus nodes",
             new MappedShape<bool, (bool All, WrittenChoice? Some)>(Scalars.Truth, (isOn, _) => (isOn, null)), null,
             new MappedShape<WrittenChoice, (bool All, WrittenChoice? Some)>(
@@ -202,7 +203,8 @@ public static class WorkloadFormat
         Choices.Of("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
-    private static readonly Setting<Workload> Burst = Settings.Of("burst", Applies.WithRequests, Scalars.Whole(1, 100_000),
+    private static readonly Setting<Workload> Burst = Settings.Of("burst", Applies.WithRequests,
+        Scalars.Whole(1, 100_000),
         "Requests per burst, with 'arrivals: bursts'.",
         work => work.BurstSize, (work, calls) => work with { BurstSize = (int)calls });
 

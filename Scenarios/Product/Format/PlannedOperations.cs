@@ -46,7 +46,8 @@ internal sealed class PlannedOperations(PlannedFacts run)
         && !upgrade.CountsCriticalChunks;
 
     /// <summary>Whether a node of a role may run an image.</summary>
-    public bool MayRun(Role role, int image) => run.CountOf(role) > 0 && (AreUnplanned || ImagesOf(role).Contains(image));
+    public bool MayRun(Role role, int image) =>
+        run.CountOf(role) > 0 && (AreUnplanned || ImagesOf(role).Contains(image));
 
     /// <summary>Whether a node of a role may be offline for the operators' downtime.</summary>
     public bool MayTakeDowntime(Role role) => Respond || MayFail

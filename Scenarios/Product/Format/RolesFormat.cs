@@ -22,7 +22,8 @@ internal static class RolesFormat
     public static readonly Shape<IReadOnlyList<Role>> List = new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
         new ListShape<Role>("a list of at least one role", Choices.Of("a role", NodesFormat.Roles), 1, 100), Distinct);
 
-    public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles, new MappedShape<StudyRoles, StudyRoles>(
+    public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,
+        new MappedShape<StudyRoles, StudyRoles>(
             new EitherShape<StudyRoles>("a list of roles such as [consensus], 'all' or 'execution-and-verification'",
                 Choices.Of<StudyRoles>("the roles to upgrade",
                 [

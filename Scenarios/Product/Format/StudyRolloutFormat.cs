@@ -79,7 +79,8 @@ internal static class StudyRolloutFormat
             + "upgraded them at once. A list gives the first waves, so [1, 2] puts two nodes into the second.", "1")
     { Alias = "together", Label = "Upgraded together", Stops = "1 2" };
 
-    private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves, Choices.Of("an order of roles",
+    private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves,
+        Choices.Of("an order of roles",
         [
             ("alongside", VerifierOrder.Alongside), ("verifiers-first", VerifierOrder.First),
             ("verifiers-last", VerifierOrder.Last),

@@ -23,7 +23,8 @@ public sealed class GossipScenarioTests
     public void A_cost_per_hop_without_gossip_is_noted()
     {
         using Tiny tiny = With($"{Profile}\n    network: {{ gossip-hop: 5ms }}");
-        Assert.That(PlanNotes.Warnings(First(tiny).Scenario), Has.One.Contains("'network.gossip-hop' has no effect"));
+        Assert.That(PlanNotes.Warnings(First(tiny).Scenario),
+            Has.One.Contains("'network.gossip-hop' (5ms) has no effect"));
     }
 
     [TestCase("", true)]

@@ -65,7 +65,7 @@ public sealed class ProcedureFormatTests
     [Test]
     public void A_setting_that_no_selected_procedure_has_gets_a_note() => Assert.That(
         With(() => SomeStudy.Warnings(SomeStudy.Runs($"{Rolling}, {Own}, procedure-settings: {{ window: 5s }}"))),
-        Has.One.Contain("'upgrade-study.procedure-settings.window' has no effect"));
+        Has.One.Contain("'upgrade-study.procedure-settings.window' (5s) has no effect"));
 
     [Test, Long]
     public void Shards_and_both_queues_give_the_same_runs_which_open_without_the_program()

@@ -50,6 +50,8 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
             Variants = Distinct(key.Writers.Where(one => one.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
                 .Select(one => one.Layer.Name!)),
             Where = Where(Distinct(key.Writers.Select(one => one.Layer.IsSwept ? "the sweep" : one.Layer.Name))),
+            Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
+                && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
             IsOfSchedule = key.IsOfSchedule,
         };
     }

@@ -52,16 +52,17 @@ internal sealed class KeyVerdicts
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
         IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
             one.Instead.Select(other => OtherWorlds.NameOf((one.Name.Text, other.Name.Text))));
-        foreach (string world in assumed.TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
+        foreach (string world in assumed.Except(variants.Select(one => one.World!), StringComparer.Ordinal)
+            .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {
             foreach (LayeredRun run in resolve(text, world) is { } other ? LayeredRun.AllOf(other, common) : [])
-                Judge(run, run.Layers.Where(layer => layer.Writer != KeyWriter.Variant));
+                Judge(run, run.Layers.Where(layer => layer.Writer is KeyWriter.Scenario or KeyWriter.Set));
         }
 
         if (text.Study is null) return;
         foreach (KeyVerdict verdict in Idle.ToArray())
         {
-            if (!SharedSchedule.DependsOn(first, verdict, changed => resolve(changed, null))) continue;
+            if (!SharedSchedule.DependsOn(variants, verdict, changed => resolve(changed, null))) continue;
             verdict.IsOfSchedule = true;
             verdict.IsUsed = !SharedSchedule.IsSameInAll(variants, verdict);
         }

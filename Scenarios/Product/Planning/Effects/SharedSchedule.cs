@@ -7,13 +7,18 @@ namespace FlowSim.Scenarios.Planning;
 internal static class SharedSchedule
 {
     /// <summary>Whether the study has another schedule without a key, or cannot be planned.</summary>
+    /// <param name="variants">The study as written, and then under its variants.</param>
     /// <param name="resolve">Plans a changed scenario; null if it is refused.</param>
-    public static bool DependsOn(Scenario study, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
+    public static bool DependsOn(
+        IReadOnlyList<Scenario> variants, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
     {
+        Scenario study = variants[0];
+        if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var world })
+            return !AreAlike(study, variants.First(one => string.Equals(one.World, world, StringComparison.Ordinal)));
         WrittenScenario text = study.Inputs!.Text, without;
         try
         {
-            without = ScenarioFormat.Section.Read(Without(text.Source!, key.Origins));
+            without = ScenarioFormat.Section.Read(Without(text.Source!, key.Origins, key.Key.IsRow));
         }
         catch (ScenarioException)
         {
@@ -21,17 +26,20 @@ internal static class SharedSchedule
         }
 
         return resolve(without with { IsOfRelease020 = text.IsOfRelease020 }) is not { } other
-            || Times(other) != Times(study) || !EpochsOf(other).SetEquals(EpochsOf(study));
+            || !AreAlike(study, other);
     }
 
-    /// <summary>Whether a key is written to be compared, and all runs of the comparison have the same epochs.</summary>
+    /// <summary>Whether a key is written to be compared, and all runs of the comparison have one schedule.</summary>
     public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
         key.Writers[0].Layer.Writer switch
         {
             KeyWriter.Scenario or KeyWriter.Challenge => false,
             KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,
-            _ => variants.SelectMany(EpochsOf).Distinct().Count() == 1,
+            _ => EpochsOf(variants[0]).Count == 1 && variants.All(one => AreAlike(variants[0], one)),
         };
+
+    private static bool AreAlike(Scenario one, Scenario other) =>
+        Times(one) == Times(other) && EpochsOf(one).SetEquals(EpochsOf(other));
 
     private static (SimTime?, RunLength, SimTime?, SimTime?, int?) Times(Scenario study) => (study.StudyActivation,
         study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);
@@ -44,7 +52,8 @@ internal static class SharedSchedule
     ];
 
     /// <summary>A scenario without some keys, and without the rows of its sweep that write them.</summary>
-    private static YamlMapping Without(YamlMapping scenario, HashSet<(Place At, string)> origins)
+    /// <param name="areRows">Whether the keys are rows of a table, which must not be left empty.</param>
+    private static YamlMapping Without(YamlMapping scenario, HashSet<(Place At, string)> origins, bool areRows)
     {
         if (scenario.Find(SweepFormat.Sweep.Key) is YamlMapping sweep)
         {
@@ -55,12 +64,16 @@ internal static class SharedSchedule
 
         return (YamlMapping)Pruned(scenario);
 
+        bool IsLeftOut(YamlEntry entry) => origins.Contains((entry.Value.At, entry.Key.Text))
+            || (areRows && entry.Value is YamlMapping { Entries: [var only] }
+                && origins.Contains((only.Value.At, only.Key.Text)));
+
         YamlNode Pruned(YamlNode node) => node switch
         {
             YamlList list => list with { Items = [.. list.Items.Select(Pruned)] },
             YamlMapping mapping => mapping with
             {
-                Entries = [.. mapping.Entries.Where(entry => !origins.Contains((entry.Value.At, entry.Key.Text)))
+                Entries = [.. mapping.Entries.Where(entry => !IsLeftOut(entry))
                     .Select(entry => entry with { Value = Pruned(entry.Value) })],
             },
             _ => node,

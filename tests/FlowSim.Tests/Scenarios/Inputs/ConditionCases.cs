@@ -25,7 +25,8 @@ internal static class ConditionCases
         + "version: 0.42.0 } }";
 
     private const string Boundary = $"protocol: {{ {Staking}, governance: [ {Announce} ] }}";
-    private const string Hcu = "strategy: { name: hcu, verifiers: like-execution }, releases: [ { image: new, at: 0s } ]";
+    private const string Hcu =
+        "strategy: { name: hcu, verifiers: like-execution }, releases: [ { image: new, at: 0s } ]";
     private const string Images = "images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, ";
     private const string Operators = "operators: { downtime: 2s }";
     private const string To = $"{Operators}, rollouts: [ {{ image: new, from: 3s, window: 5s, of: {{ role: ";
@@ -86,7 +87,7 @@ internal static class ConditionCases
         Switches("descendant-approval: (true|false), <own-approval-suffices: false>"),
         "faults: [ { crash: { role: verification }, during: 2s.. } ]; duration: 130s; may-halt: true; "
             + Workload("rate: 0", "required-construction-seal-approvals: (0|1), <emergency-sealing: true>"),
-        $"protocol: {{ {Staking}, governance: [ (|{Announce}) ] }}; upgrade: {{ {Images}}} ], (|{Hcu}) }}; "
+        $"protocol: {{ {Staking}, governance: [ (|{Announce}) ] }}; upgrade: {{ {Images}}} ], (|{Hcu}, {Quick}) }}; "
             + $"pipeline: {{ workload: {{ rate: 0 }}, switches: {{ <stop-control-enabled: true> }} }}; {Long}",
 
         $"upgrade: {{ {Images}}} ], (|{Hcu}, )operators: {{ <swap-delay: 3s> }} }}; (|{Boundary}); {Long}",
@@ -104,8 +105,8 @@ internal static class ConditionCases
             + "0.42.0, execution-versions: [0, (0|1)] } ], (|strategy: { name: component-versions }, releases: "
             + $"[ {{ image: new, at: 0s }} ]) }}; protocol: {{ {Staking}, governance: "
             + $"[ (|{{ at: 3s, execution-version: {{ version: 1, view: 45 }} }}) ] }}; {Long}",
-        $"upgrade: {{ {Images}<messages: [ {{ kind: vote, sends: 2 }} ]> }} ], {To}(execution|consensus) }} }} ] }}; "
-            + Pipeline,
+        $"upgrade: {{ {Images}<messages: [ {{ kind: vote, sends: 2 }} ]> }} ], "
+            + $"{To}(execution|consensus), count: 2 }} }} ] }}; {Pipeline}",
         $"upgrade: {{ {Images}(|behaviours: [ {{ name: b, sensitivity: 0 }} ]) }} ], {To}execution }} }} ] }}; "
             + $"grid: {{ strategies: [ {{ name: only }} ], <sensitivities: [1]> }}; {Pipeline}",
         $"{Rolling}rollout: {{ roles: [execution], waves: 1, over: 1m }}, procedure: one-at-a-time, "
@@ -116,8 +117,9 @@ internal static class ConditionCases
             + "change: { chunks-affected: 100% }, outdated: { execution: 1 } }",
         $"{HcuOrNot}change: {{ <release: patch> }} }}",
         $"{OnlyHcu}verifiers: (like-execution|by-operator), <verifier-restarts: {{ before: 0s, after: 5s }}> }}",
-        $"{Study}strategies: hcu, verifiers: by-operator, verifier-restarts: {{ before: 0s, after: 5s }}, "
-            + "rollout: { waves: 1, over: (20s|20m) }, time-compression: (1|4), <real-time: around-height> }",
+        $"{Light}; upgrade-study: {{ strategies: hcu, verifiers: by-operator, operators: {{ swap-delay: 40s }}, "
+            + "verifier-restarts: { before: 0s, after: 5s }, rollout: { roles: execution-and-verification, "
+            + "over: (20s|20m) }, time-compression: (1|4), <real-time: around-height> }",
         $"{OnlyHcu}early: {{ (|execution: 1, )<before: 10s> }} }}",
         $"{OnlyHcu}drain: {{ window: 5s, absent-verifiers: (0|1), <absent-for: 20s> }} }}",
         $"{OnlyHcu}change: {{ chunks-affected: 100% }}, restarts: {{ every: upgrade, for: 20s, "
@@ -125,7 +127,7 @@ internal static class ConditionCases
         $"{Rolling}rollout: {{ waves: 1, over: 20s, roles: [(consensus|execution)] }}, "
             + "change: { <chunks-affected: 100%> } }",
         $"{Rolling}{Short}, change: {{ chunks-affected: (0%|100%), <difference: events> }} }}",
-        $"{Study}strategies: (rolling|hcu), rollout: {{ waves: 1, over: 20s, <roles: execution-and-verification> }} }}",
+        $"{Study}strategies: (rolling|hcu), rollout: {{ over: 30s, <roles: execution-and-verification> }} }}",
         $"{Study}strategies: hcu, rollout: {{ {Guide}, over: 30s, <never: 90%> }} }}",
         $"{Rolling}rollout: {{ roles: [(consensus|execution)], <waves: one-by-one> }} }}",
         $"{Rolling}rollout: {{ roles: [execution], waves: (one-by-one|1), <over: 20s> }} }}",

@@ -8,7 +8,8 @@ namespace FlowSim.Tests.Scenarios.Inputs;
 public sealed class IdleKeyTests
 {
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }";
-    private const string Crash = $"{Nodes}; duration: 15s; faults: [ {{ crash: {{ role: execution }}, during: 5s..6s }} ]";
+    private const string Crash =
+        $"{Nodes}; duration: 15s; faults: [ {{ crash: {{ role: execution }}, during: 5s..6s }} ]";
     private const string Load = "processing: { load-state: 20m }";
     private const string InProcess = "pipeline: { switches: { ledger: in-process } }";
     private const string Off = "parameters: { cruise-ctl-enabled: false, ";
@@ -27,18 +28,23 @@ public sealed class IdleKeyTests
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
     [TestCase($"{Load}; {Crash}; sets: [ {{ name: a }}, {{ name: b, {InProcess} }} ]", "")]
     [TestCase($"{Load}; {Crash}; conditions: [ {{ name: c, {InProcess} }} ]", "")]
-    [TestCase($"{Load}; {Crash}; assumed: [ {{ name: l, because: x, instead: [ {{ name: own, {InProcess} }} ] }} ]", "")]
+    [TestCase($"{Load}; {Crash}; assumed: [ {{ name: l, because: x, instead: [ {{ name: own, {InProcess} }} ] }} ]",
+        "")]
     [TestCase($"{Crash}; sets: [ {{ name: a, {Load} }}, {{ name: b, {Load}, {InProcess} }} ]", "")]
     [TestCase($"{Crash}; {Off}constants: {{ KP: 2.0 }} }}", "")]
     [TestCase($"{Crash}; {Off}flags: --cruise-ctl-max-view-duration=2s }}", "parameters.cruise-ctl-max-view-duration")]
-    [TestCase($"{Crash}; {Off}cruise-ctl-max-view-duration: 2s, hotstuff-min-timeout: cruise-ctl-max-view-duration }}", "")]
-    [TestCase($"{Crash}; parameters: {{ flags: --script-execution-mode=failover }}", "pipeline.switches.script-execution")]
+    [TestCase($"{Crash}; {Off}cruise-ctl-max-view-duration: 2s, hotstuff-min-timeout: cruise-ctl-max-view-duration }}",
+        "")]
+    [TestCase($"{Crash}; parameters: {{ flags: --script-execution-mode=failover }}",
+        "pipeline.switches.script-execution")]
     [TestCase($"{Crash}; processing: {{ build: 9ms }}; sweep: {{ processing.build: [1ms, 2ms] }}", "processing.build")]
     [TestCase($"{Crash}; processing: {{ build: 2ms }}; sweep: {{ processing.build: [1ms, 2ms] }}", "")]
     [TestCase($"{Crash}; sweep: {{ pipeline.switches.collection-client-timeout: [1s, 1h] }}", "")]
     [TestCase($"{Crash}; pipeline: {{ switches: {{ collection-client-timeout: 1s }} }}; "
         + "sets: [ { name: a }, { name: b, pipeline: { switches: { collection-client-timeout: 1h } } } ]", "")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, drain: {{ absent-for: 1m }} }}", "upgrade-study.drain")]
+    [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling }}; network: {{ extra-rtt: {{ af-south-1: 1s }} }}",
+        "network.extra-rtt.af-south-1")]
     [TestCase(Guide, "")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, operators: {{ swap-delay: 5m }} }}", "")]
     public void A_key_is_judged_over_the_whole_scenario(string keys, string paths) =>
@@ -82,8 +88,8 @@ public sealed class IdleKeyTests
     [Test]
     public void Every_format_has_one_warning_per_cause_whatever_set_is_selected()
     {
-        const string Sentence = "'parameters.constants.KP' and 'parameters.constants.KI' in b have no effect, as cruise "
-            + "control is disabled; write 'cruise-ctl-enabled: true'.";
+        const string Sentence = "'parameters.constants.KP' (9) and 'parameters.constants.KI' in b have no effect, as "
+            + "cruise control is disabled; write 'cruise-ctl-enabled: true'.";
         using Tiny tiny = new(ConditionCases.File($"name: tiny; {Off}constants: {{ KP: 9 }} }}; duration: 15s; "
             + "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }; "
             + "sets: [ { name: a }, { name: b, constants: { KI: 9 } } ]"));
@@ -96,7 +102,8 @@ public sealed class IdleKeyTests
         Assert.That(answer, Does.Contain("[no-effect]"));
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--json").Output,
             Does.Contain("\"no-effect\"").And.Contain("parameters.constants.KP, parameters.constants.KI"));
-        foreach (string report in (string[])["summary.md", "report.html"])
-            Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, report)), Does.Contain("cruise control is disabled"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain("[no-effect]"));
+        Assert.That(Directory.GetFiles(tiny.Results, "*.html", SearchOption.AllDirectories).Select(File.ReadAllText),
+            Has.Some.Contain("as cruise control is disabled"));
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -83,7 +82,7 @@ public sealed class KeyConditionTests
     private static string Outcome(PlannedRun run)
     {
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        Measurement measured = observer.Measure(Simulation.Run(run.Spec, [observer]));
-        return $"{measured.Digest} {string.Join(' ', measured.Values)}";
+        RunResult result = Simulation.Run(run.Spec, [observer]);
+        return $"{result.Digest} {string.Join(' ', observer.Measure(result).Values)}";
     }
 }

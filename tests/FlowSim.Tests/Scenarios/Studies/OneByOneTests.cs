@@ -134,12 +134,12 @@ public sealed class OneByOneTests
         Assert.That(text.ToString(), Does.Contain(sentences));
     }
 
-    [TestCase("rolling", "waves: one-by-one, over: 1s", "'upgrade-study.rollout.over' has no effect")]
-    [TestCase("hcu", "waves: one-by-one", "'upgrade-study.rollout.waves' has no effect")]
+    [TestCase("rolling", "waves: one-by-one, over: 1s", "'upgrade-study.rollout.over' (1s) has no effect")]
+    [TestCase("hcu", "waves: one-by-one", "'upgrade-study.rollout.waves' (one-by-one) has no effect")]
     [TestCase("hcu", "gate: own-result", "'gate: own-result' compares only")]
-    [TestCase("rolling", "together: 2", "'upgrade-study.rollout.together' has no effect")]
+    [TestCase("rolling", "together: 2", "'upgrade-study.rollout.together' (2) has no effect")]
     [TestCase("rolling", "waves: one-by-one, roles: [execution], order: verifiers-last",
-        "'upgrade-study.rollout.order' has no effect")]
+        "'upgrade-study.rollout.order' (verifiers-last) has no effect")]
     [TestCase("rolling", "waves: 1, gate: exit", "'gate' holds back the next wave")]
     [TestCase("rolling", "waves: one-by-one, order: verifiers-last, together: 2, gate: exit, soak: 1m", null)]
     public void A_key_without_effect_gets_a_note(string strategy, string rollout, string? start)

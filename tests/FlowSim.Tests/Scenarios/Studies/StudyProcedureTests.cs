@@ -125,7 +125,7 @@ public sealed class StudyProcedureTests
         .Message, Does.Contain("this scenario has none"));
 
     [TestCase("strategies: rolling, early: { execution: 1 }", "'upgrade-study.early' has no effect")]
-    [TestCase("strategies: rolling, verifiers: by-operator", "'upgrade-study.verifiers' has no effect")]
+    [TestCase("strategies: rolling, verifiers: by-operator", "'upgrade-study.verifiers' (by-operator) has no effect")]
     [TestCase("verifier-restarts: { after: 0s }", "'upgrade-study.verifier-restarts' has no effect")]
     public void An_idle_key_is_noted(string study, string words) =>
         Assert.That(Warnings(Runs(study)), Has.One.Contain(words));

@@ -66,7 +66,7 @@ public sealed class TimeOfflineTests
     [TestCase(Daily, "offline at the activation in only 1 of 25 runs")]
     [TestCase("restarts: { every: 10m, for: 10m }", "50% of the consensus nodes are offline")]
     [TestCase("restarts: { every: upgrade, for: 1m, of: { role: consensus, count: 2 } }", "40% of the consensus nodes")]
-    [TestCase("restarts: { returns-with: image-on-disk }", ".returns-with' has no effect")]
+    [TestCase("restarts: { returns-with: image-on-disk }", ".returns-with' (image-on-disk) has no effect")]
     public void A_study_that_would_miss_the_question_gets_a_note(string study, string words) =>
         Assert.That(Warnings(Runs($"strategies: hcu, {study}")), Has.One.Contains(words));
 
