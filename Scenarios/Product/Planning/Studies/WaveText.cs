@@ -48,16 +48,30 @@ internal static class WaveText
         {
             string some = canary.Count > 0 ? Words.Count(canary.Count, "node") : Scalars.Percent.TextOf(canary.Share);
             yield return $"Before it, {some} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, "
-                + $"with a soak time of {Interval(waves.CanarySoak)}.";
+                + $"with a soak time of {CanaryPauses(real)}.";
         }
 
         bool isCareful = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
         if (!isCareful || !real.Study.HasWavesOf(Role.Execution)) yield break;
         RoleWaves execution = waves.Of(Role.Execution);
         yield return $"The waves have {Numbers(execution.Sizes)} execution nodes, each at a random time in its wave.";
-        if (rollout.Canary is not null && waves.CanaryPause(Role.Execution) > waves.CanarySoak)
-            yield return "Empty waves lengthen the execution nodes' pause after the canaries to at least "
-                + $"{Interval(waves.CanaryPause(Role.Execution))}.";
+    }
+
+    /// <summary>The pause between each role's canaries and its next wave with a node.</summary>
+    private static string CanaryPauses(RealStudy real)
+    {
+        StudyWaves waves = real.Waves;
+        IGrouping<SimDuration, string>[] pauses =
+        [
+            .. from role in real.Study.Rollout.Roles.Listed
+               where real.Study.HasWavesOf(role) && waves.Of(role) is { Canaries: > 0, Used.Count: > 0 }
+               group NodesFormat.NameOf(role) by waves.CanaryPause(role) into same
+               orderby same.Key descending
+               select same,
+        ];
+        if (pauses.All(same => same.Key == waves.CanarySoak)) return Interval(waves.CanarySoak);
+        return string.Join(", and ", pauses.Select(same => $"{Interval(same.Key)} for {Words.List([.. same])} nodes"))
+            + " (empty waves add to 'soak')";
     }
 
     private static IEnumerable<string> OneByOne(RealStudy real, OneByOneWaves execution)

@@ -122,9 +122,9 @@ public sealed class OneByOneTests
 
     [TestCase($"{Careful}, soak: 5m", "Each wave has one node. The next wave begins 5 min after the last upgraded "
         + "node has caught up.")]
-    [TestCase("waves: 6, over: 30m, canary: { soak: 0s }", "The waves have 0, 1, 2, 1, 1 and 1 execution nodes, each "
-        + "at a random time in its wave. Empty waves lengthen the execution nodes' pause after the canaries to at "
-        + "least 5 min.")]
+    [TestCase("waves: 6, over: 30m, canary: { soak: 0s }", "with a soak time of 10 min for consensus nodes, and 5 min "
+        + "for execution and verification nodes (empty waves add to 'soak'). The waves have 0, 1, 2, 1, 1 and 1")]
+    [TestCase("waves: 2, over: 30m, canary: { soak: 1m }", "as canaries, with a soak time of 1 min.")]
     public void The_plan_states_the_waves_and_pauses_that_are_simulated(string rollout, string sentences)
     {
         using StringWriter text = new();
