@@ -65,6 +65,9 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     /// <summary>Whether a condition or variant does not reach both sets, so that they are not compared.</summary>
     internal bool IsUntested { get; init; }
 
+    /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
+    internal bool CannotDiffer { get; init; }
+
     internal WorstCaseLead AtWorst { get; init; }
 }
 
@@ -242,6 +245,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     [
         .. from metric in Metrics.Take(Decisive)
            from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
+           where !set.CannotDiffer
            where set.Claim is Claim.Undecided || set.IsOfMost
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
@@ -309,9 +313,15 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 {
                     Claim = Standstill.Reserved(set.Claim, metric.Metric, longer[i][k]),
                     IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
+                    CannotDiffer = AreTwins(i, i + 1 + k),
+                    SeedsNeeded = AreTwins(i, i + 1 + k) ? null : set.SeedsNeeded,
                 }).ToArray())],
             }),
         ];
+
+        bool AreTwins(int set, int other) => FirstOf(sets[set]).Equals(FirstOf(sets[other]), StringComparison.Ordinal);
+
+        static string FirstOf(SetOfRuns set) => set.Runs.First().Twin ?? set.Name;
     }
 
     private static JudgedMetric Judge(

@@ -10,6 +10,9 @@ internal enum Topic : byte
     /// <summary>Conditions that do not reach every set.</summary>
     Overrides,
 
+    /// <summary>Sets and model variants that changed no run.</summary>
+    Unchanged,
+
     /// <summary>Whether new consensus rules can ship node by node.</summary>
     Rules,
 

@@ -13,8 +13,13 @@ namespace FlowSim.Analysis.Result;
 public sealed record RobustnessResult(
     IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
 {
-    /// <summary>The tested sets that lose under no condition or model variant, if each reaches every set.</summary>
-    public IReadOnlyList<string> Robust => Cases.Any(one => one.IsUntested) ? [] : Unbeaten;
+    /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant
+    /// reaches every set, some variant changes a run, and the sets can differ.</summary>
+    public IReadOnlyList<string> Robust => Cases.Any(one => one.IsUntested) || (Cases.Count > 1 && DistinctCases == 1)
+        || Cases.All(one => one.HasOnlyTwins) ? [] : Unbeaten;
+
+    /// <summary>The number of cases, without those that only repeat the runs of another.</summary>
+    internal int DistinctCases => Cases.DistinctBy(one => one.Digests ?? one.Name, StringComparer.Ordinal).Count();
 
     /// <summary>The tested sets that lose no case.</summary>
     internal IReadOnlyList<string> Unbeaten => [.. Tested.Where(set => !LossesOf(set).Any())];
@@ -69,6 +74,12 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     /// <summary>Whether the condition or variant does not reach every set.</summary>
     internal bool IsUntested { get; private init; }
 
+    /// <summary>Whether it has several sets, and they cannot differ.</summary>
+    internal bool HasOnlyTwins { get; private init; }
+
+    /// <summary>The digests of all its runs; null if they are unknown.</summary>
+    internal string? Digests { get; private init; }
+
     internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among)
     {
         JudgedStudy judged = world.Judged;
@@ -92,7 +103,12 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    where figure is not null
                    select MetricEstimate.Of(figure, metric.Metric, world.Condition),
             ])
-        { IsUntested = among.Any(judged.IsUntested) };
+        {
+            IsUntested = among.Any(judged.IsUntested),
+            HasOnlyTwins = judged.Metrics[0].Others is [_, ..] others && others.All(set => set.CannotDiffer),
+            Digests = judged.Runs.Count == 0 || judged.Runs.Any(run => run.Digest is null) ? null
+                : string.Join(' ', judged.Runs.Select(run => run.Digest)),
+        };
 
         Contrast Defeat(string set) => Contrast.Between([world],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,

@@ -295,6 +295,12 @@ public sealed record ScenarioResult
     /// <summary>The operators who alone can cost the quorum, where some operators are late.</summary>
     internal IReadOnlyList<LargeOperators> LargeOperators { get; init; } = [];
 
+    /// <summary>The sets, conditions and model variants that have the runs of their baseline.</summary>
+    internal UnchangedRuns Unchanged { get; init; } = UnchangedRuns.None;
+
+    /// <summary>The notes on the plan that change what the answer means.</summary>
+    internal IReadOnlyList<PlanCaveat> Caveats { get; init; } = [];
+
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 

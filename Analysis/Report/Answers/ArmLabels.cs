@@ -56,6 +56,11 @@ internal sealed class ArmLabels
         })],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
         Cancelled = [.. result.Cancelled.Select(one => one with { Set = Of(one.Set) })],
+        Unchanged = result.Unchanged with
+        {
+            Inputs = [.. result.Unchanged.Inputs.Select(one => one.Kind is not VariedKind.Set ? one
+                : one with { Name = Of(one.Name), Reference = OfAny(one.Reference) })],
+        },
         Decision = Of(result.Decision),
         BestInFlowGo = Of(result.BestInFlowGo),
         Downtime = result.Downtime is not { } terms ? null : terms with

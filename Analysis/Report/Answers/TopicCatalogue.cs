@@ -22,11 +22,12 @@ internal static class TopicCatalogue
         [
             SymptomClaims.Of(result),
             OverrideText.Of(result),
+            UnchangedText.Of(result),
             RuleRolloutText.Of(result),
             LivenessText.Of(result),
             HaltRiskText.Of(result),
             ImpactText.Of(result),
-            OverrideText.Answer(result) is null && !LivenessText.Leads(result) ? study : study.WithoutVerdict(),
+            Supported(study, result),
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
@@ -35,6 +36,20 @@ internal static class TopicCatalogue
             OutageText.Of(result),
             ModelText.Of(result),
         ];
+    }
+
+    /// <summary>What remains of the study's claims if its runs do not support a verdict, or another topic gives it.
+    /// </summary>
+    private static Claims Supported(Claims study, ScenarioResult result)
+    {
+        // The caveats of an upgrade study and the risks of a rare cause hold for each set alone.
+        if (result is { Unchanged.NoSetCanDiffer: true, RareCause: null })
+        {
+            return IsOfArms(result) ? study.WithoutVerdict()
+                : new Claims(Topic.Study) { Tables = study.Tables, Key = study.Key, Size = study.Size };
+        }
+
+        return OverrideText.Answer(result) is null && !LivenessText.Leads(result) ? study : study.WithoutVerdict();
     }
 
     private static bool IsOfArms(ScenarioResult result) =>

@@ -32,6 +32,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The operators that a finding on large operators is about.</summary>
     public LargeOperators? Large { get; init; }
 
+    /// <summary>What changed no run, in a finding on that.</summary>
+    public UnchangedInput? Unchanged { get; init; }
+
     /// <summary>An affected run that has no measurement.</summary>
     public RunKey? Unmeasured { get; init; }
 

@@ -78,8 +78,15 @@ public static class FindingCatalogue
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
-        new(IdleKeyFindings.Code, Warning, IdleKeyFindings.Of, text => text.Each(all: true),
-            "Keys that you wrote (the `cause`) [take effect in no run](../compare-parameters.md#keys-without-effect)."),
+        new(IdleKeyFindings.Code, Warning, result => [.. IdleKeyFindings.Of(result), .. UnchangedText.Findings(result)],
+            UnchangedText.Say,
+            "Keys that you wrote (the `cause`) [take effect in no run](../compare-parameters.md#keys-without-effect). "
+            + "Or a set, condition or challenge [has the runs of its baseline](../read-results.md#unchanged-runs) in "
+            + "every seed. Then `cause` is `cannot-apply`, or `did-not-arise` with the 95% upper bound on the share "
+            + "of runs that would differ as `value`."),
+        new("plan-caveat", Warning, StudyFindings.Caveats, text => text.Each(all: true),
+            "The runs do not test what the file asks, or they bias a value, as `plan` notes too. `cause` is the "
+            + "[kind of caveat](../read-results.md#caveats-of-the-plan)."),
         new("ignored-flag", Warning, StudyFindings.IgnoredFlags, text => text.Each(),
             "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
         new("estimate-contradicted", Warning, HaltRiskFindings.Contradicted, text => text.Each(),

@@ -56,6 +56,12 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> IgnoredFlags(ScenarioResult result) =>
         result.IgnoredFlags.Select(sentence => Whole(new FindingEvidence(), sentence));
 
+    public static IEnumerable<Occurrence> Caveats(ScenarioResult result) => result.Caveats.Select(one =>
+        new Occurrence(new FindingScope(Condition: one.Condition), new FindingEvidence { Cause = one.Cause })
+        {
+            Detail = one.Condition is null ? one.Sentence : $"Under '{one.Condition}': {one.Sentence}",
+        });
+
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
         result is { SeedsWithOutage: < FewestOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
             ? [Whole(new FindingEvidence(seeds, result.Seeds),

@@ -12,14 +12,14 @@ namespace FlowSim.Analysis.Report;
 internal static class ContrastText
 {
     /// <summary>A verdict in a cell, for instance <c>worse in 10/10</c>.</summary>
-    public static string Verdict(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
+    public static string Verdict(Contrast contrast) => Verdict(Shown(contrast), contrast.Difference?.Value,
         contrast.MeanDifference ?? 0, contrast.Higher, contrast.Lower, contrast.Pairs);
 
     /// <inheritdoc cref="Verdict(Contrast)"/>
     public static string Verdict(Judged judged) => judged.IsUnpaired ? CompareTable.Name(judged)
         : judged.IsUntested ? OverrideText.NotTested
-        : Verdict(judged.Claim, judged.Difference?.Value, judged.Sample?.Mean ?? 0, judged.Sample?.Above ?? 0,
-            judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
+        : Verdict(Shown(judged.Claim, judged.CannotDiffer), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
+            judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 
     public static Tone ToneOf(Claim verdict) =>
         verdict is Claim.Better ? Tone.Good : verdict is Claim.Worse ? Tone.Bad : Tone.Plain;
@@ -63,7 +63,7 @@ internal static class ContrastText
     }
 
     /// <summary>A verdict without the count of pairs.</summary>
-    public static string Word(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
+    public static string Word(Contrast contrast) => Verdict(Shown(contrast), contrast.Difference?.Value,
         contrast.MeanDifference ?? 0, count: "");
 
     /// <summary>
@@ -106,6 +106,12 @@ internal static class ContrastText
             && contrast.ReferenceValue > Math.Abs(value) / 10;
         return hasShare ? $"{step} ({Digits.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
     }
+
+    private static Claim Shown(Contrast contrast) => Shown(contrast.Verdict, contrast.CannotDiffer);
+
+    /// <summary>Sets that cannot differ are identical, however few seeds the test has.</summary>
+    private static Claim Shown(Claim claim, bool cannotDiffer) =>
+        cannotDiffer && claim is Claim.Undecided ? Claim.Identical : claim;
 
     private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs) =>
         Verdict(claim, typical, mean, Invariant($" in {(mean > 0 ? higher : lower)}/{pairs}"));

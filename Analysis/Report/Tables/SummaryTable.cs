@@ -241,7 +241,7 @@ public static class CompareTable
                 : "censored: runs ended first";
         }
 
-        if (judged.Claim is not Claim.Undecided) return ContrastText.Verdict(judged);
+        if (judged.Claim is not Claim.Undecided || judged.CannotDiffer) return ContrastText.Verdict(judged);
         if (judged.Sample is not { HasError: true } sample) return "inconclusive: one seed has no CI";
         if (judged.SeedsNeeded is not { } all) return "inconclusive: too noisy for its margin";
         string open = "inconclusive" + (Math.Abs(sample.Mean) < metric.Margin ? ", within the margin so far" : "");

@@ -388,8 +388,9 @@ internal static class DecisionText
 
     /// <summary>A note on whether the model's assumptions were tested.</summary>
     public static IEnumerable<string> Model(ScenarioResult result) =>
-        result.Challenges.Count > 0 && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
-            ? [$"No verdict was reversed with {Capped(result.Challenges, "or")}."]
+        UnchangedText.Tested(result) is [_, ..] tested
+            && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
+            ? [$"No verdict was reversed with {Capped(tested, "or")}."]
         : result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner }
             ? [(result.Arms.Count > 0 ? "'flowsim sensitivity' varies the study's inputs and"
                 : "'flowsim robustness' varies") + $" the {Count(result.Assumptions.Count, "model assumption")} "

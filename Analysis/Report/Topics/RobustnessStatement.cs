@@ -14,8 +14,9 @@ internal static class RobustnessStatement
         SummaryTable[] tables = [.. Tables(robustness)];
         return new Claims(Topic.Study)
         {
-            Conclusion = Answer(marked.Robustness!, marked.Decision, result.Seeds,
-                robustness.Unbeaten.All(result.MayBeBest)),
+            Conclusion = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
+                : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
+                    robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
@@ -46,7 +47,7 @@ internal static class RobustnessStatement
     /// <summary>The report's conclusion in at most 25 words.</summary>
     public static string Answer(RobustnessResult robustness, Decision? decision, int seeds, bool mayBeBest = true)
     {
-        string cases = $"{robustness.Cases.Count.ToString(CultureInfo.InvariantCulture)} combinations of condition "
+        string cases = $"{robustness.DistinctCases.ToString(CultureInfo.InvariantCulture)} combinations of condition "
             + "and model variant";
         if (robustness.Unbeaten.Count == 0)
         {

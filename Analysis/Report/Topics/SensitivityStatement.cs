@@ -21,14 +21,15 @@ internal static class SensitivityStatement
         {
             MayLead = leads,
             Conclusion = (leads ? "" : "Among the simulated variants: ")
-                + Answer(InOrder(marked.Sensitivity!)[0], isSeveral),
+                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0], isSeveral)),
             Favoured = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Details =
             [
-                .. Details(answers[0]), .. answers.Skip(1).Select(one => Answer(one, isSeveral)),
+                .. Details(answers[0]),
+                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(one => Answer(one, isSeveral)),
                 .. Winners(result, sensitivity),
             ],
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],

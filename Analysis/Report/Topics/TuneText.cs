@@ -282,7 +282,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             passed.Add(Invariant($"one step in any parameter stays within the margin ({step.Seeds} seeds)"));
         if (set.Variants is { Robust.Count: > 0 } variants)
         {
-            passed.Add($"in the base case, none of {Count(variants.Cases.Count - 1, "model variant")} rules it out "
+            passed.Add($"in the base case, none of {Count(variants.DistinctCases - 1, "model variant")} rules it out "
                 + $"or favours {tune.Today}");
         }
 

@@ -45,6 +45,9 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
+    /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
+    internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
+
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 

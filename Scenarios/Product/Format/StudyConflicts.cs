@@ -13,6 +13,9 @@ internal sealed record ExpandedStudy(
     /// <summary>The study's arms: one per generated set or grid cell, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.Caveats"/>
+    public IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
+
     /// <inheritdoc cref="Scenario.Descriptions"/>
     public IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 

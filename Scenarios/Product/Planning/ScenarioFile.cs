@@ -237,7 +237,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Tags = text.Tags,
             Descriptions =
                 text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.Of(text, written, world)),
+            DifferingValues = new(() => SetValues.Of(text, written, sets, world)),
             Profile = profile.Name,
             Nodes = nodes,
             NodesAt = world.PlaceOf(WorldFormat.Nodes),
@@ -254,6 +254,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Inputs = new WrittenInputs(unexpanded, text.Expanded?.Source?.Sets ?? unexpanded.Sets,
                 usesPlacement: list is null || list.Nodes.Any(node => node.Region is null)),
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
+            Caveats = text.Expanded?.Caveats ?? [],
             Premise = text.Expanded?.Premise,
             Expansion = text.Expanded?.Scenario,
             VariantLayers = (below, above),

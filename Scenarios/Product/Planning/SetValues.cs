@@ -12,8 +12,9 @@ internal static class SetValues
 
     /// <summary>Each set's value of each key that is not the same in all; null if there is no such key.</summary>
     /// <param name="sets">The sets as written, under the names that they have in the results.</param>
+    /// <param name="planned">The resolved sets, for a view time that follows from other keys.</param>
     public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Of(
-        WrittenScenario text, IReadOnlyList<WrittenSet> sets, WorldLayers world)
+        WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, WorldLayers world)
     {
         if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
         YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();
@@ -32,7 +33,7 @@ internal static class SetValues
         [
             .. from path in written
                where !written.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal))
-               let values = merged.Select(keys => ValueAt(keys, path)).ToArray()
+               let values = merged.Select((keys, i) => ValueAt(keys, path) ?? Derived(sets[i], path)).ToArray()
                where values.Distinct(StringComparer.Ordinal).Skip(1).Any()
                select (path, values),
         ];
@@ -40,6 +41,11 @@ internal static class SetValues
         return sets.Index().ToDictionary(set => set.Item.Name, IReadOnlyDictionary<string, string> (set) =>
             differing.ToDictionary(key => key.Path, key => key.Values[set.Index], StringComparer.Ordinal),
             StringComparer.Ordinal);
+
+        string Derived(WrittenSet set, string path) => path is "epoch.target-view-time"
+            && planned.FirstOrDefault(one => one.Name.Equals(set.Name, StringComparison.Ordinal)) is { } resolved
+                ? GoDuration.FormatFlag(resolved.Epoch.TargetView)
+                : "default";
     }
 
     private static IEnumerable<string> Leaves(YamlMapping keys, string above) => keys.Entries
@@ -52,8 +58,9 @@ internal static class SetValues
     private static bool IsOneValue(string path) => KeyPath.FieldAt(SetFormat.Section, path) is { } field
         && (field.Key is "of" || field.Shape is Shape<Quantiles>);
 
-    /// <summary>The written value, or the word that turns its section on or off, or else the default.</summary>
-    private static string ValueAt(YamlMapping keys, string path)
+    /// <summary>The written value, or the word that turns its section on or off, or else the default; null if
+    /// that is no fixed value.</summary>
+    private static string? ValueAt(YamlMapping keys, string path)
     {
         string[] steps = path.Split('.');
         YamlNode? node = keys;
@@ -67,6 +74,6 @@ internal static class SetValues
                 return word.Text;
         }
 
-        return node is null ? "default" : ScenarioException.OneLine(FlowText.Inner(node));
+        return node is null ? null : ScenarioException.OneLine(FlowText.Inner(node));
     }
 }

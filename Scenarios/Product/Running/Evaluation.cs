@@ -60,6 +60,8 @@ internal static class Evaluation
             Samples = frame.Samples,
             Cancelled = frame.Cancelled,
             IdleKeys = frame.IdleKeys,
+            Unchanged = frame.Unchanged,
+            Caveats = frame.Caveats,
             IgnoredFlags = frame.IgnoredFlags,
             SetsWithRules = frame.SetsWithRules,
             SetsWithLeaderOnlyFinality = frame.SetsWithLeaderOnlyFinality,
@@ -182,6 +184,9 @@ internal static class Evaluation
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
             Cancelled = [.. on.Cancelled],
+            Unchanged = UnchangedSearch.Of(on),
+            Caveats = PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
+                .Select(there => there.Runs.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
                 there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags, StringComparer.Ordinal),

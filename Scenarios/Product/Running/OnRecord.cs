@@ -100,6 +100,7 @@ public sealed record OnRecord(
         HashSet<string> escaping = scenario.World is null ? [] : [.. scenario.Cancelled.Select(one => one.Set)];
         runs = [.. runs.Select(run => !escaping.Contains(run.Item1.Set.Name) ? run
             : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];
+        if (scenario.ComparesSets) runs = SameRuns.Marked(runs);
         return new OnRecord(scenario, planned.Length, runs)
         {
             Find = find,

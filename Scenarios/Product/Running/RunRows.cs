@@ -64,7 +64,8 @@ internal static class RunRows
     public static FactorLevel Level(string factor, string text) =>
         new(factor, text, StudyFactors.NumberOf(Yaml.Word(text)));
 
-    private static IEnumerable<(string Name, FactorLevel[] Levels)> LevelsIn(Scenario scenario) => scenario switch
+    /// <summary>Each set with its levels.</summary>
+    public static IEnumerable<(string Name, FactorLevel[] Levels)> LevelsIn(Scenario scenario) => scenario switch
     {
         { Arms.Count: > 0 } => scenario.Arms.Select(arm => (arm.Set, (FactorLevel[])
             [new("strategy", arm.Strategy, null), new("series", arm.Series, null), .. arm.Factors])),

@@ -30,12 +30,13 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         new TuneBudget(scenario).Refuse();
         TunedScenario tuned = new(file, scenario);
         MemoryRuns source = new();
-        IReadOnlyList<(string Name, Point Set)> found =
-            new Proposer(tuned, new TrialRuns(tuned, source, isWatched: true, cancel)).Find();
+        SearchLog log = new(tuned);
+        TrialRuns trials = new(tuned, source, isWatched: true, cancel) { Made = log.AddTrial };
+        IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = OnRecord.Of(proposals, proposals.Scenarios[0], source, cancel);
         return on.Runs.Count == 0 ? Evaluation.Framed(on, StudyKind.Tune)
-            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel).Of(on);
+            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
     }
 
     /// <summary>
@@ -82,7 +83,26 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return TuneEvaluation.With(Evaluation.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
         {
             HasDefaultMetric = hasDefault,
+            Unchanged = WithSearch(result.Unchanged, on.Scenario),
             Cancelled = [.. result.Cancelled.Union(varied?.Cancelled ?? [])],
+        };
+    }
+
+    /// <summary>Adds a search in which no candidate changed a run. It then stands for the proposals.</summary>
+    private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
+    {
+        if (Log.UnchangedSeeds is not { } seeds) return confirmed;
+        string[] keys = [.. tuned.Scenario.Tune!.Ranges.Select(range => range.Setting.Field.Key)];
+        IReadOnlyList<IdleKey> idle = tuned.Scenario.IdleKeys?.Value ?? [];
+        UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
+        {
+            Keys = keys,
+            CannotApply = keys.All(key => idle.Any(one => one.Path.EndsWith($".{key}", StringComparison.Ordinal))),
+        };
+        return confirmed with
+        {
+            Inputs = [search, .. confirmed.Inputs.Where(one => PointOf(one.Name) is null)],
+            NoSetDiffers = confirmed.NoSetDiffers || scenario.Sets.Count == 1,
         };
     }
 

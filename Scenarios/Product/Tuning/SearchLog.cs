@@ -11,6 +11,8 @@ namespace FlowSim.Scenarios.Tuning;
 /// </summary>
 internal sealed class SearchLog(TunedScenario tuned)
 {
+    private const string Searching = "search";
+
     private readonly List<RunRow> rows = [];
 
     /// <summary>The candidates' names by their values, as each batch of trials numbers its own sets.</summary>
@@ -18,6 +20,26 @@ internal sealed class SearchLog(TunedScenario tuned)
 
     /// <summary>Each run once, in the first stage that used it.</summary>
     public IReadOnlyList<RunRow> Rows => [.. rows.DistinctBy(row => row.Key)];
+
+    /// <summary>The number of seeds on which the search compared candidates, if all had the same runs; otherwise null.
+    /// </summary>
+    public int? UnchangedSeeds
+    {
+        get
+        {
+            IGrouping<(string Scenario, ulong Seed), RunRow>[] compared =
+            [
+                .. Rows.Where(row => row.Phase is Searching).GroupBy(row => (row.Key.Scenario, row.Key.Seed))
+                    .Where(same => same.Skip(1).Any()),
+            ];
+            bool areSame = compared.All(same => same.All(row =>
+                row.Run?.Digest is { } digest && digest.Equals(same.First().Run?.Digest, StringComparison.Ordinal)));
+            return areSame && compared.Length > 0 ? compared.DistinctBy(same => same.Key.Seed).Count() : null;
+        }
+    }
+
+    /// <summary>Adds a run of the search itself.</summary>
+    public void AddTrial(PlannedRun run, RunRecord? record) => Add(Searching, run, record);
 
     /// <summary>Adds a trial's run.</summary>
     /// <param name="record">Null if more nodes were faulty than the protocol tolerates.</param>

@@ -84,7 +84,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             new(budget.Trials * budget.Worlds, shown.Writer, shown.IsTerminal, options.Workers, Progressed);
         TrialRuns runs = new(tuned, TrialRuns.Cached(options, progress), options.IsWatched, cancel)
         {
-            Made = (run, record) => log.Add("search", run, record),
+            Made = log.AddTrial,
         };
         return new Proposer(tuned, runs) { Leading = Tell }.Find();
 

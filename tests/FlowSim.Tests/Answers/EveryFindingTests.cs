@@ -37,6 +37,7 @@ public sealed partial class EveryFindingTests
         }),
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
         ["large-operator"] = () => Plain() with { LargeOperators = [new("a", null, [("big", 0.4)], 0.1, 0, 10)] },
+        ["plan-caveat"] = () => Plain() with { Caveats = [new("late-operators", "Nobody is late in any run.")] },
         ["not-robust"] = () => With(ProblemKind.VerdictReversed),
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),

@@ -39,6 +39,15 @@ public sealed class SetValueTests
             Is.EqualTo("target-view-time 600ms, hotstuff-min-timeout 845ms"));
     }
 
+    [Test]
+    public void A_view_time_that_follows_from_the_profile_is_given_as_a_time()
+    {
+        string text =
+            ThreeSets.Replace("epoch: { views: 1000, target-view-time: 800ms }", "", StringComparison.Ordinal);
+        Assert.That(ScenarioFile.Of("s.yaml", text).Scenarios[0].DifferingValues!.Value!["today"],
+            Does.ContainKey("epoch.target-view-time").WithValue("800ms"));
+    }
+
     [TestCase("restores: { every: 5m }", "restores.every", "none", "5m")]
     [TestCase("operators: { swap-delay: { uniform: [1m, 2m] } }", "operators.swap-delay",
         "20s", "{ uniform: [1m, 2m] }")]

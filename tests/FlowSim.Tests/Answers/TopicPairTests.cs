@@ -41,6 +41,9 @@ public sealed class TopicPairTests
         [Topic.Overrides] = (
             result => result with { Cancelled = [new("slow", result.Sets[^1], "build") { IsRanked = true }] },
             "'slow' does not reach"),
+        [Topic.Unchanged] = (
+            result => result with { Unchanged = new([new(VariedKind.BuiltInVariant, "load=high", null, 2)]) },
+            "no run changed: load=high"),
         [Topic.Rules] = (result => result with { RuleRollouts = [new(result.Sets[0], true, false, 2, 0, 0)] },
             "The new rules"),
         [Topic.Liveness] = (result => result with

@@ -71,8 +71,8 @@ internal static class PlanRules
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
-        new Noted<PlannedRun[]>(BoundRules.CannotFail),
-        new Noted<PlannedRun[]>(FaultRules.UnequalLengths),
+        new Noted<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
+        new Noted<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
         new Noted<PlannedRun[]>(ImageRules.Unused),
 
         // Warnings checked on one run of each set.
@@ -83,20 +83,20 @@ internal static class PlanRules
         new Noted<PlannedRun>(MemberRules.NoCollections),
         new Noted<PlannedRun>(NetworkRules.Oversized),
         new Noted<PlannedRun>(FaultRules.Late),
-        new Noted<PlannedRun>(UsualWarmup.EarlyEvents),
+        new Noted<PlannedRun>(UsualWarmup.EarlyEvents) { Caveat = "in-warm-up" },
         new Noted<PlannedRun>(ProtocolRules.ShortPhases),
         new Noted<PlannedRun>(ProtocolRules.Restarts),
         new Noted<PlannedRun>(MemberRules.Ejections),
         new Noted<PlannedRun>(MemberRules.NoApprovals),
         new Noted<PlannedRun>(OperatorRules.LateReturn),
-        new Noted<PlannedRun>(OperatorRules.LateRecovery),
-        new Noted<PlannedRun>(WaitRules.Loading),
-        new Noted<PlannedRun>(WaitRules.Late),
-        new Noted<PlannedRun>(StrategyRules.LateSpork),
+        new Noted<PlannedRun>(OperatorRules.LateRecovery) { Caveat = "recovery-after-the-end" },
+        new Noted<PlannedRun>(WaitRules.Loading) { Caveat = "loading-counts-as-back" },
+        new Noted<PlannedRun>(WaitRules.Late) { Caveat = "late-operators" },
+        new Noted<PlannedRun>(StrategyRules.LateSpork) { Caveat = "spork-after-the-end" },
         new Noted<PlannedRun>(ImageRules.NoWayBack),
         new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
         new Noted<PlannedRun>(BehaviourRules.Untied),
-        new Noted<PlannedRun>(BehaviourRules.Unspecified),
+        new Noted<PlannedRun>(BehaviourRules.Unspecified) { Caveat = "no-reference" },
         new Noted<PlannedRun>(BehaviourRules.StopsLate),
         new Noted<PlannedRun>(MaxVersionRules.TooWide),
         new Noted<PlannedRun>(MaxVersionRules.NoBoundary),
@@ -158,7 +158,12 @@ internal sealed record Refused<T>(Action<T> Refuse, [CallerArgumentExpression(na
 /// <summary>A rule that warns about probably unintended settings.</summary>
 /// <typeparam name="T">The subject that it validates.</typeparam>
 internal sealed record Noted<T>(
-    Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name);
+    Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name)
+{
+    /// <summary>The <c>cause</c> under which results repeat the notes (<see cref="PlanCaveats"/>); null if they do not.
+    /// </summary>
+    public string? Caveat { get; init; }
+}
 
 /// <summary>A warning about a valid plan that probably does not work as intended.</summary>
 /// <param name="Topic">What the warning is about, whatever its wording and values.</param>

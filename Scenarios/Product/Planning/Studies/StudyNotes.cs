@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
@@ -17,6 +18,20 @@ internal static class StudyNotes
             .. StudyOutages.Notes(one)]),
         .. WeakSafeguards([.. variants[0].All]),
     ];
+
+    /// <summary>The notes that change what the study's answer means.</summary>
+    public static PlanCaveat[] Caveats(IReadOnlyList<RealStudy> variants)
+    {
+        IEnumerable<PlanCaveat> Of(string cause, Func<RealStudy, IEnumerable<Note>> notes) =>
+            PlanCaveats.Once(cause, variants, one => one.Variant.Set.Name, notes);
+        return
+        [
+            .. Of("short-window", one => one.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
+            .. Of("old-backups", one => OldBackups(one).Select(text => new Note("backups", text))),
+            .. Of("few-affected-chunks", FewAffectedChunks), .. Of("never-ready", NeverReady),
+            .. Of("short-soak", ShortSoak), .. Of("time-offline", StudyOutages.Notes),
+        ];
+    }
 
     /// <summary>Warns about similar studies whose rates are not comparable because their windows or time compression
     /// differ.</summary>

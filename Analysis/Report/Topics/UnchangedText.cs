@@ -1,0 +1,110 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Sentences on the sets, conditions and model variants that changed no run.</summary>
+internal static class UnchangedText
+{
+    /// <summary>The conclusion if no set differed, and the model variants that the finding leaves out.</summary>
+    public static Claims Of(ScenarioResult result)
+    {
+        string[] builtIn = [.. result.Unchanged.Inputs.Where(one => !IsFinding(result, one)).Select(one => one.Name)];
+        return new Claims(Topic.Unchanged)
+        {
+            Conclusion = Answer(result),
+            Caveats = [builtIn is [] ? null : $"Not tested, as no run changed: {OverrideText.Named(builtIn)}."],
+        };
+    }
+
+    /// <summary>The conclusion of a test of the assumptions in which no variant changed a run; otherwise null.
+    /// </summary>
+    public static string? Untested(ScenarioResult result) => result.Unchanged.NoVariantDiffers
+        ? "Nothing was tested: no condition or model variant changed a run."
+        : null;
+
+    /// <summary>The challenges that changed a run, if the sets differ and so have a verdict to test.</summary>
+    public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
+        : [.. result.Challenges.Where(name =>
+            name.Split(',').Except(result.Unchanged.Variants, StringComparer.Ordinal).Any())];
+
+    public static IEnumerable<Occurrence> Findings(ScenarioResult result) =>
+        from one in result.Unchanged.Inputs
+        where IsFinding(result, one)
+        let scope = one.Kind switch
+        {
+            VariedKind.Set => new FindingScope(one.Name),
+            VariedKind.Variant or VariedKind.BuiltInVariant => new FindingScope(Condition: one.Name),
+            _ => new FindingScope(),
+        }
+        select new Occurrence(scope, new FindingEvidence
+        {
+            Cause = one.CannotApply ? "cannot-apply" : "did-not-arise",
+            Value = one.CannotApply ? null : Missed.Share(one.Seeds),
+        })
+        { Unchanged = one };
+
+    /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
+    public static string Say(FindingText text)
+    {
+        ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
+        // The conclusion names the sets' fate, and the keys' sentences give the reason.
+        bool areSetsTold = isKey[true].Any() && text.Result.Unchanged.NoSetCanDiffer;
+        IEnumerable<string> runs =
+            from one in isKey[false].Select(found => found.Unchanged!)
+            where !areSetsTold || IsVariant(one)
+            group one by (IsVariant: IsVariant(one), one.CannotApply) into same
+            select Sentence([.. same]);
+        return string.Join(' ', isKey[true].Select(one => one.Detail!).Concat(runs));
+    }
+
+    private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
+
+    private static bool IsFinding(ScenarioResult result, UnchangedInput one) =>
+        one.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
+
+    private static string? Answer(ScenarioResult result)
+    {
+        if (!result.Unchanged.NoSetDiffers) return null;
+        string sets = result.Kind switch
+        {
+            StudyKind.Map or StudyKind.Grid => "cells",
+            StudyKind.Tune => "sets that the search tried",
+            _ => "sets",
+        };
+        return result.Unchanged.NoSetCanDiffer
+            ? $"Nothing was compared: all {sets} have the same runs, as their differences cannot apply here."
+            : $"All {sets} have the same runs in {Count(result.Seeds, "seed")}: no situation arose in which their "
+                + "differences matter.";
+    }
+
+    private static string Sentence(UnchangedInput[] same)
+    {
+        bool isOne = same.Length == 1;
+        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct(StringComparer.Ordinal)];
+        string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
+        string start = $"No run changed with {Names(same)}";
+        if (same[0].CannotApply)
+        {
+            return named is not null ? $"{start}, as {named} cannot apply here."
+                : $"{start}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
+        }
+
+        int seeds = same.Min(one => one.Seeds);
+        bool isPlural = named is null ? !isOne : keys.Length > 1;
+        return $"{start}: in {Count(seeds, "seed")}, no situation arose in which {named ?? (isOne ? "it" : "they")} "
+            + $"{(isPlural ? "matter" : "matters")}. One may in up to {Digits.Percent(Missed.Share(seeds))} of runs; "
+            + "add seeds, or provoke it.";
+    }
+
+    private static string Names(UnchangedInput[] same)
+    {
+        if (IsVariant(same[0])) return OverrideText.Named(same.Select(one => $"'{one.Name}'"));
+        return same.DistinctBy(one => one.Reference, StringComparer.Ordinal).Count() == 1
+            ? OverrideText.Named(same.Select(one => one.Name)) + Versus(same[0])
+            : OverrideText.Named(same.Select(one => one.Name + Versus(one)));
+
+        static string Versus(UnchangedInput one) => one.Reference is null ? "" : $" vs {one.Reference}";
+    }
+}

@@ -1,0 +1,51 @@
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What a scenario varies.</summary>
+internal enum VariedKind : byte
+{
+    Set,
+
+    /// <summary>A level of a factor of a map or grid, in all its cells.</summary>
+    Level,
+
+    /// <summary>A condition, or a model variant that the scenario names.</summary>
+    Variant,
+
+    /// <summary>A model variant that a profile or a command supplies, and that the user therefore cannot mend.
+    /// </summary>
+    BuiltInVariant,
+
+    /// <summary>The parameters of a <c>tune</c> search, with all values that it tried.</summary>
+    Search,
+}
+
+/// <summary>Something that a scenario varies, and that has the runs of its baseline in every seed.</summary>
+/// <param name="Reference">The set or level that has the same runs; null for a variant or a search.</param>
+internal sealed record UnchangedInput(VariedKind Kind, string Name, string? Reference, int Seeds)
+{
+    /// <summary>Whether no seed can make it differ. If not, its situation did not arise in these runs.</summary>
+    public bool CannotApply { get; init; }
+
+    /// <summary>The keys in which a set differs from its reference, as far as they are known.</summary>
+    public IReadOnlyList<string> Keys { get; init; } = [];
+}
+
+/// <summary>The comparisons of a result that compared nothing.</summary>
+internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
+{
+    public static readonly UnchangedRuns None = new([]);
+
+    /// <summary>Whether several sets were simulated, and all have the same runs.</summary>
+    public bool NoSetDiffers { get; init; }
+
+    /// <summary>Whether conditions or model variants were simulated, and none changed a run.</summary>
+    public bool NoVariantDiffers { get; init; }
+
+    /// <summary>Whether no seed can make any set differ.</summary>
+    public bool NoSetCanDiffer => NoSetDiffers
+        && Inputs.All(one => one.CannotApply || one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);
+
+    /// <summary>The names of the conditions and model variants that changed no run.</summary>
+    public IEnumerable<string> Variants =>
+        Inputs.Where(one => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant).Select(one => one.Name);
+}

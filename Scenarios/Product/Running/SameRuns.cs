@@ -1,0 +1,121 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>One set's runs in one model variant. Tells whether other runs are the same, and whether they must be.
+/// </summary>
+internal sealed class SameRuns
+{
+    /// <summary>How many further seeds are planned to see whether equal inputs are a coincidence of the draw.</summary>
+    private const int Probes = 24;
+
+    private readonly (PlannedRun Run, RunRecord Record)[] runs;
+    private readonly Lazy<string?> inputs;
+
+    private SameRuns(IEnumerable<(PlannedRun Run, RunRecord Record)> runs)
+    {
+        this.runs = [.. runs.OrderBy(one => one.Run.Spec.Seed)];
+        Digests = string.Join(' ', this.runs.Select(one => one.Record.Digest));
+        inputs = new Lazy<string?>(InputsOfOtherSeeds);
+    }
+
+    public string Set => runs[0].Run.Set.Name;
+
+    public int Seeds => runs.Length;
+
+    /// <summary>Equal for the same runs, so that candidates can be looked up.</summary>
+    public string Digests { get; }
+
+    /// <inheritdoc cref="Measurement.EscapesVariant"/>
+    public bool EscapesVariant => runs[0].Record.Measurement.EscapesVariant;
+
+    private Scenario Scenario => runs[0].Run.Scenario;
+
+    /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
+    public static SameRuns[] Of(IEnumerable<(PlannedRun Run, RunRecord Record)> runs) =>
+        [.. runs.GroupBy(one => one.Run.Set.Name, StringComparer.Ordinal).Select(set => new SameRuns(set))];
+
+    /// <summary>Marks the runs of each set that cannot differ from an earlier one, for the paired tests.</summary>
+    public static List<(PlannedRun, RunRecord)> Marked(List<(PlannedRun Run, RunRecord Record)> runs)
+    {
+        var twins = (
+            from same in Of(runs).GroupBy(set => set.Digests, StringComparer.Ordinal)
+            from set in same.Skip(1)
+            let first = same.TakeWhile(other => other != set)
+                .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
+            where first is not null
+            select (set.Set, Twin: first.Set)).ToDictionary(StringComparer.Ordinal);
+        return [.. runs.Select(one => !twins.TryGetValue(one.Run.Set.Name, out string? twin) ? one
+            : (one.Run, one.Record with { Measurement = one.Record.Measurement with { Twin = twin } }))];
+    }
+
+    /// <summary>Whether every seed has the same trace and the same metrics in both.</summary>
+    public bool Repeats(SameRuns other) => Digests.Equals(other.Digests, StringComparison.Ordinal)
+        && runs.Zip(other.runs).All(pair => pair.First.Run.Spec.Seed == pair.Second.Run.Spec.Seed
+            && ValuesOf(pair.First.Record).SequenceEqual(ValuesOf(pair.Second.Record)));
+
+    /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in idle keys.
+    /// </summary>
+    public bool MustRepeat(SameRuns other) => DiffersInIdleKeys(other)
+        || (runs.Zip(other.runs).All(pair => Same(pair.First.Run.Asked, pair.Second.Run.Asked))
+            && inputs.Value is { } drawn && Same(drawn, other.inputs.Value));
+
+    /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
+    public string[] KeysVersus(SameRuns other) =>
+        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var own)
+        && all.TryGetValue(other.Set, out var theirs)
+            ? [.. own.Keys.Where(key => !Same(own[key], theirs[key]))]
+            : [];
+
+    private static bool Same(string? one, string? other) => string.Equals(one, other, StringComparison.Ordinal);
+
+    /// <summary>Whether one path lies within the other. A set's paths omit <c>parameters</c>.</summary>
+    private static bool Overlap(string path, string other) =>
+        $".{path}.".Contains($".{other}.", StringComparison.Ordinal)
+        || $".{other}.".Contains($".{path}.", StringComparison.Ordinal);
+
+    /// <summary>The run's own values. Expected downtime is left out, as it can include other conditions' runs.
+    /// </summary>
+    private static IEnumerable<MetricValue> ValuesOf(RunRecord record) =>
+        record.Measurement.Values.Where(value => !Same(value.Name, WindowMetrics.Downtime.Name));
+
+    private bool DiffersInIdleKeys(SameRuns other)
+    {
+        IReadOnlyList<IdleKey> idle = (other.Scenario.IdleKeys ?? Scenario.IdleKeys)?.Value ?? [];
+        (Scenario own, Scenario theirs) = (runs[0].Run.Met, other.runs[0].Run.Met);
+        if (own.Faults.Count != theirs.Faults.Count || own.Liars.Count != theirs.Liars.Count) return false;
+        if (Same(Set, other.Set))
+        {
+            IEnumerable<string> writers = idle.SelectMany(key => key.Variants).Append(theirs.World ?? "");
+            return own.World!.Split(',').ToHashSet(StringComparer.Ordinal)
+                .IsSubsetOf(writers.SelectMany(world => world.Split(',')));
+        }
+
+        return KeysVersus(other) is [_, ..] keys ? keys.All(path => idle.Any(key => Overlap(key.Path, path)))
+            : idle.Any(key => key.Sets.Contains(Set, StringComparer.Ordinal));
+    }
+
+    /// <summary>What a random choice of nodes gives with other seeds; null if one of those cannot be planned.</summary>
+    private string? InputsOfOtherSeeds()
+    {
+        PlannedRun first = runs[0].Run;
+        try
+        {
+            if (!ResolvedScenario.OfAnySeed(first.Met).IsDrawn) return "";
+            Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
+            // A small chance may select no node in any of these seeds.
+            return string.Join(' ', first.Met.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
+                + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).Asked));
+        }
+        catch (ScenarioException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Finds the sets, levels, conditions and model variants that have the runs of their baseline in every seed.
+/// </summary>
+internal sealed class UnchangedSearch
+{
+    private readonly Scenario scenario;
+
+    /// <summary>The simulated sets, the baseline first.</summary>
+    private readonly string[] sets;
+
+    /// <summary>Each variant's runs by set, the base case first.</summary>
+    private readonly (string Name, Dictionary<string, SameRuns> Sets)[] worlds;
+
+    private readonly Dictionary<string, FactorLevel[]> levels;
+
+    private UnchangedSearch(OnRecord on)
+    {
+        scenario = on.Scenario;
+        sets = [.. on.Runs.Select(one => one.Run.Set.Name).Distinct(StringComparer.Ordinal)];
+        worlds =
+        [
+            .. on.Others.Where(there => there.Runs.Count > 0).Prepend(on).Select(there => (there.Scenario.World ?? "",
+                SameRuns.Of(there.Runs).ToDictionary(set => set.Set, StringComparer.Ordinal))),
+        ];
+        levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
+            : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1, StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
+    }
+
+    public static UnchangedRuns Of(OnRecord on)
+    {
+        // The cells of 'orderings' are generated, and many of them coincide.
+        if (on.Runs.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
+        UnchangedSearch search = new(on);
+        bool isOfCells = on.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
+        string[] parts = [.. search.worlds.Skip(1).SelectMany(world => PartsOf(world.Name))
+            .Except(PartsOf(search.worlds[0].Name), StringComparer.Ordinal)];
+        UnchangedInput[] variants = [.. parts.Select(search.Variant).OfType<UnchangedInput>()];
+        return new UnchangedRuns([.. isOfCells ? search.Levels() : search.Sets(), .. variants])
+        {
+            NoSetDiffers = search.sets.Length > 1
+                && search.sets.Skip(1).All(set => Repeat(search.Pairs(set, search.sets[0]))),
+            NoVariantDiffers = parts.Length > 0 && variants.Length == parts.Length,
+        };
+    }
+
+    private static string[] PartsOf(string world) => world.Split(',', StringSplitOptions.RemoveEmptyEntries);
+
+    private static bool Same(string one, string other) => one.Equals(other, StringComparison.Ordinal);
+
+    private static bool Repeat((SameRuns Own, SameRuns Reference)[] pairs) =>
+        pairs.Length > 0 && pairs.All(pair => pair.Own.Repeats(pair.Reference));
+
+    private static UnchangedInput? Found(
+        VariedKind kind, string name, string? reference, (SameRuns Own, SameRuns Reference)[] pairs) =>
+        !Repeat(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Max(pair => pair.Own.Seeds))
+        {
+            CannotApply = pairs.All(pair => pair.Own.MustRepeat(pair.Reference)),
+            Keys = kind is VariedKind.Set ? pairs[0].Own.KeysVersus(pairs[0].Reference) : [],
+        };
+
+    /// <summary>Two sets' runs in every variant that has both.</summary>
+    private (SameRuns Own, SameRuns Reference)[] Pairs(string set, string reference) =>
+    [
+        .. from world in worlds
+           where world.Sets.ContainsKey(set) && world.Sets.ContainsKey(reference)
+           select (world.Sets[set], world.Sets[reference]),
+    ];
+
+    /// <summary>A set's baseline is the first set, or in a sweep also an earlier one that differs in one factor.
+    /// </summary>
+    private IEnumerable<UnchangedInput> Sets()
+    {
+        ILookup<string, string> alike = sets.ToLookup(set => worlds[0].Sets[set].Digests, StringComparer.Ordinal);
+        return sets.Select(set => alike[worlds[0].Sets[set].Digests].TakeWhile(other => !Same(other, set))
+            .Where(other => Same(other, sets[0]) || (levels[set].Length > 0 && Differing(set, other).Length <= 1))
+            .Select(other => Found(VariedKind.Set, set, other, Pairs(set, other)))
+            .FirstOrDefault(found => found is not null)).OfType<UnchangedInput>();
+    }
+
+    /// <summary>Single cells often coincide, as at a level of zero. So a level counts only if all its cells equal
+    /// those of the factor's first level.</summary>
+    private IEnumerable<UnchangedInput> Levels() =>
+        from factor in levels[sets[0]].Index()
+        let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
+        from cells in sets.Except(first, StringComparer.Ordinal).GroupBy(set => levels[set][factor.Index])
+        let pairs = cells.SelectMany(cell => first.Where(other => Differing(cell, other).Length == 1)
+            .SelectMany(other => Pairs(cell, other))).ToArray()
+        select Found(VariedKind.Level, $"{cells.Key.Factor} {cells.Key.Text}", factor.Item.Text, pairs) into found
+        where found is not null
+        select found;
+
+    private FactorLevel[] Differing(string set, string other) => [.. levels[set].Except(levels[other])];
+
+    /// <summary>Compares each case that has a condition or model variant with the same case without it.</summary>
+    private UnchangedInput? Variant(string part)
+    {
+        (SameRuns Own, SameRuns Reference)[] pairs =
+        [
+            .. from world in worlds
+               let rest = PartsOf(world.Name).Where(other => !Same(other, part)).ToArray()
+               where rest.Length < PartsOf(world.Name).Length
+               from without in worlds.Where(other => Same(other.Name, string.Join(',', rest)))
+               from set in world.Sets.Values
+               where without.Sets.ContainsKey(set.Set)
+               select (set, without.Sets[set.Set]),
+        ];
+        // A variant that every set overrides has a finding of its own.
+        if (pairs.All(pair => pair.Own.EscapesVariant)) return null;
+        return Found(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part, null, pairs);
+    }
+
+    private bool IsWritten(string part) =>
+        scenario.Conditions.Concat(scenario.Challenge).SelectMany(PartsOf).Contains(part, StringComparer.Ordinal)
+        || scenario.Assumed.Any(one => !InputFile.IsBuiltIn(one.Name.At.File)
+            && part.StartsWith($"{one.Name.Text}=", StringComparison.Ordinal));
+}

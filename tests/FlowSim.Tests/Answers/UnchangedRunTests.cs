@@ -1,0 +1,143 @@
+using FlowSim.Tests.Scenarios.Studies;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>A comparison that compared nothing says so, and says whether more seeds can change that.</summary>
+public sealed class UnchangedRunTests
+{
+    private const string Fast = "epoch: { target-view-time: 600ms }", Decides = "decides: [wait-to-finality-p50]";
+
+    /// <summary>Matters only after seven views in a row have timed out.</summary>
+    private const string BackOff = "hotstuff-timeout-adjustment-factor";
+
+    [Test]
+    public void Sets_with_equal_inputs_lead_the_answer_and_get_no_advice_on_seeds()
+    {
+        ScenarioResult result = Simulated(Decides, "sets: [ { name: a }, { name: b } ]");
+        Assert.That(result.Answer, Does.StartWith("Nothing was compared"));
+        Assert.That(Found(result), Is.EqualTo([("b", (string?)null, "cannot-apply")]));
+        Assert.That(result.Claims.Select(claim => claim.Sentence), Has.None.Contain("seeds"));
+        Assert.That(result.Decision!.SeedsNeeded, Is.Null);
+        Assert.That(result.Status, Is.EqualTo(ResultStatus.Ok));
+    }
+
+    [Test]
+    public void A_situation_that_did_not_arise_keeps_the_bound_and_the_advice()
+    {
+        ScenarioResult result = Simulated(Decides, $"sweep: {{ {BackOff}: [1.2, 3] }}");
+        Assert.That(result.Answer, Does.StartWith("All sets have the same runs in 2 seeds"));
+        ResultFinding finding = result.Findings.Single(one => one.Code is "no-effect");
+        Assert.That(finding.Evidence.Cause, Is.EqualTo("did-not-arise"));
+        Assert.That(finding.Evidence.Value, Is.EqualTo(1 - Math.Sqrt(0.05)).Within(1e-9));
+        Assert.That(finding.Message, Does.Contain(BackOff).And.Contain("78%").And.Contain("add seeds"));
+    }
+
+    [Test]
+    public void A_set_that_differs_keeps_the_lead_with_the_verdict()
+    {
+        ScenarioResult result = Simulated(Decides, "seeds: 1..10",
+            $"sets: [ {{ name: a }}, {{ name: b }}, {{ name: fast, {Fast} }} ]");
+        Assert.That(result.Answer, Does.StartWith("fast is best"));
+        Assert.That(Found(result), Is.EqualTo([("b", (string?)null, "cannot-apply")]));
+    }
+
+    [Test]
+    public void A_set_that_differs_only_under_a_condition_is_not_reported() => Assert.That(Found(Simulated(
+        "sweep: { hotstuff-min-timeout: [2s, 3s] }",
+        "conditions: [ { name: down, faults: [ { crash: { nodes: [consensus-001] }, during: 0s.. } ] } ]")), Is.Empty);
+
+    [Test]
+    public void A_factor_of_a_sweep_is_found_at_every_level_of_another()
+    {
+        ScenarioResult result = Simulated($"sweep: {{ target-view-time: [800ms, 600ms], {BackOff}: [1.2, 3] }}");
+        Assert.That(Found(result).Select(one => one.Set), Has.Exactly(2).Items.And.All.EndWith("=3"));
+        Assert.That(result.Answer, Does.Not.Contain("same runs"));
+    }
+
+    [Test]
+    public void A_challenge_that_changed_no_run_supports_no_claim()
+    {
+        ScenarioResult result = Simulated(Decides, "challenge: [execute-block=167ms, placement=north-america]",
+            $"sets: [ {{ name: a }}, {{ name: fast, {Fast} }} ]");
+        Assert.That(result.Unchanged.Variants, Is.EqualTo(["execute-block=167ms"]));
+        Assert.That(result.Findings.Where(one => one.Code is "no-effect").Select(one => one.Scope.Condition),
+            Has.Member("execute-block=167ms"));
+        Assert.That(result.Claims.Select(claim => claim.Sentence),
+            Has.Member("No verdict was reversed with placement=north-america."));
+    }
+
+    [Test]
+    public void Cases_that_repeat_the_base_case_make_no_set_robust()
+    {
+        Measurement[] runs = [.. DecisionTests.Set("a", ("wait-to-finality-p50", 3))
+            .Concat(DecisionTests.Set("b", ("wait-to-finality-p50", 2)))];
+        JudgedThere Case(string variant, string digest) => new(JudgedThere.Calm, DecisionTests.Judged(
+            ["wait-to-finality-p50"], [.. runs.Select(run => run with { Digest = digest })]))
+        { Instead = variant };
+        Assert.That(RobustnessResult.Of([Case("", "1"), Case("x", "1")], ["b"], ["a", "b"]).Robust, Is.Empty);
+        var mixed = RobustnessResult.Of([Case("", "1"), Case("x", "1"), Case("y", "2")], ["b"], ["a", "b"]);
+        Assert.That(mixed.Robust, Is.EqualTo(["b"]));
+        Assert.That(mixed.DistinctCases, Is.EqualTo(2));
+    }
+
+    [Test]
+    public void A_level_of_a_map_counts_only_if_all_its_cells_are_unchanged()
+    {
+        ScenarioResult result = Simulated(
+            "sets: [ { name: a }, { name: b }, { name: c, hotstuff-min-timeout: 3s } ]",
+            "map: { x: { name: offline, share: [0%, 25%], fault: { crash: { role: consensus }, during: 0s.. } }, "
+            + "y: { name: timeout, sets: [a, b, c] }, outcome: { metric: wait-to-finality-p50, max: 9s } }");
+        Assert.That(result.Unchanged.Inputs.Select(one => (one.Name, one.Reference)), Is.EqualTo([("timeout b", "a")]));
+    }
+
+    [Test]
+    public void A_search_that_changed_no_run_recommends_nothing()
+    {
+        ScenarioResult result = Simulated(Decides, $"tune: {{ runs: 400, ranges: {{ {BackOff}: 1.1..3 }} }}");
+        Assert.That(result.Answer, Does.StartWith("All sets that the search tried have the same runs"));
+        Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message, Does.Contain(BackOff));
+    }
+
+    [Test, Long]
+    public void A_study_names_the_arm_that_repeats_the_first_level()
+    {
+        ScenarioResult result = Simulate.Yaml(SomeStudy.Text(
+            "strategies: hcu, rollout: { roles: execution-and-verification, over: 1m }", "sweep: { never: [0%, 90%] }"))
+            .Scenarios[0];
+        Assert.That(result.Answer, Does.Contain("Nothing was compared"));
+        Assert.That(Found(result), Has.Member(("never=90%", (string?)null, "cannot-apply")));
+        Assert.That(result.Claims.Select(claim => claim.Sentence), Has.None.Contain("seeds"));
+    }
+
+    [Test]
+    public void Equal_inputs_that_a_draw_gave_can_differ_in_other_seeds()
+    {
+        string Text(string seeds) => SomeStudy.Text("strategies: rolling, rollout: { roles: [consensus] }", seeds,
+            "sets: [ { name: drawn, upgrade-study: { rollout: { late: { of: { role: consensus, count: 1 }, by: 9s } } }"
+            + " }, { name: one, upgrade-study: { rollout: { late: { of: { nodes: [consensus-001] }, by: 9s } } } } ]");
+        ulong seed = Plan.Of(ScenarioFile.Of("s.yaml", Text("seeds: 1..40"))).GroupBy(run => run.Spec.Seed)
+            .First(pair => pair.DistinctBy(run => run.Id, StringComparer.Ordinal).Count() == 1).Key;
+        ScenarioResult result = Simulate.Yaml(Text(FormattableString.Invariant($"seeds: [{seed}]"))).Scenarios[0];
+        Assert.That(Found(result).Single().Cause, Is.EqualTo("did-not-arise"));
+    }
+
+    [Test]
+    public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
+    {
+        var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
+        var on = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
+        Assert.That(on.Judged.NextSeeds(most: 50), Is.Null);
+    }
+
+    private static (string? Set, string? Condition, string? Cause)[] Found(ScenarioResult result) =>
+        [.. result.Findings.Where(one => one.Code is "no-effect")
+            .Select(one => (one.Scope.Set, one.Scope.Condition, one.Evidence.Cause))];
+
+    private static ScenarioResult Simulated(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
+
+    private static string Text(params string[] keys) =>
+        "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n    duration: 30s\n"
+        + "    nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }\n    "
+        + string.Join("\n    ", keys.Append("seeds: 1..2").DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
+        + "\n";
+}
