@@ -12,6 +12,11 @@ internal sealed record IdleKey(string Path, string Reason, string Remedy)
     /// <summary>The conditions and model variants that write it.</summary>
     public IReadOnlyList<string> Variants { get; init; } = [];
 
+    /// <summary>Whether it is the key at a path, or a section that has it. The path may omit <c>parameters</c>.
+    /// </summary>
+    public bool Covers(string path) => $".{Path}".EndsWith($".{path}", StringComparison.Ordinal)
+        || path.StartsWith($"{Path}.", StringComparison.Ordinal);
+
     /// <summary>Names those writers in a sentence; null for a key of the scenario itself.</summary>
     public string? Where { get; init; }
 

@@ -49,15 +49,19 @@ internal static class UnchangedText
     public static string Say(FindingText text)
     {
         ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
-        // The conclusion names the sets' fate, and the keys' sentences give the reason.
-        bool areSetsTold = isKey[true].Any() && text.Result.Unchanged.NoSetCanDiffer;
+        IReadOnlyList<IdleKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
         IEnumerable<string> runs =
             from one in isKey[false].Select(found => found.Unchanged!)
-            where !areSetsTold || IsVariant(one)
+            where !IsExplained(one, told)
             group one by (IsVariant: IsVariant(one), one.CannotApply) into same
             select Sentence([.. same]);
         return string.Join(' ', isKey[true].Select(one => one.Detail!).Concat(runs));
     }
+
+    /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
+    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
+        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name, StringComparer.Ordinal))
+            : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
 
     private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 

@@ -75,11 +75,6 @@ internal sealed class SameRuns
 
     private static bool Same(string? one, string? other) => string.Equals(one, other, StringComparison.Ordinal);
 
-    /// <summary>Whether one path lies within the other. A set's paths omit <c>parameters</c>.</summary>
-    private static bool Overlap(string path, string other) =>
-        $".{path}.".Contains($".{other}.", StringComparison.Ordinal)
-        || $".{other}.".Contains($".{path}.", StringComparison.Ordinal);
-
     /// <summary>The run's own values. Expected downtime is left out, as it can include other conditions' runs.
     /// </summary>
     private static IEnumerable<MetricValue> ValuesOf(RunRecord record) =>
@@ -97,7 +92,7 @@ internal sealed class SameRuns
                 .IsSubsetOf(writers.SelectMany(world => world.Split(',')));
         }
 
-        return KeysVersus(other) is [_, ..] keys ? keys.All(path => idle.Any(key => Overlap(key.Path, path)))
+        return KeysVersus(other) is [_, ..] keys ? keys.All(path => idle.Any(key => key.Covers(path)))
             : idle.Any(key => key.Sets.Contains(Set, StringComparer.Ordinal));
     }
 

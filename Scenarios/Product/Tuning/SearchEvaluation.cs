@@ -97,7 +97,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
             Keys = keys,
-            CannotApply = keys.All(key => idle.Any(one => one.Path.EndsWith($".{key}", StringComparison.Ordinal))),
+            CannotApply = keys.All(key => idle.Any(one => one.Covers(key))),
         };
         return confirmed with
         {
