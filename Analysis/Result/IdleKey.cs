@@ -15,6 +15,11 @@ internal sealed record IdleKey(string Path, string Reason, string Remedy)
     /// <summary>The value that the scenario itself writes, if it is a single word; otherwise null.</summary>
     public string? Value { get; init; }
 
+    /// <summary>Whether it is the key at a path, or a section that has it. The path may omit <c>parameters</c>.
+    /// </summary>
+    public bool Covers(string path) => $".{Path}".EndsWith($".{path}", StringComparison.Ordinal)
+        || path.StartsWith($"{Path}.", StringComparison.Ordinal);
+
     /// <summary>Names the sets and variants in a sentence; null for a key of the scenario itself.</summary>
     public string? Where { get; init; }
 
