@@ -10,7 +10,7 @@ internal static partial class Applies
 
     private const string AddWaves = "add a strategy such as rolling, or write 'roles: all' under 'rollout'";
 
-    public static RunCondition UnderHcu => InStudy("a study has hcu among its strategies",
+    public static RunCondition UnderHcu => InStudy("the strategy is hcu",
         "hcu is not among the 'strategies'", "add it",
         (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
 
@@ -24,7 +24,7 @@ internal static partial class Applies
             || use.Run.Governance.Any(call => call is ContractCall.SetBoundary));
 
     public static RunCondition WithTimedVerifiers => UnderHcu.And(InStudy(
-        "it has 'verifiers: by-operator' without a 'drain' or 'procedure'",
+        "the study has 'verifiers: by-operator' without a 'drain' or 'procedure'",
         "verification nodes stop by themselves, or a 'drain' or 'procedure' restarts them",
         "write 'verifiers: by-operator' without those", (study, _) => study.TimesVerifiers));
 
@@ -47,7 +47,7 @@ internal static partial class Applies
             || study.Procedure.Outdated is not null
             || study.Change is { ChunksAffected: 0, ChangesSystemChunk: false });
 
-    public static RunCondition WithChangedResults => InStudy("a study's change affects some chunk",
+    public static RunCondition WithChangedResults => InStudy("some chunk is affected",
         "the change affects no chunk", "write a 'chunks-affected' above 0%",
         (study, _) => study.Change.ChunksAffected > 0 || study.Change.ChangesSystemChunk || study.CountsCriticalChunks
             || study.Change.Bug?.Difference is not (null or Difference.State));
@@ -59,10 +59,10 @@ internal static partial class Applies
             || use.AnyValue<StudyRoles>(roles => roles.Listed.Count < RolesFormat.All.Count));
 
     /// <summary>A procedure that replaces the waves takes their length, and the nodes that miss them.</summary>
-    public static RunCondition WithWaves => InStudy("a study upgrades some role in waves", NoWaves, AddWaves,
+    public static RunCondition WithWaves => InStudy("some role is upgraded in waves", NoWaves, AddWaves,
         (study, _) => study.HasWaves || study.OwnWaves is not null);
 
-    public static RunCondition WithOwnWaves => WithWaves.And(InStudy("one-by-one has execution nodes in waves",
+    public static RunCondition WithOwnWaves => WithWaves.And(InStudy("with one-by-one, execution nodes are",
         "no execution node is upgraded in waves", "add a strategy such as rolling, with execution among the 'roles'",
         (study, use) => study.GoesOneByOne || use.AnyValue<WrittenWaves>(waves => !waves.IsOneByOne)));
 

@@ -28,7 +28,7 @@ internal static partial class Applies
         .And(InConsensusImage);
 
     /// <summary>For a parameter or rule that other roles do not follow.</summary>
-    public static RunCondition InConsensusImage => new("as an image's key, a consensus node runs that image",
+    public static RunCondition InConsensusImage => new("a consensus node has it, in its set or its image",
         "no consensus node gets that image", "roll the image out to consensus nodes",
         use => RunsOn(use, Role.Consensus));
 
@@ -59,10 +59,6 @@ internal static partial class Applies
     public static RunCondition WithDkg => new("the run may reach a DKG", "the run ends before any DKG",
         "write 'across: epoch-switchover' or 'phase: dkg' under a study's 'rollout', or else fewer 'staking-views'",
         use => use.Run.MayHaveDkg);
-
-    public static RunCondition WithThreeAccessNodes => new RunCondition("there are three or more access nodes",
-        "there are fewer than three access nodes", "add some under 'nodes'", use => use.Run.CountOf(Role.Access) > 2)
-        .And(WithDkg);
 
     public static RunCondition WithJoiners => new("a node joins", "no node joins during the run",
         "write 'joiners' in a study, or else 'joins' under 'protocol.members'", use => use.Run.HasJoiners);

@@ -244,7 +244,7 @@ public static class ProtocolFormat
             "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
-        Settings.Of("access-failover", Applies.WithThreeAccessNodes,
+        Settings.Of("access-failover", Applies.WithDkg,
             Choices.Of("a failover rule", [("in-order", false), ("alternate", true)]),
             "Which access node a DKG or root QC call takes after two failures: in-order, the next one; or alternate, "
             + "only the one that worked last and its successor, as in flow-go. They differ from three access nodes on.",

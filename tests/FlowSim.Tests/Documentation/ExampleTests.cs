@@ -71,6 +71,26 @@ public sealed class ExampleTests
     }
 
     [Test]
+    public void All_keys_of_a_file_that_the_reader_edits_take_effect()
+    {
+        foreach (Example first in Example.All.Where(one => one.Kind is "diff").DistinctBy(one => one.Page,
+            StringComparer.Ordinal))
+        {
+            using ReaderSession reader = new();
+            foreach (Example block in PageOf(first))
+            {
+                // Of the commands, only those that write a template are needed, and nothing is simulated.
+                IEnumerable<string> texts = block.Kind is not "console" ? [block.Text] : block.Text.Split('\n')
+                    .Where(line => line.StartsWith("$ flowsim new ", StringComparison.Ordinal));
+                foreach (string text in texts) reader.Follow(block with { Text = text });
+                if (block.Kind is not "diff") continue;
+                Assert.That(ScenarioFile.Load(reader.PathOf(block.File!)).Scenarios.SelectMany(PlanNotes.Warnings),
+                    Is.Empty, block.ToString());
+            }
+        }
+    }
+
+    [Test]
     public void The_line_before_a_diff_names_its_file() =>
         Assert.That(Example.All.Where(one => one is { Kind: "diff", File: null }), Is.Empty);
 

@@ -55,9 +55,6 @@ internal static class ConditionCases
             + $"(|protocol: {{ {Staking} }}); duration: 20s; {Long}",
         $"protocol: {{ staking-views: (15000|15), {Phases}, <dkg-retries: 0> }}; "
             + $"epoch: {{ views: (20000|140), target-view-time: 800ms }}; duration: (20s|110s); {Epoch}",
-        $"protocol: {{ staking-views: 15, {Phases}, <access-failover: alternate> }}; nodes: {{ consensus: 4, "
-            + "collection: 1, execution: 3, verification: 3, access: (2|4) }; faults: [ { crash: { nodes: "
-            + $"[access-001, access-002(|, access-003)] }}, during: 10s..100s }} ]; {Epoch}",
         $"protocol: {{ staking-views: 15, {Phases}, <join-poll-interval: 2s>, "
             + $"members: [ (|{{ of: {{ nodes: [execution-003] }}, joins: 1 }}) ] }}; {Epoch}",
         $"protocol: {{ {Staking}, <ejection: at-seal>, "
@@ -87,7 +84,8 @@ internal static class ConditionCases
         Switches("descendant-approval: (true|false), <own-approval-suffices: false>"),
         "faults: [ { crash: { role: verification }, during: 2s.. } ]; duration: 130s; may-halt: true; "
             + Workload("rate: 0", "required-construction-seal-approvals: (0|1), <emergency-sealing: true>"),
-        $"protocol: {{ {Staking}, governance: [ (|{Announce}) ] }}; upgrade: {{ {Images}}} ], (|{Hcu}, {Quick}) }}; "
+        $"protocol: {{ {Staking}, governance: [ (|{Announce}) ] }}; upgrade: {{ {Images}}} ], "
+            + $"(|{Hcu}, operators: {{ swap-delay: 2s }}) }}; "
             + $"pipeline: {{ workload: {{ rate: 0 }}, switches: {{ <stop-control-enabled: true> }} }}; {Long}",
 
         $"upgrade: {{ {Images}}} ], (|{Hcu}, )operators: {{ <swap-delay: 3s> }} }}; (|{Boundary}); {Long}",

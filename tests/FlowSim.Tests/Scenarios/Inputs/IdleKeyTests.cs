@@ -102,7 +102,7 @@ public sealed class IdleKeyTests
         Assert.That(answer, Does.Contain("[no-effect]"));
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--json").Output,
             Does.Contain("\"no-effect\"").And.Contain("parameters.constants.KP, parameters.constants.KI"));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain("[no-effect]"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Sentence));
         Assert.That(Directory.GetFiles(tiny.Results, "*.html", SearchOption.AllDirectories).Select(File.ReadAllText),
             Has.Some.Contain("as cruise control is disabled"));
     }
