@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Result;
 using FlowSim.Tests.Tidy;
 using static FlowSim.Tests.Scenarios.Inputs.KeyConditionTests;
 
@@ -22,7 +21,7 @@ public sealed class IdleKeyTests
 
     [TestCaseSource(nameof(Shipped))]
     public void Every_key_of_a_template_library_scenario_or_example_takes_effect(string path) => Assert.That(
-        ScenarioFile.Unscreened(new FlowSim.Scenarios.Reading.Closure(Path.Combine(Repository.Root, path)), [])
+        ScenarioFile.Unscreened(new Closure(Path.Combine(Repository.Root, path)), [])
             .Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
 
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
@@ -45,6 +44,7 @@ public sealed class IdleKeyTests
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, drain: {{ absent-for: 1m }} }}", "upgrade-study.drain")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling }}; network: {{ extra-rtt: {{ af-south-1: 1s }} }}",
         "network.extra-rtt.af-south-1")]
+    [TestCase($"name: never; {Guide}; sweep: {{ never: [0%, 90%] }}", "upgrade-study.rollout.never")]
     [TestCase(Guide, "")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, operators: {{ swap-delay: 5m }} }}", "")]
     public void A_key_is_judged_over_the_whole_scenario(string keys, string paths) =>
@@ -103,7 +103,6 @@ public sealed class IdleKeyTests
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--json").Output,
             Does.Contain("\"no-effect\"").And.Contain("parameters.constants.KP, parameters.constants.KI"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Sentence));
-        Assert.That(Directory.GetFiles(tiny.Results, "*.html", SearchOption.AllDirectories).Select(File.ReadAllText),
-            Has.Some.Contain("as cruise control is disabled"));
+        Assert.That(tiny.Html().GetRawText(), Does.Contain("as cruise control is disabled"));
     }
 }

@@ -1,9 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Result;
-using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Tests.Procedures;
 
 namespace FlowSim.Tests.Scenarios.Inputs;

@@ -21,7 +21,7 @@ internal static class SomeStudy
     /// <summary>The warnings and notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
-        .. FlowSim.Analysis.Report.IdleKeyFindings.Sentences(runs.First().Scenario.IdleKeys!.Value),
+        .. IdleKeyFindings.Sentences(runs.First().Scenario.IdleKeys!.Value),
         .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go", StringComparison.Ordinal)),
     ];
 
