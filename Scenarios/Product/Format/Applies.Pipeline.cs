@@ -1,5 +1,4 @@
 using FlowSim.Access;
-using FlowSim.Chain;
 using FlowSim.Executing;
 
 namespace FlowSim.Scenarios.Format;

@@ -1,5 +1,3 @@
-using FlowSim.Chain;
-
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions of an upgrade study's keys. Planning checks by itself whether such a key still moves the

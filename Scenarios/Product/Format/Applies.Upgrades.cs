@@ -1,4 +1,3 @@
-using FlowSim.Chain;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;

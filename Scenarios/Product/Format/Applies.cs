@@ -1,4 +1,3 @@
-using FlowSim.Chain;
 using FlowSim.Faults;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;

@@ -1,5 +1,4 @@
 using FlowSim.Access;
-using FlowSim.Chain;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Specs;

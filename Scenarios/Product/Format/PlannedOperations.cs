@@ -1,4 +1,3 @@
-using FlowSim.Chain;
 using FlowSim.Faults;
 using FlowSim.Sealing;
 using FlowSim.Upgrades;

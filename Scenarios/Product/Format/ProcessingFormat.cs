@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using FlowSim.Chain;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 
