@@ -62,9 +62,10 @@ internal sealed class SameRuns
 
     /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in idle keys.
     /// </summary>
-    public bool MustRepeat(SameRuns other) => DiffersInIdleKeys(other)
-        || (runs.Zip(other.runs).All(pair => Same(pair.First.Run.Asked, pair.Second.Run.Asked))
-            && inputs.Value is { } drawn && Same(drawn, other.inputs.Value));
+    public bool MustRepeat(SameRuns other) =>
+        (runs.Zip(other.runs).All(pair => Same(pair.First.Run.Asked, pair.Second.Run.Asked))
+            && inputs.Value is { } drawn && Same(drawn, other.inputs.Value))
+        || DiffersInIdleKeys(other);
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] KeysVersus(SameRuns other) =>
@@ -82,18 +83,13 @@ internal sealed class SameRuns
 
     private bool DiffersInIdleKeys(SameRuns other)
     {
-        IReadOnlyList<IdleKey> idle = (other.Scenario.IdleKeys ?? Scenario.IdleKeys)?.Value ?? [];
-        (Scenario own, Scenario theirs) = (runs[0].Run.Met, other.runs[0].Run.Met);
-        if (own.Faults.Count != theirs.Faults.Count || own.Liars.Count != theirs.Liars.Count) return false;
-        if (Same(Set, other.Set))
-        {
-            IEnumerable<string> writers = idle.SelectMany(key => key.Variants).Append(theirs.World ?? "");
-            return own.World!.Split(',').ToHashSet(StringComparer.Ordinal)
-                .IsSubsetOf(writers.SelectMany(world => world.Split(',')));
-        }
-
-        return KeysVersus(other) is [_, ..] keys ? keys.All(path => idle.Any(key => key.Covers(path)))
-            : idle.Any(key => key.Sets.Contains(Set, StringComparer.Ordinal));
+        if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
+        if (IdleDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
+        if (Same(Set, other.Set)) return false;
+        // A set may also repeat a value that the other inherits, and a map's cells have no known layers.
+        IReadOnlyList<IdleKey> idle = Scenario.IdleKeys?.Value ?? [];
+        return Scenario.Map is not null ? idle.Any(key => key.Sets.Contains(Set, StringComparer.Ordinal))
+            : KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
     }
 
     /// <summary>What a random choice of nodes gives with other seeds; null if one of those cannot be planned.</summary>

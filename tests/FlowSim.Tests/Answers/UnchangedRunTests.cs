@@ -55,6 +55,21 @@ public sealed class UnchangedRunTests
     }
 
     [Test]
+    public void A_key_that_applies_in_other_sets_still_cannot_separate_these()
+    {
+        ScenarioResult result = Simulated(
+            "sweep: { cruise-ctl-enabled: [true, false], cruise-ctl-fallback-proposal-duration: [250ms, 400ms] }");
+        Assert.That(result.IdleKeys, Is.Empty);
+        Assert.That(Found(result).Single().Cause, Is.EqualTo("cannot-apply"));
+    }
+
+    [TestCase("processing: { execute-block: 1s }", "cannot-apply")]
+    [TestCase("processing: { execute-block: 1s }, faults: [ { crash: { nodes: [consensus-001] }, during: 9m.. } ]",
+        "did-not-arise")]
+    public void A_condition_cannot_apply_only_if_none_of_its_keys_can(string keys, string cause) => Assert.That(
+        Found(Simulated($"conditions: [ {{ name: x, {keys} }} ]")), Has.Member(((string?)null, "x", cause)));
+
+    [Test]
     public void A_challenge_that_changed_no_run_supports_no_claim()
     {
         ScenarioResult result = Simulated(Decides, "challenge: [execute-block=167ms, placement=north-america]",
