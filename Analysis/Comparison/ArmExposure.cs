@@ -36,6 +36,9 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>Whether execution nodes applied the old rules after the activation.</summary>
     public bool HasOutdatedNodes { get; private init; }
 
+    /// <summary>Whether, beside a cold bug, nodes applied the wrong rules. The risk leaves those starts out.</summary>
+    public bool HasOtherExposure { get; private init; }
+
     /// <summary>Whether starts outside the window are exposed too, although exposure ends by itself.</summary>
     public bool OutlastsWindow { get; private init; }
 
@@ -63,17 +66,20 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         if (role is not { Nodes.Total: > 0 }) return null;
         ExposureRule rule = counted[0].Rule;
         (int nodes, bool isZero) = (role.Nodes.Total / counted.Length, role.ByConstruction is not null);
-        WindowedCase[] cases = [.. counted.SelectMany(run => run.Cases)];
-        WindowedCase[] exposed = [.. counted.SelectMany(run => run.CasesOf(ExposureMetrics.Risk))];
+        bool hasOutdatedNodes = counted.Any(run => run.HasOutdatedNodes);
+        ArmExposure whole = new(rule.Source, nodes, Mean(ExposureMetrics.Diverged)!)
+        { IsZero = isZero, HasOutdatedNodes = hasOutdatedNodes };
+        if (rule.EndsByItself && hasOutdatedNodes) return whole;
+        WindowedCase[] exposed = [.. counted.SelectMany(run => run.Exposed)];
         UpgradeSpec? upgrade = arm.Plans.FirstOrDefault()?.Upgrade;
         SimDuration? oldestBackup = arm.Plans.Select(OldestBackup).FirstOrDefault();
-        return new ArmExposure(rule.Source, nodes, Mean(ExposureMetrics.Diverged)!)
+        return whole with
         {
             Starts = Mean(ExposureMetrics.Starts),
             Risk = RiskOf(exposed),
             Kinds = KindsOf(exposed, counted, rule),
-            IsZero = isZero,
-            HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
+            HasOtherExposure = rule.Source is ExposureSource.ColdBug && (hasOutdatedNodes
+                || counted.Any(run => run.Cases.Any(one => one.IsCounted && rule.RunsNewImageOnOldBlocks(one.Case)))),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
             PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
                 && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,
@@ -115,8 +121,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         return null;
     }
 
-    /// <summary>Whether exposed starts lie outside the window. A node's repeated exposure adds no risk, and is ignored.
-    /// </summary>
+    /// <summary>Whether nodes have their first exposed start outside the window.</summary>
     private static bool MissesStarts(WindowedCase[] exposed)
     {
         WindowedCase[] first = [.. exposed.DistinctBy(one => (one.Run, one.Case.Node))];

@@ -19,8 +19,15 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// which censors all nodes.</summary>
     public IReadOnlyList<Role> Unobserved { get; private init; } = [];
 
+    /// <summary>The cases of the risk per exposed start. An unfinished start that may yet be exposed is a censored one.
+    /// </summary>
+    public IReadOnlyList<WindowedCase> Exposed { get; private init; } = [];
+
+    /// <summary>Whether execution nodes applied rules that the network had left behind.</summary>
+    public bool HasOutdatedNodes { get; private init; }
+
     /// <summary>The exposed starts of execution nodes, without those that are only possibly exposed.</summary>
-    public int ExposedStarts => Cases.Count(one => one.IsCounted && Rule.Exposes(one.Case) && !one.IsPending);
+    public int ExposedStarts => Exposed.Count(one => one.IsCounted && Rule.Exposes(one.Case) && !one.IsPending);
 
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
@@ -30,20 +37,32 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         UnobservedNode[] unobserved = plan is null || isCutShort ? []
             : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
         WindowedCase[] cases = [.. WindowedCase.Of(run, window, plan, unobserved)];
+        ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {
-            Rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan),
+            Rule = rule,
+            Exposed = [.. cases.Where(IsExposed).Where(one => !rule.EndsByItself || !IsRepeat(one.Case))],
+            HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
             Unobserved = [.. unobserved.Select(node => node.Spec.Role)],
         };
+
+        bool IsExposed(WindowedCase one) => rule.Exposes(one.Case) || (one.IsUnfinished && rule.MayExpose(one.Case));
+
+        bool IsRepeat(DivergenceCase start) => TriedAbove(start, run) <= start.StateHeight;
     }
+
+    /// <summary>The height above which a node had executed all old blocks with the same image before a start; null if
+    /// it had not. To execute them again adds no risk, as the result is the same.</summary>
+    public static ulong? TriedAbove(DivergenceCase start, Measurement run) => run.Divergence!.Cases
+        .Where(earlier => (earlier.Node, earlier.Image) == (start.Node, start.Image))
+        .Where(earlier => earlier.Exposure?.Until < start.BeganAt)
+        .Min(earlier => earlier.StateHeight);
 
     public int UnobservedOf(Role role) => Unobserved.Count(one => one == role);
 
-    /// <summary>A rate's cases. An unfinished start that may yet be exposed is a censored case of the risk.</summary>
-    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) => Cases.Where(one => rate.IsOfExposed
-        ? Rule.Exposes(one.Case) || (one.IsUnfinished && Rule.MayExpose(one.Case))
-        : rate.Counts(one.Case));
+    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
+        rate.IsOfExposed ? Exposed : Cases.Where(one => rate.Counts(one.Case));
 
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)

@@ -29,9 +29,9 @@ internal sealed class ExposureRule
 {
     public static readonly ExposureRule Unknown = new(ExposureSource.Unknown, null);
 
-    private readonly UpgradeSpec? upgrade;
+    private readonly RunSpec? plan;
 
-    private ExposureRule(ExposureSource source, UpgradeSpec? upgrade) => (Source, this.upgrade) = (source, upgrade);
+    private ExposureRule(ExposureSource source, RunSpec? plan) => (Source, this.plan) = (source, plan);
 
     public ExposureSource Source { get; }
 
@@ -41,7 +41,7 @@ internal sealed class ExposureRule
     /// <summary>Whether an upgrade has a finite number of exposed starts.</summary>
     public bool EndsByItself => Source is ExposureSource.OldBlocks;
 
-    public static ExposureRule Of(RunSpec plan) => new(SourceOf(plan), plan.Upgrade);
+    public static ExposureRule Of(RunSpec plan) => new(SourceOf(plan), plan);
 
     /// <summary>Whether a case is an exposed start of an execution node, whatever its kind.</summary>
     /// <remarks>Under a cold bug, a start that also applies the wrong rules is left out. Its risk is another one, and
@@ -49,24 +49,25 @@ internal sealed class ExposureRule
     public bool Exposes(DivergenceCase one)
     {
         if (one.Role != Role.Execution || !one.Kind.Traits().IsStart) return false;
-        bool appliesWrongRules = one.Exposure is not null && ChangesRules(upgrade);
         return Source switch
         {
-            ExposureSource.OldBlocks => appliesWrongRules && one.Group is { IsImageNew: true },
-            ExposureSource.ColdBug => !appliesWrongRules && StartsCold(one),
+            ExposureSource.OldBlocks => RunsNewImageOnOldBlocks(one),
+            ExposureSource.ColdBug => !AppliesWrongRules(one) && StartsCold(one),
             _ => false,
         };
     }
+
+    /// <summary>Whether an execution node applied the new rules to blocks from before their activation.</summary>
+    public bool RunsNewImageOnOldBlocks(DivergenceCase one) => AppliesWrongRules(one) && !IsOutdated(one);
 
     /// <summary>Whether a start that has processed no block yet may turn out to be exposed.</summary>
     public bool MayExpose(DivergenceCase one) =>
         EndsByItself && one is { Role: Role.Execution, Group.IsStateOld: true } && one.Kind.Traits().IsStart;
 
-    /// <summary>Whether an execution node applied the old rules after the activation, which it does until somebody
+    /// <summary>Whether an execution node applied rules that the network had left behind, which it does until somebody
     /// upgrades it.</summary>
-    public bool IsOutdated(DivergenceCase one) => ChangesRules(upgrade)
-        && one is { Role: Role.Execution, Exposure: not null }
-        && (one.Kind is CaseKind.OldVersion || one.Group is { IsImageNew: false });
+    public bool IsOutdated(DivergenceCase one) => AppliesWrongRules(one)
+        && (one.Kind is CaseKind.OldVersion || one.Group is not { IsImageNew: true } || MissedARelease(one));
 
     private static ExposureSource SourceOf(RunSpec plan)
     {
@@ -86,14 +87,26 @@ internal sealed class ExposureRule
     private static bool IsCold(Bug bug) =>
         bug is { Conditions.When: ProcessAge.Cold, ProtocolVersion: null } and not Bug.Crash;
 
+    private bool AppliesWrongRules(DivergenceCase one) =>
+        one is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
+
+    /// <summary>Whether a node began the run on a version below the network's. A downgrade installs one later.
+    /// </summary>
+    private bool MissedARelease(DivergenceCase one) =>
+        (ImageOf(one).Version, plan!.Upgrade!.Images[0].Version) is ({ } own, { } usual) && own.CompareTo(usual) < 0
+        && one.Kind is CaseKind.FirstStart;
+
+    private Image ImageOf(DivergenceCase one) =>
+        plan!.Upgrade!.Images.First(image => image.Name.Equals(one.Image, StringComparison.Ordinal));
+
     /// <summary>Whether a bug of the started image can strike in all the blocks for which the process is cold.
     /// </summary>
     private bool StartsCold(DivergenceCase one)
     {
         // The processes with which a run begins are warm.
         if (one is { Kind: CaseKind.FirstStart } || one.StateHeight is not { } state) return false;
-        Image image = upgrade!.Images.First(image => image.Name.Equals(one.Image, StringComparison.Ordinal));
-        return BugsOf(image).Any(bug =>
-            state + 1 >= bug.From.Value && !(state + bug.Conditions!.Memory >= bug.Below?.Value));
+        int node = Absences.IndexOf(plan!, one);
+        return BugsOf(ImageOf(one)).Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false
+            && state + 1 >= bug.From.Value && !(state + bug.Conditions.Memory >= bug.Below?.Value));
     }
 }

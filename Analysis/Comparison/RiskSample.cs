@@ -12,8 +12,8 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record RealChange(double Share, double SystemShare, double BlockSeconds, long Load);
 
 /// <summary>An exposed start, and how far the node was behind the activation.</summary>
-/// <param name="SecondsBehind">The real blocks that it had to execute up to the activation height, at the target view
-/// time.</param>
+/// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this image,
+/// at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
@@ -42,6 +42,7 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         return from start in counted.CasesOf(ExposureMetrics.Risk)
                let next = start.Case.StateHeight + 1
                where start is { IsCounted: true, Case.Exposure: not null } && next < activation
-               select new ExposedStart(start, (activation - next.Value) * secondsPerBlock);
+               let until = ulong.Min(activation, CountedRun.TriedAbove(start.Case, run) + 1 ?? activation)
+               select new ExposedStart(start, (until - next.Value) * secondsPerBlock);
     }
 }

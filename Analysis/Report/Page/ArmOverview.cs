@@ -221,7 +221,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                    .Select(one => ExposureFigures.Shown(result, one)).ToArray()
                where contrasts.Length > 0
                let axis = ExposureMetrics.IsCount(contrasts[0].Metric) && contrasts[0].Unit is "nodes"
-                   ? "difference in diverged nodes per upgrade"
+                   ? "difference in diverged nodes (per upgrade)"
                    : new Digits(shown, []).DifferenceAxis
                select new Facet("", axis, [.. contrasts.Select(Row)])
                { IsDifference = true },

@@ -63,7 +63,7 @@ kinds.riskchart = panel => {
     }
     axis.append(clipped({ x: width / 2, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' },
       panel.axis, width, 13));
-    chart.append(legend.group, yAxis(y, left, width - right, 'risk (%)'), axis,
+    chart.append(legend.group, yAxis(y, left, width - right, 'risk per start (%)'), axis,
       ...panel.lines.map(line => drawLine(line, x, y)));
     host.append(chart);
   };

@@ -72,7 +72,7 @@ internal sealed record RiskPlot(string Scenario, RiskCurve[] Curves) : Picture
             canvas.Write(ExposureFigures.Time(time), X(time), labels, Alignment.UpperCenter);
         }
 
-        canvas.Write("Risk (%)", Edge, Y(top, 0.5), Alignment.UpperCenter).LabelRotation = -90;
+        canvas.Write("Risk per start (%)", Edge, Y(top, 0.5), Alignment.UpperCenter).LabelRotation = -90;
         return canvas.Write([Digits.Capitalized(RiskText.Axis)], (Left + Right) / 2, labels + PlotCanvas.LineHeight + 4,
             Alignment.UpperCenter);
     }

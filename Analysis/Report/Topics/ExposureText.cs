@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using static System.FormattableString;
 using static FlowSim.Analysis.Report.ExposureFigures;
 
 namespace FlowSim.Analysis.Report;
@@ -16,7 +17,8 @@ internal static class ExposureText
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
         if (arms.Length == 0) return null;
-        string?[] risks = [Behind(rates), NoExposure(arms)];
+        string[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<string>()];
+        string?[] risks = sentences.Length == 0 ? [] : [string.Join(' ', sentences)];
         bool isAsked = IsAsked(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
@@ -46,7 +48,7 @@ internal static class ExposureText
         string[] ends = [Time(times.Min()), Time(times.Max())];
         string range = string.Join(" to ", ends.Distinct(StringComparer.Ordinal));
         return $"Exposed starts were {range} behind"
-            + (curves is [var only] ? $"; the formula's risk is {Risks(only)}." : " the activation.");
+            + (curves is [var only] ? $"; {Risks(only)}." : " the activation.");
     }
 
     /// <summary>The risk for a minute, an hour and a day behind, up to the first that is all but certain.</summary>
@@ -60,8 +62,13 @@ internal static class ExposureText
             if (risk > 0.99) break;
         }
 
-        return string.Join(", ", parts);
+        return Invariant($"at {curve.ChunksPerSecond:0.0} chunks per second, the formula's risk is ")
+            + string.Join(", ", parts);
     }
+
+    private static string? BugAlone(ArmExposure[] arms) => arms.Any(arm => arm.HasOtherExposure)
+        ? "The risk under a bug leaves out starts that also apply the wrong rules."
+        : null;
 
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
     private static string? NoExposure(ArmExposure[] arms)
@@ -84,7 +91,7 @@ internal static class ExposureText
             .Distinct(StringComparer.Ordinal)];
         if (causes.Length > 0)
         {
-            yield return $"Exposure never ends {DivergenceText.Joined(causes, "or")}, so those counts grow beyond "
+            yield return $"Exposure never ends {DivergenceText.Joined(causes, "or")}, so those counts hold only for "
                 + $"{observed}.";
         }
 

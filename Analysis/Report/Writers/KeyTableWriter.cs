@@ -9,21 +9,24 @@ internal static class KeyTableWriter
     private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36, NarrowCell = 24;
 
     /// <summary>Writes the richest layout that fits. It first narrows the headings, then moves the descriptions below
-    /// the table, then omits optional columns, then wraps long cells, and at last splits the table into blocks.
-    /// </summary>
+    /// the table, then omits optional columns, then wraps long cells, then moves a set's mark below its name, and at
+    /// last splits the table into blocks.</summary>
     /// <param name="hasBars">Whether spare room is used for bars.</param>
     public static void Write(TextWriter text, KeyTable table, int width, bool hasBars)
     {
         Layout[] layouts =
         [
-            .. from room in new[] { int.MaxValue, NarrowCell, 0 }
-               from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
-               let columns = table.Columns.Except(table.Columns.Where(one => one.IsOptional).TakeLast(omitted))
+            .. from shape in new[] { table, WithMarksBelow(table) }
+               from room in new[] { int.MaxValue, NarrowCell, 0 }
+               from omitted in Enumerable.Range(0, shape.Columns.Count(column => column.IsOptional) + 1)
+               let columns = shape.Columns.Except(shape.Columns.Where(one => one.IsOptional).TakeLast(omitted))
                from isDescribed in new[] { true, false }
                from lines in new[] { 1, 2, 3 }
-               select new Layout(WithCellsWrapped(table with { Columns = [.. columns] }, room), isDescribed, lines),
+               select new Layout(WithCellsWrapped(shape with { Columns = [.. columns] }, room), isDescribed, lines),
         ];
-        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, layouts[^1] with { HasCorner = false });
+        Layout narrowest = new(WithCellsWrapped(
+            table with { Columns = [.. table.Columns.Where(one => !one.IsOptional)] }, 0), IsDescribed: false, 3);
+        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, narrowest with { HasCorner = false });
         Layout taller = layout with { HeadingLines = Math.Max(2, layout.HeadingLines) };
         if (hasBars) layout = layout.WithBars(width) ?? taller.WithBars(width) ?? layout;
         if (!layout.HasCorner) Line(table.Caption);
@@ -37,24 +40,30 @@ internal static class KeyTableWriter
         void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
     }
 
+    /// <summary>Gives a second line to each set that is not in flow-go and has only one.</summary>
+    private static KeyTable WithMarksBelow(KeyTable table) => WithHeights(table,
+        [.. table.Rows.Select(row => !row.IsInFlowGo && table.Rows.Count(row.Equals) == 1 ? 2 : 1)], cell => [cell]);
+
     /// <summary>Breaks the cells that have parts, and repeats their rows for the further lines.</summary>
     private static KeyTable WithCellsWrapped(KeyTable table, int room)
     {
         int[] heights =
             [.. table.Rows.Select((_, i) => table.Columns.Select(one => Lines(one.Cells[i]).Length).Append(1).Max())];
-        return table with
-        {
-            Rows = [.. table.Rows.SelectMany((row, i) => Enumerable.Repeat(row, heights[i]))],
-            Columns = [.. table.Columns.Select(column => column with
-            {
-                Cells = [.. column.Cells.SelectMany((cell, i) =>
-                    Lines(cell).Concat(Enumerable.Repeat(new KeyCell(""), heights[i])).Take(heights[i]))],
-            })],
-        };
+        return WithHeights(table, heights, Lines);
 
         KeyCell[] Lines(KeyCell cell) => cell.Parts is null ? [cell]
             : [.. Wrapped([.. cell.Parts.Select(part => $"{part} ")], room).Select(line => cell with { Text = line })];
     }
+
+    private static KeyTable WithHeights(KeyTable table, int[] heights, Func<KeyCell, KeyCell[]> linesOf) => table with
+    {
+        Rows = [.. table.Rows.SelectMany((row, i) => Enumerable.Repeat(row, heights[i]))],
+        Columns = [.. table.Columns.Select(column => column with
+        {
+            Cells = [.. column.Cells.SelectMany((cell, i) =>
+                linesOf(cell).Concat(Enumerable.Repeat(new KeyCell(""), heights[i])).Take(heights[i]))],
+        })],
+    };
 
     private static string[] Wrapped(string[] words, int room)
     {

@@ -18,6 +18,8 @@ public sealed partial class FormatAgreementTests
         ["expectation-missed"] = "[missed-expectation]",
         ["epochs-used-up"] = "[early-end]",
         ["fault-not-reached"] = "[early-end]",
+        ["nodes-due-back"] = "[early-end]",
+        ["action-too-late"] = "[early-end]",
         ["verdict-reversed"] = "[not-robust]",
         ["mesh-split"] = "[split-mesh]",
         ["divergence"] = "[divergence]",

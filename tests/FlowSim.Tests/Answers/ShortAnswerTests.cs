@@ -105,7 +105,7 @@ public sealed class ShortAnswerTests
         (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* none")
             .And.Match(@"rolling \(node by node\) +≥?[\d.]+ \([\d.-]+\).* [1-3]/3")
-            .And.Contain("Assumed: 100% of chunks change; no bug.").And.Match(@"\.\s+Causes?:\s"));
+            .And.Contain("Assumed: 100% of chunks change; no bug;").And.Match(@"\.\s+Causes?:\s"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
 

@@ -120,6 +120,53 @@ public sealed class ExposureTests
     }
 
     [Test, Long]
+    public void Nodes_that_missed_a_release_are_outdated_in_every_format()
+    {
+        using Tiny tiny = new(Restores.Replace("2%", "0.01%", StringComparison.Ordinal)
+            + "      outdated: { execution: 1 }\n");
+        var answer = Answered.Of(tiny, "--seeds", "2");
+        Assert.That(answer.Text, Does.Contain("never ends for outdated nodes").And.Not.Contain("exposed start"));
+        Assert.That(CsvRow.Read(tiny.Derived, EstimatesCsv.File).Select(row => row["metric"]),
+            Does.Contain(ExposureMetrics.Diverged.Name).And.Not.Contain(ExposureMetrics.Starts.Name)
+                .And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
+        Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
+    }
+
+    [Test, Long]
+    public void Blocks_that_a_node_executes_again_expose_it_once()
+    {
+        // Every restore returns to the same state, and no node diverges.
+        Answered answer = Answered.Of(Network + """
+                upgrade-study:
+                  strategies: [hcu]
+                  change: { chunks-affected: 0.0001% }
+                  rollout: { over: 1m, roles: execution-and-verification }
+                  restores: { every: 2m, backup-age: 10m }
+            """, "--seeds", "2");
+        CountedRun[] runs = [.. answer.Arm("hcu").Counted];
+        WindowedCase[] all = [.. runs.SelectMany(run => run.Cases.Where(one => run.Rule.Exposes(one.Case)))];
+        WindowedCase[] repeats = [.. all.Except(runs.SelectMany(run => run.Exposed))];
+        Assert.That(repeats, Is.Not.Empty);
+        Assert.That(runs.SelectMany(run => run.Exposed).Select(one => (one.Run, one.Case.Node)),
+            Is.SupersetOf(repeats.Select(one => (one.Run, one.Case.Node)).Distinct()));
+    }
+
+    [Test, Long]
+    public void A_cold_bug_exposes_only_the_nodes_that_can_have_it()
+    {
+        Answered answer = Answered.Of(Network + """
+                upgrade-study:
+                  strategies: [rolling]
+                  change:
+                    chunks-affected: 0%
+                    bug: { chunks-affected: 100%, when: cold, memory: 5, of: { nodes: [execution-002] } }
+                  rollout: { over: 90s }
+            """, "--seeds", "2");
+        Assert.That(answer.Arm("rolling").Exposure!.Risk!.Diverged, Has.Property("Events").EqualTo(2)
+            .And.Property("Total").EqualTo(2));
+    }
+
+    [Test, Long]
     public void A_window_that_closes_while_restores_are_exposed_is_named()
     {
         var answer = Answered.Of(Restores.Replace("90s", "30m", StringComparison.Ordinal), "--seeds", "2");
@@ -167,7 +214,8 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
-        Assert.That(answer.Text, Does.Contain("incorrect seals"));
+        Assert.That(answer.Text,
+            Does.Contain("incorrect seals").And.Contain("The risk under a bug leaves out starts"));
     }
 
     [Test, Long]

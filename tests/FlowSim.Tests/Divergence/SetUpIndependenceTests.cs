@@ -53,6 +53,18 @@ public sealed class SetUpIndependenceTests
         Assert.That(both.Select(one => one.Text), Has.None.Contain("rejoin").And.None.Contain("never ends"));
     }
 
+    [Test]
+    public void A_set_that_makes_nodes_join_earlier_is_named_with_that_time()
+    {
+        using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:",
+            StringComparison.Ordinal).Replace("duration: 10m", "duration: 15m", StringComparison.Ordinal));
+        string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
+        string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
+        Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation;"));
+        Assert.That(beside, Does.Match(
+            @"join up to [6-9][\d.]* min before the activation, as the longest rollout \(slower\) decides for all"));
+    }
+
     /// <summary>The headings of the printed figures that differ, and do not name their period.</summary>
     private static IEnumerable<string> Moved(Answered first, Answered second)
     {

@@ -229,6 +229,7 @@ scenarios:
         access-crash-every: 24h
         quiet-dkg: true
         restores: { every: 1m, backup-age: 1s..10s, of: { role: access }, during: 2s..20s }
+        restarts: { every: 1h, for: 2s, of: { role: execution }, upgrade-height: 10, install: new }
       recovery:
         - when: no-seal
           for: 10s
@@ -312,7 +313,7 @@ scenarios:
     upgrade:
       images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0 } ]
       rollouts: [ { image: new, from: 2s, window: 2s } ]
-      operators: { downtime: 2s }
+      operators: { downtime: 2s, restarts: { every: upgrade, for: 2s, of: { count: 1 }, upgrade-time: 18s } }
       late: { by: 3s, after-height: 5 }
     seeds: 1
     duration: { time: 20s }
@@ -350,6 +351,27 @@ scenarios:
     seeds: 1
     duration: { time: 20s }
     sets: [ { name: base } ]
+
+  - name: paced
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [rolling]
+      rollout: { roles: [execution, verification], waves: one-by-one, soak: 5s, together: 2, order: verifiers-last }
+      operators: { downtime: 2s }
+
+  - name: returning
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [hcu]
+      rollout: { roles: execution-and-verification, over: 20s }
+      restarts: { every: upgrade, for: 20s, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+      operators: { downtime: 2s, swap-delay: 2s }
 
   - name: operated
     question: Why?

@@ -62,9 +62,9 @@ public sealed class UnmeasuredTests
 
     private const string Sweep = "    sweep: { hotstuff-min-timeout: [1s, 2s] }\n";
 
-    [TestCase("recovery-time", "min: 0", false)]
+    [TestCase("recovery-time", "min: 0.001", false)]
     [TestCase("recovery-time", "max: 1", true)]
-    [TestCase("unrecovered", "max: 1", false)]
+    [TestCase("unrecovered", "max: 0.99", false)]
     [TestCase("unrecovered", "min: 1.5", true)]
     public void A_limit_needs_its_metric_only_where_it_holds(string metric, string bound, bool isBroken)
     {

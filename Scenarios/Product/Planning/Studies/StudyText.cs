@@ -60,7 +60,7 @@ internal static class StudyText
             Clause("restore backups every {0}", one => one.RestoreRate is { } rate ? Interval(rate.MeanBetween) : null),
         ];
         string early = joinLead > SimDuration.Zero && all.Any(one => one.Strategies.Contains(StrategySetup.Hcu))
-            ? $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation"
+            ? $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation{LongestRollout(variants)}"
             : "";
         string?[] clauses =
         [
@@ -76,7 +76,7 @@ internal static class StudyText
             Clause("{0} lasts as long as the rollout",
                 one => one.Rollout.Phase == RolloutPhase.None ? null : "the epoch's phase"),
             Dkg(all),
-            Clause($"{{0}} nodes join{early}", one => one.Joiners is { Share: > 0 } ? "new" : null),
+            Clause("{0}", one => one.Joiners is { Share: > 0 } ? $"new nodes join{early}" : null),
             Clause("hcu's verifiers restart within {0}", one => one.TimesVerifiers
                 ? Interval(one.Procedure.Restarts.Before + one.Procedure.Restarts.After)
                 : null, [.. all.Where(one => one.Strategies.Contains(StrategySetup.Hcu))]),
@@ -93,6 +93,17 @@ internal static class StudyText
         }
     }
 
+    /// <summary>Names the set whose rollout decides when nodes join in all sets; empty if the rollouts are equally long.
+    /// </summary>
+    private static string LongestRollout(IReadOnlyList<StudyVariant> variants)
+    {
+        static SimDuration Length(StudyVariant one) => one.Waves.CanaryLead + one.Waves.Length;
+        if (variants.Min(Length) == variants.Max(Length)) return "";
+        string[] sets = [.. variants.Select(one => one.Set.Name).Distinct(StringComparer.Ordinal)];
+        string longest = sets.Length > 1 ? $" ({variants.MaxBy(Length)!.Set.Name})" : "";
+        return $", as the longest rollout{longest} decides for all";
+    }
+
     /// <summary>The assumptions of a study whose release changes only consensus rules; null for none.</summary>
     public static string? PremiseOfRules(IReadOnlyList<StudyVariant> variants) =>
         StudyDefaults.Premise(variants) is { } times ? $"Assumed: {times}." : null;
@@ -105,7 +116,7 @@ internal static class StudyText
             && (rollout.CrossesSwitchover || rollout.Late is not null)
             && rollout.Roles.Listed.Contains(Role.Consensus))) return null;
         return all.Any(one => one.Rollout.Phase == RolloutPhase.Dkg) ? "upgrades avoid the DKG, except with phase dkg"
-            : "upgrades avoid the DKG (see 'phase: dkg')";
+            : "upgrades avoid the DKG";
     }
 
     private static IEnumerable<string> Events(RealStudy real)
