@@ -136,7 +136,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     {
         var study = Study.Of(runs);
         SetOfRuns[] sets = SetOfRuns.Group(runs);
-        MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => Decides(metric) ? 0 : 1)];
+        // Like the share of diverged nodes, which they stand for, the metrics of exposure precede that of halts.
+        MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => Decides(metric) ? 0 : 1)
+            .ThenByDescending(metric => Decides(metric) && ExposureMetrics.All.Contains(metric.Metric))];
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];

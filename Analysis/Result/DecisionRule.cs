@@ -20,7 +20,7 @@ internal sealed class DecisionRule
     /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
     private readonly HashSet<string> disqualified;
 
-    /// <summary>All sets, those with the best point estimates first.</summary>
+    /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
     private readonly string[] sets;
 
     private readonly HashSet<(string Set, string Other)> beats = [];
@@ -36,7 +36,8 @@ internal sealed class DecisionRule
         baseline = worlds[0].Judged.Study.Sets[0];
         harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
-        sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)];
+        sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
+            .ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => !Same(other, set) && !IsUntested(other))]))];
@@ -149,6 +150,10 @@ internal sealed class DecisionRule
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
+
+    private int RunsWithSymptoms(string set) => worlds.Sum(there => there.Judged.IndexOf(set) is >= 0 and var at
+        ? there.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
+        : 0);
 
     private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
 

@@ -87,7 +87,8 @@ public static class FindingCatalogue
             "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so each "
             + "set's halt risk is the share of its runs that halted."),
         new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
-            _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
+            text => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'"
+                + (text.Result.Divergence?.Compression is null ? "." : " with 'real-time: around-height'."),
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
             + "restarts](../divergence-study.md#the-procedure) can halt sealing."),
         new("large-operator", Warning, OperatorFindings.Of, OperatorFindings.Say,

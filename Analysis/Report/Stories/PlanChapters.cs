@@ -72,7 +72,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         OfNodes(Always, spec.Outages?.Nodes.Members.ToArray() ?? [], "go offline at random"),
         spec.Upgrade?.Operators.Restarts is { Lasting: not null } restarts
             ? OfNodes(Always, restarts.Nodes.Members.ToArray(),
-                restarts.MeanUptime is null ? "go offline until the activation" : "go offline at random")
+                restarts.MeanUptime is null ? "go offline once, before the activation" : "go offline at random")
             : null,
         .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect switch
         {

@@ -93,9 +93,9 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
     }
 
     private IEnumerable<ResultProblem> TooLate((PlannedRun Run, RunRecord Record)[] runs) =>
-        from run in runs
-        from sentence in UnsealedActions(run.Run, run.Record).Concat(UncountedFaults(run.Run, run.Record)).Take(1)
-        group run.Run.Key by sentence into same
+        from same in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
+                .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
+            .GroupBy(one => one.sentence, one => one.Key, StringComparer.Ordinal)
         select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
         {
             Example = same.First(),

@@ -208,6 +208,36 @@ public sealed class ExposureTests
     }
 
     [Test, Long]
+    public void A_sweep_of_the_time_offline_answers_with_the_risk()
+    {
+        var answer = Answered.Of(Network + """
+                sweep: { offline-for: [2s, 1m] }
+                upgrade-study:
+                  strategies: [hcu]
+                  change: { chunks-affected: 5% }
+                  rollout: { over: 1m, roles: execution-and-verification }
+                  restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
+            """);
+        Assert.That(answer.Result.Answer, Does.Contain("risk per exposed start").And.Contain("100% at 1m"));
+    }
+
+    [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]
+    public void Of_two_sets_without_divergence_the_one_without_symptoms_ranks_first(string first, string second)
+    {
+        Dictionary<string, string> sets = new(StringComparer.Ordinal)
+        {
+            ["calm"] = "{ name: calm }",
+            ["stalling"] = "{ name: stalling, upgrade-study: { operators: { downtime: 100s } } }",
+        };
+        var answer = Answered.Of(Network + $$"""
+                decides: [diverged-per-upgrade]
+                upgrade-study: { strategies: [protocol-version], rollout: { over: 2m, waves: 1, max-offline: 100% } }
+                sets: [ {{sets[first]}}, {{sets[second]}} ]
+            """, "--seeds", "2");
+        Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("calm"), answer.Output);
+    }
+
+    [Test, Long]
     public void Under_the_same_bug_only_hcu_seals_incorrect_results()
     {
         var answer = Answered.Of(Answered.Case("same-bug"), "--seeds", "4");

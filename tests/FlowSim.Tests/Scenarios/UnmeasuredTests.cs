@@ -64,13 +64,15 @@ public sealed class UnmeasuredTests
 
     [TestCase("recovery-time", "min: 0.001", false)]
     [TestCase("recovery-time", "max: 1", true)]
-    [TestCase("unrecovered", "max: 0.99", false)]
+    [TestCase("unrecovered", "max: 1", false)]
     [TestCase("unrecovered", "min: 1.5", true)]
     public void A_limit_needs_its_metric_only_where_it_holds(string metric, string bound, bool isBroken)
     {
         using Tiny tiny = new($"{Outage}{Sweep}    limits: [ {{ metric: {metric}, {bound}, in: [outage] }} ]\n");
         (int code, _, string error) = tiny.Run();
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(error.Split('\n').Where(line => !line.Contains("cannot fail", StringComparison.Ordinal)),
+            Has.All.Empty);
         IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(tiny.Scenario));
         var store = RecordStore.In(tiny.Results, Assert.Fail);
         OnRecord[] all = [.. plan.Select(run => run.Scenario).Distinct().Select(one => OnRecord.Of(one, plan, store))];

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using static System.FormattableString;
 
@@ -147,6 +148,23 @@ internal static class StudyOutages
         && study.Restarts is { For: not null } restarts
         && restarts.Of?.Choice.Role is null or Role.Execution or Role.Verification;
 
+    /// <summary>The default primary metrics of a study in which every set has the same exposed starts, after different
+    /// times offline; otherwise null. Only the risk of those starts can differ then.</summary>
+    public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
+    {
+        if (!all.All(IsExposedOnlyByOneReturn)) return null;
+        StudyRestarts[] restarts = [.. all.Select(one => one.Restarts!)];
+        bool differInTimeAlone = restarts.DistinctBy(one => one.For).Count() > 1
+            && restarts.DistinctBy(Whom, StringComparer.Ordinal).Count() == 1;
+        return differInTimeAlone ? [ExposureMetrics.Risk.Metric.Name, WindowMetrics.Halted.Name] : null;
+    }
+
+    private static bool IsExposedOnlyByOneReturn(WrittenStudy study) =>
+        study.Strategies.SequenceEqual([StrategySetup.Hcu])
+        && study.Restarts is { Every: null, ReturnsWithNewImage: true, Of.Choice.Role: Role.Execution }
+        && study is { ChangesResults: true, Cap: VersionCap.None, Change.Bug: null, Procedure.Outdated: null }
+        && study is { Restores: null, Joiners: null, HasEarlyNodes: false };
+
     /// <summary>The most nodes of a role that the selector can take.</summary>
     private static int Selected(StudyVariant variant, Role role)
     {
@@ -167,7 +185,7 @@ internal static class StudyOutages
 
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"
-        : "once, until the activation";
+        : "once, until about the activation";
 
     private static string Whom(StudyRestarts restarts)
     {

@@ -27,6 +27,16 @@ public sealed class TimeOfflineTests
         Assert.That(runs[0].End.TotalSeconds, Is.LessThan(2 * 3_600), "a day is not simulated as a day");
     }
 
+    [TestCase(Once, MinuteToDay, "diverged-per-exposed-start")]
+    [TestCase($"{Once}, max-version: true", MinuteToDay, "diverged-execution-share")]
+    [TestCase(Daily, MinuteToDay, "diverged-execution-share")]
+    [TestCase(Once, "sweep: { upgrade-study.restarts.of.count: [1, 2] }", "diverged-execution-share")]
+    public void The_risk_decides_only_if_all_sets_have_the_same_exposed_starts(string study, string sweep, string main)
+    {
+        Assert.That(Runs($"strategies: hcu, {study}", sweep)[0].Scenario.Criteria.Decides,
+            Is.EqualTo((string[])[main, "halted"]));
+    }
+
     [Test]
     public void A_time_under_a_minute_lowers_the_factor_no_further_and_is_named()
     {
@@ -77,7 +87,7 @@ public sealed class TimeOfflineTests
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay);
         Assert.That(Warnings(runs), Is.Empty);
         Assert.That(runs[0].Scenario.Premise, Does.Contain("offline for 1 min to 24 h: 1 execution node, once, until "
-            + "the activation; under hcu, a node that missed the height returns with the new image;"));
+            + "about the activation; under hcu, a node that missed the height returns with the new image;"));
     }
 
     [Test]
