@@ -102,7 +102,8 @@ internal sealed class KeyVerdicts
                 if (!verdicts.TryGetValue(id, out KeyVerdict? verdict)) verdicts[id] = verdict = new KeyVerdict(key);
                 verdict.Origins.Add(key.Origin);
                 if (verdict.IsUsed) continue;
-                KeyNeed? obstacle = referenced.Contains(key.Name) ? null : run.Obstacle(layer, key);
+                bool isReferenced = key.Root is "parameters" && referenced.Contains(key.Name);
+                KeyNeed? obstacle = isReferenced ? null : run.Obstacle(layer, key);
                 verdict.IsUsed = obstacle is null;
                 if (obstacle is null) continue;
                 verdict.Obstacles.Add(obstacle);
