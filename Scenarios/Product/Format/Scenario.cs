@@ -45,8 +45,17 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
+    /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
+    internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
+
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
+
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
+    internal Lazy<IReadOnlyList<Analysis.Result.IdleKey>>? IdleKeys { get; init; }
+
+    /// <summary>What the scenario was planned from; null if it comes from stored runs.</summary>
+    internal WrittenInputs? Inputs { get; init; }
 
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }

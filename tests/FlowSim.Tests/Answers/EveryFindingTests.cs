@@ -37,6 +37,7 @@ public sealed partial class EveryFindingTests
         }),
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
         ["large-operator"] = () => Plain() with { LargeOperators = [new("a", null, [("big", 0.4)], 0.1, 0, 10)] },
+        ["plan-caveat"] = () => Plain() with { Caveats = [new("late-operators", "Nobody is late in any run.")] },
         ["not-robust"] = () => With(ProblemKind.VerdictReversed),
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),
@@ -53,6 +54,7 @@ public sealed partial class EveryFindingTests
         }),
         ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 0, 1) }),
         ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 1, 0) }),
+        ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
         ["verifiers-stop"] = () => Upgrade(Run([]), arm => arm with { HasStoppingVerifiers = true }) is var result
             ? result with { Divergence = result.Divergence! with { PlannedActivation = At(100) } }

@@ -59,13 +59,35 @@ public sealed class ExampleTests
     }
 
     [TestCaseSource(nameof(Scenarios))]
-    public void Scenarios_can_be_planned(Example example)
+    public void Scenarios_can_be_planned_and_all_their_keys_take_effect(Example example)
     {
         using Written folder = new();
         foreach (Example file in PageOf(example).Where(one => one is { File: not null, Kind: not "diff" }))
             folder.With(file.File!, file.Text);
         folder.With("example.yaml", Whole(example.Text));
-        Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
+        ScenarioFile loaded = ScenarioFile.Load(folder.PathOf("example.yaml"));
+        Assert.That(Plan.Of(loaded), Is.Not.Empty);
+        Assert.That(loaded.Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
+    }
+
+    [Test]
+    public void All_keys_of_a_file_that_the_reader_edits_take_effect()
+    {
+        foreach (Example first in Example.All.Where(one => one.Kind is "diff").DistinctBy(one => one.Page,
+            StringComparer.Ordinal))
+        {
+            using ReaderSession reader = new();
+            foreach (Example block in PageOf(first))
+            {
+                // Of the commands, only those that write a template are needed, and nothing is simulated.
+                IEnumerable<string> texts = block.Kind is not "console" ? [block.Text] : block.Text.Split('\n')
+                    .Where(line => line.StartsWith("$ flowsim new ", StringComparison.Ordinal));
+                foreach (string text in texts) reader.Follow(block with { Text = text });
+                if (block.Kind is not "diff") continue;
+                Assert.That(ScenarioFile.Load(reader.PathOf(block.File!)).Scenarios.SelectMany(PlanNotes.Warnings),
+                    Is.Empty, block.ToString());
+            }
+        }
     }
 
     [Test]

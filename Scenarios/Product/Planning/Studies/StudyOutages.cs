@@ -143,11 +143,6 @@ internal static class StudyOutages
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
     }
 
-    /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
-    public static bool ChoosesImage(WrittenStudy study) => study.Strategies.Contains(StrategySetup.Hcu)
-        && study.Restarts is { For: not null } restarts
-        && restarts.Of?.Choice.Role is null or Role.Execution or Role.Verification;
-
     /// <summary>The default primary metrics of a study in which every set has the same exposed starts, after different
     /// times offline; otherwise null. Only the risk of those starts can differ then.</summary>
     public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
@@ -201,7 +196,7 @@ internal static class StudyOutages
         };
     }
 
-    private static string? Image(WrittenStudy study) => !ChoosesImage(study) ? null
+    private static string? Image(WrittenStudy study) => !study.ChoosesImage ? null
         : study.Restarts!.ReturnsWithNewImage ? "with the new image"
         : study.Rollout.Staged is null ? "with the old image"
         : "with the staged image";

@@ -122,9 +122,9 @@ public sealed class OneByOneTests
 
     [TestCase($"{Careful}, soak: 5m", "Each wave has one node. The next wave begins 5 min after the last upgraded "
         + "node has caught up.")]
-    [TestCase("waves: 6, over: 30m, canary: { soak: 0s }", "The waves have 0, 1, 2, 1, 1 and 1 execution nodes, each "
-        + "at a random time in its wave. Empty waves lengthen the execution nodes' pause after the canaries to at "
-        + "least 5 min.")]
+    [TestCase("waves: 6, over: 30m, canary: { soak: 0s }", "with a soak time of 10 min for consensus nodes, and 5 min "
+        + "for execution and verification nodes (empty waves add to 'soak'). The waves have 0, 1, 2, 1, 1 and 1")]
+    [TestCase("waves: 2, over: 30m, canary: { soak: 1m }", "as canaries, with a soak time of 1 min.")]
     public void The_plan_states_the_waves_and_pauses_that_are_simulated(string rollout, string sentences)
     {
         using StringWriter text = new();
@@ -134,11 +134,12 @@ public sealed class OneByOneTests
         Assert.That(text.ToString(), Does.Contain(sentences));
     }
 
-    [TestCase("rolling", "waves: one-by-one, over: 1s", "'over' has no effect")]
-    [TestCase("hcu", "waves: one-by-one", "'waves: one-by-one' applies only")]
+    [TestCase("rolling", "waves: one-by-one, over: 1s", "'upgrade-study.rollout.over' (1s) has no effect")]
+    [TestCase("hcu", "waves: one-by-one", "'upgrade-study.rollout.waves' (one-by-one) has no effect")]
     [TestCase("hcu", "gate: own-result", "'gate: own-result' compares only")]
-    [TestCase("rolling", "together: 2", "'together' applies only")]
-    [TestCase("rolling", "waves: one-by-one, roles: [execution], order: verifiers-last", "'order' applies only")]
+    [TestCase("rolling", "together: 2", "'upgrade-study.rollout.together' (2) has no effect")]
+    [TestCase("rolling", "waves: one-by-one, roles: [execution], order: verifiers-last",
+        "'upgrade-study.rollout.order' (verifiers-last) has no effect")]
     [TestCase("rolling", "waves: 1, gate: exit", "'gate' holds back the next wave")]
     [TestCase("rolling", "waves: one-by-one, order: verifiers-last, together: 2, gate: exit, soak: 1m", null)]
     public void A_key_without_effect_gets_a_note(string strategy, string rollout, string? start)

@@ -1,0 +1,35 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reports the keys that planning found to take effect in no run.</summary>
+internal static class IdleKeyFindings
+{
+    public const string Code = "no-effect";
+
+    /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
+    public static IEnumerable<Occurrence> Of(ScenarioResult result) => ByCause(result.IdleKeys).Select(same =>
+        new Occurrence(new FindingScope(), new FindingEvidence { Cause = string.Join(", ", Paths(same)) })
+        {
+            Detail = Sentence(same),
+        });
+
+    /// <summary>One sentence per cause, for commands that have no result.</summary>
+    public static IEnumerable<string> Sentences(IEnumerable<IdleKey> keys) => ByCause(keys).Select(Sentence);
+
+    private static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
+        keys.GroupBy(key => (key.Reason, key.Remedy, key.IsOfSchedule), (_, same) => same.ToArray());
+
+    private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct(StringComparer.Ordinal)];
+
+    private static string Named(IdleKey key) => $"'{key.Path}'" + (key.Value is null ? "" : $" ({key.Value})")
+        + (key.Where is null ? "" : $" in {key.Where}");
+
+    private static string Sentence(IdleKey[] same)
+    {
+        string keys = Joined(same.Select(Named), "and");
+        string effect = same[0].IsOfSchedule ? "no effect beyond the schedule that all runs share" : "no effect";
+        return $"{keys} {(same.Length > 1 ? "have" : "has")} {effect}, as {same[0].Reason}; {same[0].Remedy}.";
+    }
+}

@@ -1,0 +1,82 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Tests whether a key moves a study's schedule, which allows time even for what does not happen.</summary>
+internal static class SharedSchedule
+{
+    /// <summary>Whether the study has another schedule without a key, or cannot be planned.</summary>
+    /// <param name="variants">The study as written, and then under its variants.</param>
+    /// <param name="resolve">Plans a changed scenario; null if it is refused.</param>
+    public static bool DependsOn(
+        IReadOnlyList<Scenario> variants, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
+    {
+        Scenario study = variants[0];
+        if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var world })
+            return !AreAlike(study, variants.First(one => string.Equals(one.World, world, StringComparison.Ordinal)));
+        WrittenScenario text = study.Inputs!.Text, without;
+        try
+        {
+            without = ScenarioFormat.Section.Read(Without(text.Source!, key.Origins, key.Key.IsRow));
+        }
+        catch (ScenarioException)
+        {
+            return true;
+        }
+
+        return resolve(without with { IsOfRelease020 = text.IsOfRelease020 }) is not { } other
+            || !AreAlike(study, other);
+    }
+
+    /// <summary>Whether a key is written to be compared, and all runs of the comparison have one schedule.</summary>
+    public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
+        key.Writers[0].Layer.Writer switch
+        {
+            KeyWriter.Scenario or KeyWriter.Challenge => false,
+            KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,
+            _ => EpochsOf(variants[0]).Count == 1 && variants.All(one => AreAlike(variants[0], one)),
+        };
+
+    private static bool AreAlike(Scenario one, Scenario other) =>
+        Times(one) == Times(other) && EpochsOf(one).SetEquals(EpochsOf(other));
+
+    private static (SimTime?, RunLength, SimTime?, SimTime?, int?) Times(Scenario study) => (study.StudyActivation,
+        study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);
+
+    private static HashSet<(ulong, ulong?, ulong?, ulong?)> EpochsOf(Scenario study) =>
+    [
+        .. from set in study.Sets
+           let protocol = (set.Protocol ?? study.Protocol)?.Spec
+           select (set.Epoch.Views, set.Epoch.State?.Views, protocol?.StakingViews, protocol?.DkgPhaseViews),
+    ];
+
+    /// <summary>A scenario without some keys, and without the rows of its sweep that write them.</summary>
+    /// <param name="areRows">Whether the keys are rows of a table, which must not be left empty.</param>
+    private static YamlMapping Without(YamlMapping scenario, HashSet<(Place At, string)> origins, bool areRows)
+    {
+        if (scenario.Find(SweepFormat.Sweep.Key) is YamlMapping sweep)
+        {
+            YamlEntry[] rows = [.. sweep.Entries
+                .Where(row => !row.Value.Each.Any(level => origins.Any(origin => origin.At == level.At)))];
+            scenario = scenario.With(SweepFormat.Sweep.Key, rows.Length == 0 ? null : sweep with { Entries = rows });
+        }
+
+        return (YamlMapping)Pruned(scenario);
+
+        bool IsLeftOut(YamlEntry entry) => origins.Contains((entry.Value.At, entry.Key.Text))
+            || (areRows && entry.Value is YamlMapping { Entries: [var only] }
+                && origins.Contains((only.Value.At, only.Key.Text)));
+
+        YamlNode Pruned(YamlNode node) => node switch
+        {
+            YamlList list => list with { Items = [.. list.Items.Select(Pruned)] },
+            YamlMapping mapping => mapping with
+            {
+                Entries = [.. mapping.Entries.Where(entry => !IsLeftOut(entry))
+                    .Select(entry => entry with { Value = Pruned(entry.Value) })],
+            },
+            _ => node,
+        };
+    }
+}
