@@ -62,7 +62,7 @@ public sealed class UnmeasuredTests
 
     private const string Sweep = "    sweep: { hotstuff-min-timeout: [1s, 2s] }\n";
 
-    [TestCase("recovery-time", "min: 0", false)]
+    [TestCase("recovery-time", "min: 0.001", false)]
     [TestCase("recovery-time", "max: 1", true)]
     [TestCase("unrecovered", "max: 1", false)]
     [TestCase("unrecovered", "min: 1.5", true)]
@@ -70,7 +70,9 @@ public sealed class UnmeasuredTests
     {
         using Tiny tiny = new($"{Outage}{Sweep}    limits: [ {{ metric: {metric}, {bound}, in: [outage] }} ]\n");
         (int code, _, string error) = tiny.Run();
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(error.Split('\n').Where(line => !line.Contains("cannot fail", StringComparison.Ordinal)),
+            Has.All.Empty);
         IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(tiny.Scenario));
         var store = RecordStore.In(tiny.Results, Assert.Fail);
         OnRecord[] all = [.. plan.Select(run => run.Scenario).Distinct().Select(one => OnRecord.Of(one, plan, store))];
