@@ -12,8 +12,8 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record RealChange(double Share, double SystemShare, double BlockSeconds, long Load);
 
 /// <summary>An exposed start, and how far the node was behind the activation.</summary>
-/// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this image,
-/// at the target view time.</param>
+/// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this
+/// image, at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;

@@ -93,7 +93,7 @@ internal static class StudyText
         }
     }
 
-    /// <summary>Names the set whose rollout decides when nodes join in all sets; empty if the rollouts are equally long.
+    /// <summary>Names the set whose rollout decides when nodes join in all sets; empty if all are equally long.
     /// </summary>
     private static string LongestRollout(IReadOnlyList<StudyVariant> variants)
     {
