@@ -71,13 +71,15 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         { IsZero = isZero, HasOutdatedNodes = hasOutdatedNodes };
         if (rule.EndsByItself && hasOutdatedNodes) return whole;
         WindowedCase[] exposed = [.. counted.SelectMany(run => run.Exposed)];
+        // Starts that are only due give no risk.
+        bool hasRisk = counted.Any(run => run.ExposedStarts > 0);
         UpgradeSpec? upgrade = arm.Plans.FirstOrDefault()?.Upgrade;
         SimDuration? oldestBackup = arm.Plans.Select(OldestBackup).FirstOrDefault();
         return whole with
         {
             Starts = Mean(ExposureMetrics.Starts),
-            Risk = RiskOf(exposed),
-            Kinds = KindsOf(exposed, counted, rule),
+            Risk = hasRisk ? RiskOf(exposed) : null,
+            Kinds = hasRisk ? KindsOf(exposed, counted, rule) : [],
             HasOtherExposure = rule.Source is ExposureSource.ColdBug && (hasOutdatedNodes
                 || counted.Any(run => run.Cases.Any(one => one.IsCounted && rule.RunsNewImageOnOldBlocks(one.Case)))),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),

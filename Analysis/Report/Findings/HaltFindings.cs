@@ -25,13 +25,20 @@ internal static class HaltFindings
         // A result that was evaluated without its scenario lists no problems.
         return result.Runs == 0 ? listed : listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
-            where !listed.Any(one => found.Sample.Scope
-                == result.AsSampled(new(one.Scope.Set ?? found.Sample.Scope.Set, one.Scope.Condition)))
+            where !listed.Any(one => Covers(result.AsSampled(one.Scope), found.Sample.Scope))
             let kind = KindOf(found.Symptom.Worst.Run)
             where kind is not null
             let one = SymptomFindings.Of(found.Sample, found.Symptom)
             select one with { Evidence = one.Evidence with { Cause = NameOf(kind.Value) } });
     }
+
+    /// <summary>Whether a scope has a sample's runs. Without a set or stratum, it has those of all.</summary>
+    private static bool Covers(FindingScope scope, FindingScope sample) => sample == scope with
+    {
+        Set = scope.Set ?? sample.Set,
+        Stratum = scope.Stratum ?? sample.Stratum,
+        LostNodes = scope.LostNodes ?? sample.LostNodes,
+    } || sample == new FindingScope(scope.Set ?? sample.Set, scope.Condition);
 
     private static Occurrence[] Listed(ScenarioResult result) =>
     [

@@ -117,6 +117,7 @@ public static class RareCauseText
         {
             ( > 0, var isBound) => (isBound ? "at least " : "") + Chance(risk.Risk.Value),
             (_, true) => "unknown",
+            _ when risk.Risk.High is >= 0.01 and <= 0.995 => OrderingRiskText.Below(risk),
             _ => $"below {Chance(risk.Risk.High!.Value)}",
         };
 

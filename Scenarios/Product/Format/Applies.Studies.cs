@@ -37,11 +37,14 @@ internal static partial class Applies
 
     public static RunCondition WithReturningExecutors => UnderHcu.And(InStudy(
         "execution or verification nodes restart with 'for'", "no execution or verification node stays offline",
-        "write 'for' under 'restarts', with such nodes in 'of'", (study, _) => study.ChoosesImage));
+        "write 'for' under 'restarts', with such nodes in 'of'", (study, use) => study.ChoosesImage
+            && use.Spec.Upgrade!.Operators.Restarts is { Nodes: var nodes }
+            && (use.Run.Includes(nodes, Role.Execution) || use.Run.Includes(nodes, Role.Verification))));
 
     public static RunCondition WithExecutingRoles => InStudy("the release reaches nodes that compute results",
         "the release reaches no node that computes results", "add execution or verification to 'roles'",
-        (study, _) => study.Rollout.Roles.Listed.Any(role => role is not (Role.Consensus or Role.Collection))
+        (study, use) => study.Rollout.Roles.Listed.Any(role => role is Role.Execution or Role.Verification
+                || (role is Role.Access && (use.Run.HasLocalScripts || use.Run.MayHaveDkg)))
             || study.Procedure.Outdated is not null
             || study.Change is { ChunksAffected: 0, ChangesSystemChunk: false });
 

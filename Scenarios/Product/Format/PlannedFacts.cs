@@ -89,5 +89,6 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>Whether a node of a role may start again. Joiners and all nodes of an upgrade count.</summary>
     public bool MayRestart(Role role) => spec.Upgrade is not null || HasJoiners
         || (spec.Outages is { } outages && Includes(outages.Nodes, role))
-        || spec.NodeFaults.Any(fault => fault.Effect.IsDown && Includes(fault.Nodes, role));
+        || spec.NodeFaults.Any(fault =>
+            fault.Effect.IsDown && fault.During.Until != SimTime.Never && Includes(fault.Nodes, role));
 }

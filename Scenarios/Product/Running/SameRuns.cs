@@ -3,7 +3,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
@@ -85,11 +84,10 @@ internal sealed class SameRuns
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
         if (IdleDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
-        if (Same(Set, other.Set)) return false;
-        // A set may also repeat a value that the other inherits, and a map's cells have no known layers.
+        if (Same(Set, other.Set) || Scenario.Map is not null) return false;
+        // A set may also repeat a value that the other inherits.
         IReadOnlyList<IdleKey> idle = Scenario.IdleKeys?.Value ?? [];
-        return Scenario.Map is not null ? idle.Any(key => key.Sets.Contains(Set, StringComparer.Ordinal))
-            : KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
+        return KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
     }
 
     /// <summary>What a random choice of nodes gives with other seeds; null if one of those cannot be planned.</summary>

@@ -83,6 +83,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return TuneEvaluation.With(Evaluation.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
         {
             HasDefaultMetric = hasDefault,
+            IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
             Unchanged = WithSearch(result.Unchanged, on.Scenario),
             Cancelled = [.. result.Cancelled.Union(varied?.Cancelled ?? [])],
         };

@@ -142,6 +142,27 @@ public sealed class UnchangedRunTests
         Assert.That(Found(result).Single().Cause, Is.EqualTo("did-not-arise"));
     }
 
+    [TestCase("", "cannot-apply"), TestCase($", {BackOff}: 3", "did-not-arise")]
+    public void A_set_of_a_map_cannot_apply_only_if_none_of_its_keys_can(string live, string cause)
+    {
+        ScenarioResult result = Simulated("parameters: { cruise-ctl-enabled: false }",
+            $"sets: [ {{ name: a }}, {{ name: b, constants: {{ KI: 0.5 }}{live} }} ]",
+            "map: { x: { name: offline, share: [0%, 25%], fault: { clock-skew: 50ms, of: { role: consensus }, "
+            + "during: 0s.. } }, y: { name: set, sets: [a, b] }, outcome: { metric: lost-views, max: 0 } }");
+        Assert.That(result.Unchanged.Inputs.Single(one => one.Name is "set b").CannotApply,
+            Is.EqualTo(cause is "cannot-apply"));
+    }
+
+    [Test]
+    public void A_search_of_a_key_that_cannot_apply_gets_no_advice_on_seeds()
+    {
+        ScenarioResult result = Simulated(Decides, "parameters: { cruise-ctl-enabled: false }",
+            "tune: { runs: 400, ranges: { KI: 0.01..1 } }");
+        Assert.That(result.Unchanged.Inputs.Single().CannotApply, Is.True);
+        Assert.That(string.Concat(result.Findings.Select(one => one.Message)),
+            Does.Contain("write 'cruise-ctl-enabled: true'").And.Not.Contain("add seeds"));
+    }
+
     [Test]
     public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
     {

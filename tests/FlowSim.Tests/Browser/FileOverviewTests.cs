@@ -31,7 +31,7 @@ public sealed class FileOverviewTests
             Assert.That(summary.Select(line => line.Split(' ')[0]),
                 Is.EqualTo(((string[])["failed", "counted", "many-diverge", "none-diverge"])[^order.Length..]));
             Assert.That(summary[^2],
-                Does.Contain("  divergence in 1 of 1 run; verifiers stop; 2 of 6 execution nodes diverged"));
+                Does.Contain("  divergence in 1 of 1 run; plan caveat; verifiers stop; 2 of 6 execution nodes"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
             Assert.That(await report.Text("#more-answers"),
@@ -39,7 +39,8 @@ public sealed class FileOverviewTests
             Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
             Assert.That(await report.Texts(".figure:has(svg)"), Has.Length.EqualTo(order.Length));
             Assert.That(await report.Texts(".scenarios .tag.minor"),
-                Is.EquivalentTo((string[])["wrong rules", "verifiers stop", "verifiers stop"]));
+                Is.EquivalentTo((string[])
+                    ["wrong rules", "plan caveat", "plan caveat", "verifiers stop", "verifiers stop"]));
             await report.Page.ClickAsync(".scenarios > :last-child .to-run");
             await report.Until("document.querySelector('.player .node')");
             Assert.That(await report.Text(".stage h2"), Does.Contain("Finalization halted"));

@@ -238,6 +238,24 @@ public sealed class ExposureTests
     }
 
     [Test, Long]
+    public void A_start_that_is_only_due_gives_no_risk()
+    {
+        ArmExposure exposure = Answered.Of(Network + """
+                faults: [ { crash: { role: execution, count: 1 }, during: 30s..10m } ]
+                upgrade-study: { strategies: [hcu], rollout: { over: 90s }, change: { chunks-affected: 100% } }
+            """, "--seeds", "2").Arm("hcu").Exposure!;
+        Assert.That((exposure.Diverged.Bound, exposure.Risk), Is.EqualTo((Bound.AtLeast, (KindRate?)null)));
+    }
+
+    [Test, Long]
+    public void A_halt_in_a_stratum_is_counted_once()
+    {
+        ScenarioResult result = Answered.Of(Answered.Case("halt-in-a-stratum")).Result;
+        Assert.That(result.Findings.Where(one => one.Code is "halt").Sum(one => one.Evidence.Runs),
+            Is.Positive.And.EqualTo(result.Samples.SelectMany(one => one.Runs).Count(Harm.EndsHalted)));
+    }
+
+    [Test, Long]
     public void Under_the_same_bug_only_hcu_seals_incorrect_results()
     {
         var answer = Answered.Of(Answered.Case("same-bug"), "--seeds", "4");

@@ -9,10 +9,15 @@ internal static class IdleDifference
     /// <summary>Whether the runs differ in some keys, and none of those can take effect in them.</summary>
     public static bool IsBetween(PlannedRun one, PlannedRun other)
     {
+        if (!SharesOf(one).SequenceEqual(SharesOf(other), StringComparer.Ordinal)) return false;
         if (LayersOf(one) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
         bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
         return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
     }
+
+    /// <summary>The levels of a map's cell that are no sets, and so no keys.</summary>
+    private static IEnumerable<string> SharesOf(PlannedRun run) =>
+        LayeredRun.LevelsOf(run.Scenario, run.Set).Where(level => level.Set is null).Select(level => level.Label);
 
     private static IEnumerable<bool> AreIdle(LayeredRun run, KeyLayer[] layers, KeyLayer[] others) =>
         from layer in layers
@@ -28,7 +33,7 @@ internal static class IdleDifference
     /// <summary>The layers of a run's set and variants; null if they are unknown.</summary>
     private static (LayeredRun Run, KeyLayer[] Layers)? LayersOf(PlannedRun run)
     {
-        if (run.Scenario is not { Inputs: { } inputs, Map: null, OrderingArms.Count: 0 } scenario) return null;
+        if (run.Scenario is not { Inputs: { } inputs, OrderingArms.Count: 0 } scenario) return null;
         LayeredRun? own = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
             .FirstOrDefault(one => one.Set.Equals(run.Set.Name, StringComparison.Ordinal));
         if (own is null) return null;

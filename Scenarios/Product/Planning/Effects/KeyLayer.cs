@@ -4,9 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Who writes a layer of keys.</summary>
-internal enum KeyWriter { Scenario, Variant, Challenge, Set }
+internal enum KeyWriter { Scenario, Variant, Challenge, Set, Search }
 
-/// <summary>Keys that a scenario, a variant, a set or a grid's row or column writes.</summary>
+/// <summary>Keys that a scenario, a variant, a set, a search or a grid's row or column writes.</summary>
 /// <param name="name">The name of the variant or set; null for the scenario.</param>
 /// <param name="keys">The keys, as a scenario would write them.</param>
 internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
@@ -36,14 +36,30 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
     /// <summary>A set's layer. Its <c>state</c> is left out, as a scenario's snapshot also changes the profile.
     /// </summary>
     public static KeyLayer Of(WrittenSet set) =>
-        new(KeyWriter.Set, set.Name, set.Sections.With("state", null).With(WorldFormat.Parameters.Key, set.Parameters))
+        new(KeyWriter.Set, set.Name, set.Sections.With("state", null)
+            .With(WorldFormat.Parameters.Key, set.Parameters.Entries.Count > 0 ? set.Parameters : null))
         {
             IsSwept = set.Levels.Count > 0,
         };
+
+    /// <summary>The two ends of each range of a search, as at most one of them is the default.</summary>
+    public static IEnumerable<KeyLayer> Of(WrittenTune? search) =>
+        from range in search?.Ranges ?? []
+        from value in (string[])[range.Values[0], range.Values[^1]]
+        select new KeyLayer(KeyWriter.Search, "the search",
+            Yaml.Mapping((WorldFormat.Parameters.Key, AsParameters(range, value))));
 
     public static KeyLayer Of(GridLayer line) =>
         new(KeyWriter.Set, line.Name.Text, Yaml.Mapping(("upgrade", line.Upgrade), ("protocol", line.Protocol)));
 
     public static KeyLayer Of(KeyWriter writer, string name, OtherWorld variant) => new(writer, name,
         variant.Keys with { Entries = [.. variant.Keys.Entries, .. variant.Additions] });
+
+    private static YamlMapping AsParameters(TunedRange range, string value)
+    {
+        YamlMapping own = Yaml.Mapping((range.Setting.Field.Key, value));
+        if (range.IsFlag) return own;
+        bool isConstant = ParameterFormat.ConstantSettings.Contains(range.Setting);
+        return Yaml.Mapping((isConstant ? ParameterFormat.Constants.Key : RulesFormat.Key.Key, own));
+    }
 }

@@ -44,7 +44,7 @@ internal sealed class KeyVerdicts
         first = variants[0];
         WrittenScenario text = first.Inputs!.Text;
         common = KeyLayer.Of(text);
-        referenced = [.. Scalars(text.Source!).Concat(Scalars(first.OfProfile))
+        referenced = [.. Scalars(text.Source!).Concat(Scalars(first.OfProfile)).SelectMany(WithFlagValues)
             .Select(value => RelativeDuration.Relation(value)?.To).OfType<string>()];
         foreach (LayeredRun run in variants.SelectMany(variant => LayeredRun.AllOf(variant, common)))
             Judge(run, run.Layers);
@@ -56,7 +56,7 @@ internal sealed class KeyVerdicts
             .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {
             foreach (LayeredRun run in resolve(text, world) is { } other ? LayeredRun.AllOf(other, common) : [])
-                Judge(run, run.Layers.Where(layer => layer.Writer is KeyWriter.Scenario or KeyWriter.Set));
+                Judge(run, run.Layers.Where(one => one.Writer is not (KeyWriter.Variant or KeyWriter.Challenge)));
         }
 
         if (text.Study is null) return;
@@ -83,6 +83,12 @@ internal sealed class KeyVerdicts
         YamlList list => list.Items.SelectMany(Scalars),
         _ => [node],
     };
+
+    /// <summary>A value, and if it is a command line, each of its words.</summary>
+    private static IEnumerable<YamlNode> WithFlagValues(YamlNode node) =>
+        node is YamlScalar line && line.Text.Contains("--", StringComparison.Ordinal)
+            ? line.Text.Split(['=', ' ', '\n', '"', '\'']).Select(word => line with { Text = word })
+            : [node];
 
     private bool IsInsideIdle(bool isCompared, WrittenKey key) => key.Parent is { } parent
         && (verdicts.GetValueOrDefault((isCompared, parent.Path)) is { IsUsed: false } or { IsOfSchedule: true }

@@ -27,9 +27,9 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     public static IEnumerable<LayeredRun> AllOf(Scenario scenario, KeyLayer common)
     {
         WrittenInputs inputs = scenario.Inputs!;
-        KeyLayer[] shared = [common, .. VariantsOf(scenario)];
-        // The cells of a map and of orderings do not say which set they come from.
-        bool isUnknown = scenario.Map is not null || scenario.OrderingArms.Count > 0;
+        KeyLayer[] shared = [common, .. VariantsOf(scenario), .. KeyLayer.Of(inputs.Text.Tune)];
+        // The cells of orderings do not say which set they come from.
+        bool isUnknown = scenario.OrderingArms.Count > 0;
         Dictionary<WrittenSet, KeyLayer> sets = new(ReferenceEqualityComparer.Instance);
         foreach (WrittenSet one in inputs.Sets) sets.TryAdd(one, KeyLayer.Of(one));
         KeyLayer[][] cells = CellsOf(inputs.Text.Grid);
@@ -41,11 +41,20 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
                 continue;
             }
 
-            WrittenSet own = inputs.Sets[cells.Length > 0 ? 0 : index];
+            WrittenSet own = scenario.Map is not null ? SetOfCell(scenario, set)
+                : inputs.Sets[cells.Length > 0 ? 0 : index];
             KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
             yield return new LayeredRun(scenario, set, own, [.. shared, sets[own], .. cell]);
         }
     }
+
+    /// <summary>The levels of a map's cell; empty without a map.</summary>
+    public static IEnumerable<WrittenLevel> LevelsOf(Scenario scenario, ParameterSet cell) =>
+        from down in scenario.Map?.Text.Y.Levels ?? []
+        from across in scenario.Map!.Text.X.Levels
+        where ScenarioMap.CellOf(across, down).Equals(cell.Name, StringComparison.Ordinal)
+        from level in (WrittenLevel[])[across, down]
+        select level;
 
     /// <summary>What keeps a key of one of the layers from taking effect here; null if nothing does.</summary>
     public KeyNeed? Obstacle(KeyLayer layer, WrittenKey key)
@@ -55,6 +64,14 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
             && layers.Any(upper => upper.Writer == KeyWriter.Set && key.IsReplacedBy(upper.Keys)))
             return NotOverridden;
         return Unmet(layer, key);
+    }
+
+    /// <summary>The set that a map's cell runs: the one on its axis, or else the scenario's only one.</summary>
+    private static WrittenSet SetOfCell(Scenario scenario, ParameterSet cell)
+    {
+        IReadOnlyList<WrittenSet> sets = scenario.Inputs!.Sets;
+        string? name = LevelsOf(scenario, cell).Select(level => level.Set?.Text).OfType<string>().FirstOrDefault();
+        return sets.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal), sets[0]);
     }
 
     /// <summary>The layers of the variants that the scenario defines, or lists under <c>challenge</c>.</summary>

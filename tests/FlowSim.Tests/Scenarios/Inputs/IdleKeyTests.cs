@@ -45,6 +45,17 @@ public sealed class IdleKeyTests
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling }}; network: {{ extra-rtt: {{ af-south-1: 1s }} }}",
         "network.extra-rtt.af-south-1")]
     [TestCase($"name: never; {Guide}; sweep: {{ never: [0%, 90%] }}", "upgrade-study.rollout.never")]
+    [TestCase($"{Crash}; {Off}cruise-ctl-max-view-duration: 2s, "
+        + "flags: --hotstuff-min-timeout=cruise-ctl-max-view-duration+135ms }", "")]
+    [TestCase($"{Crash}; {Off}}}; decides: [finality-p50]; "
+        + "tune: { runs: 900, ranges: { KI: 0.01..1, hotstuff-min-timeout: 1s..2s } }", "parameters.constants.KI")]
+    [TestCase($"{Load}; {InProcess}; {Nodes}; duration: 15s; "
+        + "faults: [ { crash: { role: execution, count: 1 }, during: 5s.. } ]",
+        "processing.load-state pipeline.switches.ledger")]
+    [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, rollout: {{ roles: [access] }}, "
+        + "change: { chunks-affected: 100% } }", "upgrade-study.change.chunks-affected")]
+    [TestCase($"{Nodes}; upgrade-study: {{ strategies: hcu, restarts: {{ every: upgrade, for: 20s, "
+        + "of: { nodes: [consensus-002] }, returns-with: image-on-disk } }", "upgrade-study.restarts.returns-with")]
     [TestCase(Guide, "")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, operators: {{ swap-delay: 5m }} }}", "")]
     public void A_key_is_judged_over_the_whole_scenario(string keys, string paths) =>

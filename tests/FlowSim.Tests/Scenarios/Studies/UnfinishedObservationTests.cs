@@ -27,7 +27,9 @@ public sealed class UnfinishedObservationTests
     public void Every_figure_is_a_lower_bound_whether_or_not_the_scenario_names_it([Values] bool isNamed)
     {
         ScenarioResult result = Result(Staged, Crash, isNamed ? $"decides: [{string.Join(", ", OfNodes)}]" : Nodes);
-        foreach (string metric in OfNodes.Append("diverged-run"))
+        // No start has been exposed yet, so there is a risk only for a scenario that asks for it.
+        foreach (string metric in OfNodes.Append("diverged-run")
+            .Where(metric => isNamed || metric is not "diverged-per-exposed-start"))
         {
             IntervalEstimate estimate = result.Find(metric, result.Sets[0])!.Estimate!;
             Assert.That((estimate.Value, estimate.Censoring), Is.EqualTo((0, Bound.AtLeast)), metric);
