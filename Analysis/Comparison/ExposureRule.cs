@@ -60,6 +60,12 @@ internal sealed class ExposureRule
     /// <summary>Whether an execution node applied the new rules to blocks from before their activation.</summary>
     public bool RunsNewImageOnOldBlocks(DivergenceCase one) => AppliesWrongRules(one) && !IsOutdated(one);
 
+    /// <summary>Whether a start runs the new image on old blocks, and may diverge by its rules or by a bug.</summary>
+    public bool Replays(DivergenceCase one) => Source is ExposureSource.Bug or ExposureSource.ColdBug
+        ? one is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
+            && one.Kind.Traits().IsStart
+        : Exposes(one);
+
     /// <summary>Whether a start that has processed no block yet may turn out to be exposed.</summary>
     public bool MayExpose(DivergenceCase one) =>
         EndsByItself && one is { Role: Role.Execution, Group.IsStateOld: true } && one.Kind.Traits().IsStart;

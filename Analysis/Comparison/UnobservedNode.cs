@@ -58,9 +58,10 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     /// <summary>The execution nodes that run the new image on old blocks at the end, without having diverged.</summary>
     private static IEnumerable<AwaitedNode> Replaying(Measurement run, RunSpec plan)
     {
-        if (run.Divergence is not { } log || ExposureRule.Of(plan) is not { EndsByItself: true } rule) yield break;
+        if (run.Divergence is not { } log) yield break;
+        var rule = ExposureRule.Of(plan);
         foreach (DivergenceCase start in log.Cases.Where(one =>
-            one is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Exposes(one)))
+            one is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Replays(one)))
         {
             bool isRunning = run.Starts.Any(one => IsOf(one.Node, start.Node) && one.EndedBy is null);
             if (isRunning && Absences.Before(run, start) is var (since, cause))

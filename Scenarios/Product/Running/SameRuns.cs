@@ -98,8 +98,9 @@ internal sealed class SameRuns
         {
             if (!ResolvedScenario.OfAnySeed(first.Met).IsDrawn) return "";
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
-            // A small chance may select no node in any of these seeds.
-            return string.Join(' ', first.Met.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
+            // A rare candidate, or a small chance, may decide nothing in any of these seeds.
+            return RunId.Asked(Plan.OfAnySeed(Scenario, first.Set), Scenario.WarmupViews)
+                + string.Join(' ', first.Met.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
                 + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).Asked));
         }
         catch (ScenarioException)

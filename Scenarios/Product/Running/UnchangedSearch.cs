@@ -58,7 +58,7 @@ internal sealed class UnchangedSearch
 
     private static UnchangedInput? Found(
         VariedKind kind, string name, string? reference, (SameRuns Own, SameRuns Reference)[] pairs) =>
-        !Repeat(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Max(pair => pair.Own.Seeds))
+        !Repeat(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Min(pair => pair.Own.Seeds))
         {
             CannotApply = pairs.All(pair => pair.Own.MustRepeat(pair.Reference)),
             Keys = kind is VariedKind.Set ? pairs[0].Own.KeysVersus(pairs[0].Reference) : [],

@@ -163,6 +163,29 @@ public sealed class UnchangedRunTests
             Does.Contain("write 'cruise-ctl-enabled: true'").And.Not.Contain("add seeds"));
     }
 
+    [Test, Long]
+    public void Sets_that_draw_from_other_candidates_can_differ_in_another_seed()
+    {
+        ScenarioResult result = Simulate.Yaml("""
+            format: 2
+            scenarios:
+              - name: t
+                question: Does it matter to spare one node?
+                profile: mainnet-2026
+                nodes: { consensus: 20, collection: 1, execution: 2, verification: 3, access: 1 }
+                seeds: [1]
+                upgrade-study:
+                  strategies: [protocol-version]
+                  change: { chunks-affected: 0% }
+                  rollout: { over: 2m, waves: 1, late: { by: 2m, of: { count: 1 } } }
+                sets:
+                  - { name: any }
+                  - name: spared
+                    upgrade-study: { rollout: { late: { by: 2m, of: { count: 1, except: [execution-001] } } } }
+            """).Scenarios[0];
+        Assert.That(Found(result).Select(one => one.Cause), Is.EqualTo((string[])["did-not-arise"]));
+    }
+
     [Test]
     public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
     {

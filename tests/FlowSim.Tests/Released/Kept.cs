@@ -67,10 +67,13 @@ internal static class Kept
     /// </summary>
     private static JsonNode?[] WithoutNewFindings(JsonArray released, JsonArray today)
     {
-        return released.Any(IsNew) ? [.. today] : [.. today.Where(one => !IsNew(one))];
+        return [.. today.Where(one => !IsOf070(one) && (!IsOf060(one) || released.Any(IsOf060)))];
 
-        static bool IsNew(JsonNode? one) =>
-            one is JsonObject finding && finding["code"]?.ToString() is "unsealed-transactions" or "nodes-behind";
+        static bool IsOf060(JsonNode? one) => CodeOf(one) is "unsealed-transactions" or "nodes-behind";
+
+        static bool IsOf070(JsonNode? one) => CodeOf(one) is "no-effect" or "plan-caveat" or "large-operator";
+
+        static string? CodeOf(JsonNode? one) => (one as JsonObject)?["code"]?.ToString();
     }
 
     /// <summary>Some columns of each row of a CSV text, joined by commas.</summary>

@@ -159,6 +159,27 @@ public sealed class UnfinishedObservationTests
         Assert.That((whole.Events, whole.Censored), Is.EqualTo((1, 0)));
     }
 
+    [Test]
+    public void A_node_that_has_not_yet_reached_the_blocks_of_a_bug_is_censored()
+    {
+        const string Keys = Epochs + """
+            [ { at: 1s, freeze-period: 10 }, { at: 5s, version-boundary: { height: 100, version: 0.42.0 } } ] }
+                faults: [ { crash: { nodes: [execution-001] }, during: 5s..140s } ]
+                divergence-window: 0s..80s
+                upgrade:
+                  images: [ { name: old, version: 0.41.0 },
+                    { name: new, version: 0.42.0, behaviours: [ { name: fees, sensitivity: 0 } ], bugs: [ { name: slip,
+                      chance: 1, from-height: 100, of: { nodes: [execution-001] } } ] } ]
+                  strategy: { name: hcu, verifiers: like-execution }
+                  releases: [ { image: new, at: 0s } ]
+                  rollouts: [ { image: new, of: { role: execution }, from: 30s, restart: false } ]
+                  operators: { swap-delay: 5s }
+            """;
+        Frequency brief = Plain(Keys, 145).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
+        Frequency whole = Plain(Keys, 240).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
+        Assert.That((brief.Events, brief.Censored, whole.Events), Is.EqualTo((0, 1, 1)));
+    }
+
     private static ResultFinding? Finding(ScenarioResult result) =>
         result.Findings.SingleOrDefault(one => one.Code is "early-end");
 
