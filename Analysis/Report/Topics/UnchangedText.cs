@@ -53,8 +53,9 @@ internal static class UnchangedText
         IEnumerable<string> runs =
             from one in isKey[false].Select(found => found.Unchanged!)
             where !IsExplained(one, told)
-            group one by (IsVariant: IsVariant(one), one.CannotApply) into same
-            select Sentence([.. same]);
+            group one by (IsVariant: IsVariant(one), one.CannotApply, IsLate: IsTooLate(one, text.Result)) into same
+            select same.Key.IsLate ? $"No run changed with {Names([.. same])}, as the runs ended before the fault."
+                : Sentence([.. same]);
         return string.Join(' ', isKey[true].Select(one => one.Detail!).Concat(runs));
     }
 
@@ -62,6 +63,11 @@ internal static class UnchangedText
     private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
         && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name, StringComparer.Ordinal))
             : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
+
+    /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
+    private static bool IsTooLate(UnchangedInput one, ScenarioResult result) => IsVariant(one)
+        && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
+            && one.Name.Equals(problem.Condition, StringComparison.Ordinal));
 
     private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 

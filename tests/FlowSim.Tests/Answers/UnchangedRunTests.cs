@@ -187,6 +187,13 @@ public sealed class UnchangedRunTests
     }
 
     [Test]
+    public void A_fault_after_the_end_needs_a_longer_run_and_no_more_seeds() => Assert.That(
+        Simulated("sets: [ { name: a } ]", "duration: { views: 40 }",
+                "conditions: [ { name: late, faults: [ { crash: { count: 1 }, during: 5m..6m } ] } ]")
+            .Findings.Single(one => one.Code is "no-effect").Message,
+        Does.Contain("ended before the fault").And.Not.Contain("add seeds"));
+
+    [Test]
     public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
     {
         var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
@@ -201,8 +208,9 @@ public sealed class UnchangedRunTests
     private static ScenarioResult Simulated(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 
     private static string Text(params string[] keys) =>
-        "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n    duration: 30s\n"
+        "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n"
         + "    nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }\n    "
-        + string.Join("\n    ", keys.Append("seeds: 1..2").DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
+        + string.Join("\n    ", keys.Concat(["seeds: 1..2", "duration: 30s"])
+            .DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
         + "\n";
 }

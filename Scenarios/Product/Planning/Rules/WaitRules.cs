@@ -79,7 +79,8 @@ internal static class WaitRules
     /// <summary>What loading nodes defeat in the run's schedule, for a message; null for nothing.</summary>
     private static string? Defeated(Rollout rollout, PlannedRun run, SimDuration load)
     {
-        if (rollout is { MaxOfflinePerMillion: null, IsGated: false }) return null;
+        bool isOneByOne = rollout.Waves is [Wave.Canaries { PerRole: 1 }, Wave.Canaries { PerRole: 1 }, ..];
+        if (rollout is { MaxOfflinePerMillion: null, IsGated: false } && !isOneByOne) return null;
         IReadOnlyList<NodeSpec> nodes = run.Spec.Nodes;
         RolloutPlan plan = new(rollout, run.Spec.Upgrade!, nodes, new Luck(run.Spec.Seed));
         List<(int Wave, SimDuration From, SimDuration Until, NodeSpec Node)> down = [];
@@ -98,8 +99,10 @@ internal static class WaitRules
                 && together.Aggregate(UInt128.Zero, (sum, one) => sum + one.Node.Weight)
                     > OfflineLimit.WeightOf(node, nodes, limit)) return "'max-offline'";
             // A comparison of results waits for the node by itself.
-            if (rollout is { IsGated: true, Check: not GateCheck.OwnResult }
-                && together.Exists(other => other.Wave < wave)) return "the health gate";
+            if (rollout is { IsGated: true, Check: GateCheck.OwnResult }) continue;
+            if (!together.Exists(other => other.Wave < wave)) continue;
+            if (rollout.IsGated) return "the health gate";
+            if (isOneByOne) return "a rollout node by node";
         }
 
         return null;
