@@ -1,5 +1,6 @@
 # Confidence interval coverage and false verdict rates, including rare events and stalls. Six scenarios of four or seven
 # nodes, fast enough for thousands of runs: flowsim audit Scenarios/Library/Studies/audit.yaml
+# The back-off sets seldom or never differ from shipped. That is on purpose, as any verdict between them would be false.
 format: 2
 scenarios:
   - name: calm

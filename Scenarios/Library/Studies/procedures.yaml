@@ -47,7 +47,6 @@ scenarios:
     decides: [halted]
     upgrade-study: { <<: *hcu, change: { chunks-affected: 1% }, early: { execution: 2, before: 1m } }
     conditions:
-      - { name: two-emergency, pipeline: *emergency }
       - { name: four, upgrade-study: &four { early: { execution: 4 } } }
       - { name: four-emergency, upgrade-study: *four, pipeline: *emergency }
     sets: [ *at-height, *drain ]
