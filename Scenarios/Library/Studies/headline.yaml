@@ -80,7 +80,7 @@ scenarios:
     grid:
       role: execution
       sensitivities: [0.01, 0.0001]
-      strategies: &strategies
+      strategies:
         - name: hcu-memory-only
           protocol:
             governance: &boundary
@@ -101,13 +101,15 @@ scenarios:
                 from: 25s
                 window: 60s
                 max-offline: 34%
-        - name: hcu
+        - &by-hcu
+          name: hcu
           protocol: { governance: *boundary }
           upgrade:
             strategy: { name: hcu, verifiers: like-execution }
             releases: *released
             rollouts: *others
-        - name: hcu-verifiers-by-hand
+        - &by-hcu-verifiers-by-hand
+          name: hcu-verifiers-by-hand
           protocol: { governance: *boundary }
           upgrade:
             strategy: { name: hcu }
@@ -121,12 +123,14 @@ scenarios:
                     verification-011]
                 from: 280s
                 window: 16s
-        - name: hcu-all-roles
+        - &by-hcu-all-roles
+          name: hcu-all-roles
           protocol: { governance: *boundary }
           upgrade:
             strategy: { name: hcu, also-stop: { consensus: 0, collection: 0, verification: 0, access: 0 } }
             releases: *released
-        - name: version
+        - &by-version
+          name: version
           protocol:
             governance: &version [ { at: 144s, protocol-version: { version: 3, view: 360 } } ]
           upgrade:
@@ -150,7 +154,8 @@ scenarios:
                 from: 25s
                 window: 60s
                 max-offline: 34%
-        - name: version-new-rules-only
+        - &by-version-new-rules-only
+          name: version-new-rules-only
           protocol: { governance: *version }
           upgrade:
             images: &three-images
@@ -162,7 +167,8 @@ scenarios:
             rollouts: &both-in-time
               - { image: both, of: *consensus, from: 25s, window: 60s, max-offline: 15% }
               - { image: both, of: *other-roles, from: 25s, window: 60s, max-offline: 34% }
-        - name: version-canary
+        - &by-version-canary
+          name: version-canary
           protocol: { governance: *version }
           upgrade:
             images: *old-and-both
@@ -185,7 +191,8 @@ scenarios:
                 from: 200s
                 window: 60s
                 max-offline: 34%
-        - name: execution-version
+        - &by-execution-version
+          name: execution-version
           protocol: { governance: [ { at: 144s, execution-version: { version: 1, view: 360 } } ] }
           upgrade:
             images:
@@ -204,7 +211,8 @@ scenarios:
                 window: 60s
                 max-offline: 34%
               - { image: new, of: *verifiers, from: 25s, window: 60s, max-offline: 34% }
-        - name: when-ready
+        - &by-when-ready
+          name: when-ready
           upgrade:
             images: *old-and-both
             strategy: { name: when-ready, share: 80%, within: 100 }
@@ -212,7 +220,8 @@ scenarios:
             rollouts:
               - { image: new, of: *consensus, from: 195s, window: 60s, max-offline: 15% }
               - { image: new, of: *other-roles, from: 25s, window: 60s, max-offline: 34% }
-        - name: beacon-flag
+        - &by-beacon-flag
+          name: beacon-flag
           protocol: { governance: *boundary }
           upgrade:
             images: &flagged
@@ -224,13 +233,15 @@ scenarios:
                 bugs: *slip
             strategy: { name: beacon-flag, flips: at-height }
             rollouts: *executing-roles
-        - name: beacon-flag-as-coded
+        - &by-beacon-flag-as-coded
+          name: beacon-flag-as-coded
           protocol: { governance: *boundary }
           upgrade:
             images: *flagged
             strategy: { name: beacon-flag, flips: when-known }
             rollouts: *executing-roles
-        - name: compiled-height
+        - &by-compiled-height
+          name: compiled-height
           upgrade:
             images:
               - *old
@@ -241,14 +252,16 @@ scenarios:
                 bugs: *slip
             strategy: { name: compiled-height }
             rollouts: *executing-roles
-        - name: rolling
+        - &by-rolling
+          name: rolling
           upgrade:
             strategy: { name: rolling }
             specified: [ { image: new, from-height: 360 } ]
             rollouts:
               - { image: new, of: *consensus, from: 258s, window: 60s, max-offline: 15% }
               - { image: new, of: *other-roles, from: 258s, window: 60s, max-offline: 34% }
-        - name: spork
+        - &by-spork
+          name: spork
           upgrade: { strategy: { name: spork, image: new, at: 288s, preparation: 20s } }
       cases:
         - { name: as-planned }
@@ -343,7 +356,10 @@ scenarios:
     grid:
       role: execution
       sensitivities: [0.01]
-      strategies: *strategies
+      # No node joins, so hcu-memory-only would repeat hcu.
+      strategies: [ *by-hcu, *by-hcu-verifiers-by-hand, *by-hcu-all-roles, *by-version, *by-version-new-rules-only,
+        *by-version-canary, *by-execution-version, *by-when-ready, *by-beacon-flag, *by-beacon-flag-as-coded,
+        *by-compiled-height, *by-rolling, *by-spork ]
       cases: [ { name: as-planned }, { name: slip-as-planned, bug-chance: 0.002 } ]
       scoreboard:
         - name: the network goes on
