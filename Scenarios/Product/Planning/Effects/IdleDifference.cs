@@ -1,5 +1,3 @@
-using FlowSim.Scenarios.Format;
-
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Judges the keys in which two runs differ by those runs alone. A key may take effect in other sets, or come

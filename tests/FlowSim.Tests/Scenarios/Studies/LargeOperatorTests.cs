@@ -1,5 +1,3 @@
-using FlowSim.Tests.Answers;
-
 namespace FlowSim.Tests.Scenarios.Studies;
 
 /// <summary>Late operators can be selected, and one who alone can cost the quorum is named.</summary>

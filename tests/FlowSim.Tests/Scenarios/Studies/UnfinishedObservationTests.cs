@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Answers;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
 namespace FlowSim.Tests.Scenarios.Studies;
