@@ -174,7 +174,8 @@ public sealed class UnfinishedObservationTests
                   rollouts: [ { image: new, of: { role: execution }, from: 30s, restart: false } ]
                   operators: { swap-delay: 5s }
             """;
-        Frequency brief = Plain(Keys, 145).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
+        // A shorter run ends in a sealing stall, which would censor the node anyway.
+        Frequency brief = Plain(Keys, 157).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
         Frequency whole = Plain(Keys, 240).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
         Assert.That((brief.Events, brief.Censored, whole.Events), Is.EqualTo((0, 1, 1)));
     }
