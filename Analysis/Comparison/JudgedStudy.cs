@@ -66,6 +66,9 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     internal bool IsUntested { get; init; }
 
     /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
+    internal bool AreTwins { get; init; }
+
+    /// <summary>Whether they are twins, or the metric is zero by construction in both.</summary>
     internal bool CannotDiffer { get; init; }
 
     internal WorstCaseLead AtWorst { get; init; }
@@ -315,11 +318,15 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 {
                     Claim = Standstill.Reserved(set.Claim, metric.Metric, longer[i][k]),
                     IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
-                    CannotDiffer = AreTwins(i, i + 1 + k),
-                    SeedsNeeded = AreTwins(i, i + 1 + k) ? null : set.SeedsNeeded,
+                    AreTwins = AreTwins(i, i + 1 + k),
+                    CannotDiffer = CannotDiffer(metric.Metric, i, i + 1 + k),
+                    SeedsNeeded = CannotDiffer(metric.Metric, i, i + 1 + k) ? null : set.SeedsNeeded,
                 }).ToArray())],
             }),
         ];
+
+        bool CannotDiffer(MetricDefinition metric, int set, int other) =>
+            AreTwins(set, other) || (sets[set].RulesOut(metric) && sets[other].RulesOut(metric));
 
         bool AreTwins(int set, int other) => FirstOf(sets[set]).Equals(FirstOf(sets[other]), StringComparison.Ordinal);
 

@@ -214,11 +214,15 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// assumed outage length. Their intervals are therefore approximate.
     /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
-        Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
+        RulesOut(metric) ? 0
         : HaltEstimator.Ceiling(this, metric) is { } capped ? capped
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
             [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
         : Values(metric.Name).Select(one => one.Value).Append(LeastCeiling(metric)).Max();
+
+    /// <summary>Whether a metric is zero by construction in every run.</summary>
+    internal bool RulesOut(MetricDefinition metric) =>
+        Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true);
 
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);

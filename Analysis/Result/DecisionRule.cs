@@ -167,7 +167,7 @@ internal sealed class DecisionRule
     /// need hundreds of seeds.
     /// </summary>
     private int? SeedsToSeparate(string set, string first) => Aims(set, first)
-        .Where(aim => aim.Verdict is Claim.Undecided
+        .Where(aim => aim is { Verdict: Claim.Undecided, CannotDiffer: false }
             && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
         .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 

@@ -105,7 +105,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
             ])
         {
             IsUntested = among.Any(judged.IsUntested),
-            HasOnlyTwins = judged.Metrics[0].Others is [_, ..] others && others.All(set => set.CannotDiffer),
+            HasOnlyTwins = judged.Metrics[0].Others is [_, ..] others && others.All(set => set.AreTwins),
             Digests = judged.Runs.Count == 0 || judged.Runs.Any(run => run.Digest is null) ? null
                 : string.Join(' ', judged.Runs.Select(run => run.Digest)),
         };

@@ -86,6 +86,11 @@ public sealed record ScenarioResult
 
     public required StudyKind Kind { get; init; }
 
+    /// <summary>What the planner expects the answer to be about; null without a plan of parameter sets.</summary>
+    internal AnswerSubject? PlannedSubject { get; init; }
+
+    internal AnswerSubject Subject => AnswerSubjects.Of(this);
+
     /// <summary>The gravest status of any problem.</summary>
     public ResultStatus Status => Problems.Select(problem => problem.Status).DefaultIfEmpty().Max();
 

@@ -48,7 +48,7 @@ public static class ResultText
     /// <summary>One line for the summary of a file: the kinds of failure, then the report's conclusion.</summary>
     public static string Summary(ScenarioResult result) =>
         string.Concat(Triage.Of(result).Labels.Select(label => $"{label.Text}; "))
-        + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Arms.Count: 0, Map: null }
+        + (result is { Divergence: { } divergence, Subject: AnswerSubject.Risk, Arms.Count: 0 }
             ? ByArm(divergence)
             : Of(result).Conclusion);
 
@@ -57,14 +57,6 @@ public static class ResultText
     /// rest.
     /// </summary>
     public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
-
-    /// <summary>
-    /// Whether the report leads with divergence: it does in an upgrade study, and in any other upgrade scenario without
-    /// a primary metric.
-    /// </summary>
-    internal static bool AsksForDivergence(ScenarioResult result) =>
-        result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
-            and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
 
     /// <summary>
     /// An empty result. Callers fill in one part, so that the finding detectors can run on that part alone.

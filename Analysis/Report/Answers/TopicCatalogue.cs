@@ -27,7 +27,7 @@ internal static class TopicCatalogue
             LivenessText.Of(result),
             HaltRiskText.Of(result),
             ImpactText.Of(result),
-            Supported(study, result),
+            Supported(study, result, marked),
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
@@ -40,7 +40,7 @@ internal static class TopicCatalogue
 
     /// <summary>What remains of the study's claims if its runs do not support a verdict, or another topic gives it.
     /// </summary>
-    private static Claims Supported(Claims study, ScenarioResult result)
+    private static Claims Supported(Claims study, ScenarioResult result, ScenarioResult marked)
     {
         // The caveats of an upgrade study and the risks of a rare cause hold for each set alone.
         if (result is { Unchanged.NoSetCanDiffer: true, RareCause: null })
@@ -49,33 +49,38 @@ internal static class TopicCatalogue
                 : new Claims(Topic.Study) { Tables = study.Tables, Key = study.Key, Size = study.Size };
         }
 
-        return OverrideText.Answer(result) is null && !LivenessText.Leads(result) ? study : study.WithoutVerdict();
+        if (OverrideText.Answer(result) is not null || LivenessText.Leads(result)) return study.WithoutVerdict();
+        return result.Subject is AnswerSubject.Price ? PriceText.Of(marked, study) : study;
     }
 
-    private static bool IsOfArms(ScenarioResult result) =>
-        result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null };
+    private static bool IsOfArms(ScenarioResult result) => result.Arms.Count > 0 && result.Subject.IsOfUpgrade();
 
     private static Claims Study(ScenarioResult result, ScenarioResult marked, bool isShort)
     {
         if (IsOfArms(result)) return new ArmText(result).Of(new ArmText(marked), isShort);
-        Claims own = result switch
+        Claims own = result.Subject switch
         {
-            { RareCause: { } risks } => RareCauseText.Of(risks, isShort),
-            { Limitations: { } table } => LimitationsText.Of(result, table, isShort),
-            { Map: { } map } => MapText.Of(map),
-            { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
-            { Sensitivity: not null } => SensitivityStatement.Of(result, marked, isShort),
-            { Robustness: not null } => RobustnessStatement.Of(result, marked, isShort),
-            { Estimates.Count: 0 } => Scores(result.Scoreboard),
-            { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
-            { Sets.Count: 1 } => SingleSetText.Of(result),
-            _ => DecisionText.Of(result, marked, isShort),
+            AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!, isShort),
+            AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!, isShort),
+            AnswerSubject.Map => MapText.Of(result.Map!),
+            AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(isShort),
+            AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked, isShort),
+            AnswerSubject.Robustness => RobustnessStatement.Of(result, marked, isShort),
+            _ => OfSets(result, marked, isShort),
         };
         // Without a primary metric, such a scenario asks nothing of the other metrics.
-        return ResultText.AsksForDivergence(result) && result.Scoreboard.Count == 0
+        return result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0
             ? new Claims(Topic.Study) { Tables = own.Tables, MayLead = false }
             : own;
     }
+
+    private static Claims OfSets(ScenarioResult result, ScenarioResult marked, bool isShort) => result switch
+    {
+        { Estimates.Count: 0 } => Scores(result.Scoreboard),
+        { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
+        { Sets.Count: 1 } => SingleSetText.Of(result),
+        _ => DecisionText.Of(result, marked, isShort),
+    };
 
     private static Claims Scores(IReadOnlyList<ScoreResult> scores)
     {

@@ -69,7 +69,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
                     let extent = one.Concern > Concern.Divergence ? "" : Extent(result, one.Occurrences)
                     select new TriageLabel(one.Code.Replace('-', ' ') + extent, ConcernOf(one)));
         bool isOfCells = result.Kind is StudyKind.Map or StudyKind.Grid;
-        bool studiesDivergence = isOfCells || ResultText.AsksForDivergence(result) || result.Divergence is null;
+        bool studiesDivergence = isOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
         return new Triage([.. findings], [.. labels.OrderBy(label => label.Severity)])
         {
             Gravity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest.Key : 0,

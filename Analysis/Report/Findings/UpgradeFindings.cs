@@ -43,7 +43,7 @@ internal static class UpgradeFindings
         }),
         .. OfNodes(result, arm => arm.Cases.Where(one => one.DivergedInWindow)).Select(one => one with
         {
-            IsInAnswer = ResultText.AsksForDivergence(result) || result.RareCause is not null,
+            IsInAnswer = result.Subject.IsOfUpgrade() || result.RareCause is not null,
         }),
     ];
 

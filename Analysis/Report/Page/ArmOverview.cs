@@ -12,7 +12,17 @@ internal sealed class ArmOverview(ScenarioResult result)
 {
     private static readonly string[] Prices = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
 
-    private readonly string metric = result.PrimaryMetrics is [] ? Prices[0] : ArmText.MainMetric(result);
+    private readonly string metric = result switch
+    {
+        { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
+        { PrimaryMetrics: [] } => Prices[0],
+        _ => ArmText.MainMetric(result),
+    };
+
+    /// <summary>The metrics that get a chart each, the main one first.</summary>
+    private IEnumerable<string> Charted => result.Subject is AnswerSubject.Liveness
+        ? SweepText.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name], StringComparer.Ordinal)
+        : SweepText.Metrics(result);
 
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmText.ArmOf(result, set))];
 
@@ -31,12 +41,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         if (BugTable.Applies(result) && new BugOverview(result) is var bugs)
             return Overview.From(bugs.Numbers, bugs.Chart) with { More = [Differences(), Price()] };
         if (rates.IsZeroByConstruction && IsOfDivergence) return OfPrice();
-        if (result.Arms[0].Factors.Count > 0)
-        {
-            Curves[] curves = [.. SweepText.Metrics(result).Select(Sweep)];
-            return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1)] };
-        }
-
+        if (result.Arms[0].Factors.Count > 0) return OfSweep();
         if (IsOfDivergence && result.Conditions.Count > 1)
             return Overview.From(Leaders(), rates.ByCondition()) with { More = [Differences(), Price()] };
         bool isByStrategy = result.Arms.All(arm => Same(arm.Label, arm.Strategy))
@@ -44,6 +49,19 @@ internal sealed class ArmOverview(ScenarioResult result)
         Overview own = isByStrategy ? rates.Whole() with { More = [Differences(), Price()] }
             : Overview.From(Leaders(), Differences(), Price());
         return own with { Card = IsOfDivergence ? rates.Summary() : At(result.Sets).Charts[0] };
+    }
+
+    /// <summary>Each arm's stall of finalization.</summary>
+    public Overview OfLiveness()
+    {
+        if (result.Sets.Count == 1) return Overview.From([Number(Arms[0], metric, null), .. OfPrice().Numbers]);
+        return result.Arms[0].Factors.Count > 0 ? OfSweep() : At(result.Sets) with { More = [Differences(), Price()] };
+    }
+
+    private Overview OfSweep()
+    {
+        Curves[] curves = [.. Charted.Select(Sweep)];
+        return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1)] };
     }
 
     /// <summary>The overview of the upgrade's price. Without a chart, the report shows a run's key moment.</summary>
@@ -84,7 +102,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         StudyArm[] own = [.. sets.Select(set => ArmText.ArmOf(result, set))];
         return Overview.From(own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)),
-            [.. SweepText.Metrics(result).Select(Chart)]);
+            [.. Charted.Select(Chart)]);
 
         Intervals Chart(string shown)
         {
@@ -208,7 +226,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         : result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
         result.PrimaryMetrics);
 
-    private Intervals Price() => Paired("Price", "Price", Prices);
+    private Intervals Price() => Paired("Price", "Price",
+        result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);
 
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
         $"{title}{PeriodText.Over(result, metrics[0])} vs {Arms[0].Label} "

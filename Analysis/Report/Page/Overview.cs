@@ -96,16 +96,16 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault(), Asked = subject };
         DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result);
         Heatmap? scores = Scores(result);
-        Overview own = result switch
+        Overview own = result.Subject switch
         {
-            { RareCause: { } risks } => RiskOverview.Of(risks),
-            { Limitations: { } table } => Mechanisms.OverviewOf(table),
-            { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()?.With(result)),
-            { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
-            { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),
-            { Robustness: { } robustness } => VariantOverview.Of(result, robustness),
-            _ when ResultText.AsksForDivergence(result) => Upgrade(result, rates!, sets),
-            { Estimates.Count: 0 } => From(ScoreNumbers(result), scores),
+            AnswerSubject.RareCause => RiskOverview.Of(result.RareCause!),
+            AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
+            AnswerSubject.Map => From(MapNumbers(result.Map!), pictures.OfType<Map>().FirstOrDefault()?.With(result)),
+            AnswerSubject.Tune => Search(result, result.Tune!, sets, pictures.OfType<Trades>().FirstOrDefault()),
+            AnswerSubject.Sensitivity => VariantOverview.Of(result.Sensitivity!),
+            AnswerSubject.Robustness => VariantOverview.Of(result, result.Robustness!),
+            AnswerSubject.Scores => From(ScoreNumbers(result), scores),
+            var asked when asked.IsOfUpgrade() => Upgrade(result, rates!, sets),
             _ => Compared(sets, pictures),
         };
         if (subject is not null && judged is not null && rates is not null && ArmOverview.Applies(result))
@@ -129,7 +129,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private Overview WithRisk(ScenarioResult result)
     {
         if (result.RareCause is not null || RiskChart.Of(result.Divergence) is not { } risk) return this;
-        bool isShown = ResultText.AsksForDivergence(result) && ExposureText.IsAsked(result)
+        bool isShown = result.Subject.IsOfUpgrade() && ExposureText.IsAsked(result)
             && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0 } && result.Kind is not StudyKind.Grid;
         return isShown && Charts.Count > 0
             ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
@@ -139,7 +139,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>The overview of an upgrade. If no node could diverge, it shows what was measured instead.</summary>
     private static Overview Upgrade(ScenarioResult result, DivergenceOverview rates, SetOverview sets) => result switch
     {
+        { Subject: AnswerSubject.Liveness, Arms.Count: > 0 } => new ArmOverview(result).OfLiveness(),
         _ when ImpactText.Leads(result.Divergence!) => From(rates.ImpactNumbers(), rates.Impact),
+        { Subject: AnswerSubject.Price } => new ArmOverview(result).OfPrice(),
         _ when ArmOverview.Applies(result) => new ArmOverview(result).Of(rates),
         _ when !rates.IsZeroByConstruction => rates.Whole(),
         { Arms.Count: > 0 } => new ArmOverview(result).OfPrice(),

@@ -50,10 +50,14 @@ internal sealed record KeyTable(
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         SetDescriptions descriptions = new(result);
         if (statement.Key is { } own) return Of(own, labelled, statement, descriptions);
-        if (ResultText.AsksForDivergence(result)) return new UpgradeColumns(labelled, statement).Table(descriptions);
-        return result is { Estimates.Count: > 0, Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Tune }
-            ? new MetricColumns(labelled, statement).Table(descriptions)
-            : Of(statement.Tables[0], labelled, statement, descriptions);
+        return result.Subject switch
+        {
+            AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune =>
+                new MetricColumns(labelled, statement).Table(descriptions),
+            AnswerSubject.Price => new UpgradeColumns(labelled, statement).Price(descriptions),
+            var subject when subject.IsOfUpgrade() => new UpgradeColumns(labelled, statement).Table(descriptions),
+            _ => Of(statement.Tables[0], labelled, statement, descriptions),
+        };
     }
 
     /// <summary>A note on omitted rows; none if there are none.</summary>

@@ -35,23 +35,30 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             .Except(covered)
             .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
         KeyColumn nodes = Nodes(hasBar: isMain);
-        string caption = $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}{CompressionText.Size(rates)}"
-            + (HasRates(rates) ? " (95% CI)" : "");
         KeyColumn[] overall =
             [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
         string[] diverged = [.. rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).Select(arm => arm.Set)];
         KeyColumn[] named = [.. weighted[false].Select(Column)];
         KeyTable table =
             result is { PrimaryMetrics: [var only], Limits.Count: 0 } && Digits.IsWeighted(result, only)
-                ? rows.Overall(caption, RowOf, diverged.Length == 0 ? overall : [.. overall, Runs()])
-            : isMain ? WithKinds(rows.Table(caption, RowOf, overall, [nodes, .. Causes(), .. named], isWide: true))
-            : rows.Table(caption, RowOf, overall, [.. named, nodes with { IsOptional = diverged.Length == 0 }]);
+                ? rows.Overall(Caption, RowOf, diverged.Length == 0 ? overall : [.. overall, Runs()])
+            : isMain ? WithKinds(rows.Table(Caption, RowOf, overall, [nodes, .. Causes(), .. named], isWide: true))
+            : rows.Table(Caption, RowOf, overall, [.. named, nodes with { IsOptional = diverged.Length == 0 }]);
         return table with { OmitsDivergence = diverged.Intersect(rows.Omitted, StringComparer.Ordinal).Any() };
 
-        KeyRow RowOf(string set) => new(
-            result.Arms.Count > 0 ? set : ArmTable.ArmOf(result, set, null)?.Name ?? set,
-            descriptions.Of(set) ?? Meaning(set));
+        KeyRow RowOf(string set) => Row(set, descriptions);
     }
+
+    /// <summary>The table of a study in which no node can diverge.</summary>
+    public KeyTable Price(SetDescriptions descriptions) => rows.Table(Caption, set => Row(set, descriptions), [],
+        [.. PriceText.Metrics(result).Select(MetricCatalogue.Named).Select(Column)]);
+
+    private string Caption => $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}"
+        + CompressionText.Size(rates) + (HasRates(rates) ? " (95% CI)" : "");
+
+    private KeyRow Row(string set, SetDescriptions descriptions) => new(
+        result.Arms.Count > 0 ? set : ArmTable.ArmOf(result, set, null)?.Name ?? set,
+        descriptions.Of(set) ?? Meaning(set));
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null

@@ -230,6 +230,10 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether halts censor the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
 
+    /// <summary>Whether no seed can separate the sets in the main metric, and none did in another.</summary>
+    private bool IsMainMetricFixed => result.Contrasts.Count > 0 && result.Contrasts.All(one =>
+        Same(one.Metric, MainMetric(result)) ? one.CannotDiffer : one.Higher + one.Lower == 0);
+
     private string Advice() => result.Decision! switch
     {
         var decision when IsCensored(decision) && CompressionText.Hidden(result, MainMetric(result)) is not null =>
@@ -238,6 +242,8 @@ internal sealed class ArmText(ScenarioResult result)
             $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
         var decision when IsCensored(decision) =>
             "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt.",
+        _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
+            + "whatever the seed.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
         _ when Unconfirmed().FirstOrDefault() is { } why => why,
         _ when result.Contrasts.Min(one => one.SeedsNeeded) is { } needed => Invariant(

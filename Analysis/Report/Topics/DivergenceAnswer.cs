@@ -28,9 +28,9 @@ public static class DivergenceAnswer
     /// <summary>The rates of a scenario with an upgrade; null without one.</summary>
     internal static Claims? Of(ScenarioResult result) => result.Divergence is not { } rates ? null : Of(rates) with
     {
-        Conclusion = Conclusion(rates),
-        MayLead = ResultText.AsksForDivergence(result),
-        Size = ResultText.AsksForDivergence(result) ? DivergenceText.Size(rates) : null,
+        Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null : Conclusion(rates),
+        MayLead = result.Subject.IsOfUpgrade(),
+        Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
     };
 
     internal static string Conclusion(DivergenceResult result) =>
@@ -46,6 +46,9 @@ public static class DivergenceAnswer
         Caveats = DivergenceText.Gaps(result),
         Notes = DivergenceText.Limits(result),
     };
+
+    private static bool IsUneventful(DivergenceResult result) =>
+        result.Arms.All(arm => arm.RunsActivated + arm.StuckNodes == 0);
 
     private static ScenarioResult Framed(DivergenceResult result) =>
         ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result };

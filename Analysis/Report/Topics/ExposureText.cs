@@ -12,7 +12,7 @@ internal static class ExposureText
     /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
     public static Claims? Of(ScenarioResult result)
     {
-        if (!ResultText.AsksForDivergence(result) || !ExposureTable.Applies(result)) return null;
+        if (!result.Subject.IsOfUpgrade() || !ExposureTable.Applies(result)) return null;
         DivergenceResult rates = result.Divergence!;
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];

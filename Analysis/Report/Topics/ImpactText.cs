@@ -20,7 +20,7 @@ internal static class ImpactText
         SummaryTable? table = measured.Length == 0 ? null : Table(measured, isNamed, result.Compression);
         return new Claims(Topic.Impact)
         {
-            MayLead = Leads(result) && ResultText.AsksForDivergence(scenario),
+            MayLead = Leads(result) && scenario.Subject.IsOfUpgrade(),
             Conclusion = summary.FirstOrDefault(),
             Details = summary.Skip(1),
             Caveats = LeftOut(arms, isNamed),

@@ -50,7 +50,7 @@ internal static class InconclusiveText
     /// <summary>A sentence on what more seeds can do for a contrast that is not significant.</summary>
     public static string Advice(Contrast contrast) => contrast switch
     {
-        { CannotDiffer: true } => "These sets have the same runs.",
+        { CannotDiffer: true } => "These sets cannot differ in that, whatever the seed.",
         { IsEqual: true } => $"That is within the {MarginOf(contrast)} equivalence margin.",
         { Verdict: Claim.Incomplete } => "More seeds cannot decide, as too many values are censored or missing.",
         { SeedsNeeded: null, Difference.Value: 0 } => "More seeds narrow the interval.",

@@ -12,12 +12,9 @@ internal static class LivenessText
     /// <summary>Sets that need more groups than this to describe are only counted.</summary>
     private const int MostGroups = 3;
 
-    /// <summary>Whether this is the study's question: it has the default primary metrics for it, and no limits.
-    /// </summary>
+    /// <summary>Whether this is the answer's subject, and some run has its metrics.</summary>
     public static bool Leads(ScenarioResult result) =>
-        result is { Limits.Count: 0, Arms.Count: > 0, Kind: StudyKind.Divergence } && LivenessRow.Of(result).Length > 0
-        && ((bool[])[false, true]).Any(switches =>
-            WindowMetrics.PrimaryOfLiveness(switches).SequenceEqual(result.PrimaryMetrics, StringComparer.Ordinal));
+        result.Subject is AnswerSubject.Liveness && LivenessRow.Of(result).Length > 0;
 
     /// <summary>The outcome of each set; null unless the runs have these metrics.</summary>
     public static Claims? Of(ScenarioResult result)

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -20,7 +19,7 @@ internal static class RuleRolloutText
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
         Claims claims = new(Topic.Rules) { Caveats = [rolling.Any(one => one.AddsMessage) ? UnknownMessage : null] };
-        if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
+        if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
             return claims with { Details = all.Select(Told) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         claims = claims with
@@ -38,8 +37,7 @@ internal static class RuleRolloutText
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
     private static bool AsksOnlyThis(ScenarioResult result) =>
-        result is { Conditions.Count: 1, Limits.Count: 0, PrimaryMetrics.Count: 2 }
-        && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)
+        result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(

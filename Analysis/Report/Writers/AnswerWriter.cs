@@ -18,7 +18,8 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
     public Func<RunKey, string>? Explain { get; init; }
 
     /// <summary>Whether the result is one run of an upgrade, and asks only what happens in it.</summary>
-    public static bool IsStory(ScenarioResult result) => ResultText.AsksForDivergence(result)
+    public static bool IsStory(ScenarioResult result) =>
+        (result.Subject.IsOfUpgrade() || result.Subject is AnswerSubject.Rollout)
         && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 }
         && !ImpactText.Leads(result.Divergence!);
 

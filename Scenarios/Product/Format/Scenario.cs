@@ -54,6 +54,9 @@ public sealed record Scenario
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
     internal Lazy<IReadOnlyList<Analysis.Result.IdleKey>>? IdleKeys { get; init; }
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.PlannedSubject"/>
+    internal Lazy<Analysis.Result.AnswerSubject>? Subject { get; init; }
+
     /// <summary>What the scenario was planned from; null if it comes from stored runs.</summary>
     internal WrittenInputs? Inputs { get; init; }
 

@@ -130,12 +130,17 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
             foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder),
                 StringComparer.Ordinal))
-                variants.Add(SeedScreening.Of(Resolved(extended, format, files, world),
+            {
+                Scenario resolved = Resolved(extended, format, files, world);
+                variants.Add(SeedScreening.Of(resolved,
                     screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause, seeds, choice.More) with
                 {
                     HasAddedSeeds = seeds.Count > text.Seeds.Count,
                     IdleKeys = idle,
+                    Subject = new(new PlannedSubject(resolved, variants).Decide),
                 });
+            }
+
             scenarios.AddRange(variants);
         }
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
@@ -51,8 +50,7 @@ internal static class CommandHint
     public static string Decide(RunOptions options, ScenarioResult result) =>
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
-            && !result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)
-            && !LivenessText.Leads(result)
+            and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk }
             ? $"To decide: {Program} compare "
                 + Arguments(options with
                 {

@@ -39,14 +39,20 @@ internal static class Evaluation
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
     public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
+        AnswerSubject? subject = on.Scenario.Subject?.Value;
+        bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
         ScenarioResult sets = SetEvaluation.Of(judged,
-            [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)]);
+            [
+                .. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on),
+                .. comparesLatencies ? PriceText.Latencies : [],
+            ]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
         ResultProblem[] reversals = [.. Reversals(on, judged)];
         ScenarioResult result = sets with
         {
             Question = frame.Question,
+            PlannedSubject = subject,
             Descriptions = frame.Descriptions,
             SetValues = frame.SetValues,
             LargeOperators = frame.LargeOperators,

@@ -87,11 +87,11 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         (OnRecord on, IReadOnlyList<Measurement> runs) = (outcome.On!, outcome.Runs);
         // Omit the comparison charts for an upgrade study, whose verdicts are in the report's overview.
         JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
-        Panel?[] pictures = outcome switch
+        Panel?[] pictures = outcome.Result.Subject switch
         {
-            { Map: { } map } => [Map.Of(map, outcome.Result.Sets)],
-            { Result.Limitations: not null } => [],
-            { Grid: { } grid } =>
+            AnswerSubject.Map => [Map.Of(outcome.Map!, outcome.Result.Sets)],
+            AnswerSubject.Orderings => [],
+            _ when outcome.Grid is { } grid =>
             [
                 on.IsStudy || on.Scenario.Compression is not null ? null
                     : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]),

@@ -189,20 +189,19 @@ internal static class ReportFiles
     private static SummaryTable? StartsOf(ScenarioOutcome outcome, ReportFolder reports) =>
         reports.Compression is null && outcome.Result.Limitations is null ? RatesTable.Of(outcome.Rates.Runs) : null;
 
-    private static SummaryTable[] TablesOf(ScenarioOutcome outcome) => outcome switch
+    private static SummaryTable[] TablesOf(ScenarioOutcome outcome) => outcome.Result.Subject switch
     {
-        { Report: ReportKind.Divergence or ReportKind.Limitations } => [],
-        { Map: { } map } => [outcome.On!.WithLength(MapTable.Of(map))],
-        { Sensitivity: not null } =>
+        AnswerSubject.Map => [outcome.On!.WithLength(MapTable.Of(outcome.Map!))],
+        AnswerSubject.Sensitivity =>
             [SummaryTable.Of(outcome.Judged!.Study) with { Title = "All metrics under the assumed model" }],
-        { Robustness: { } study } =>
+        AnswerSubject.Robustness =>
         [
             SummaryTable.Of(outcome.Judged!.Study) with
             {
                 Title = "All metrics in the base case, under the assumed model",
             },
-            RobustnessTable.OfWorlds(study),
+            RobustnessTable.OfWorlds(outcome.Robustness!),
         ],
-        _ => [outcome.On!.WithLength(TableOf(outcome.Judged!))],
+        _ => outcome.Judged is { } judged ? [outcome.On!.WithLength(TableOf(judged))] : [],
     };
 }

@@ -1,0 +1,27 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The answer of an upgrade study in which no node can diverge, and no run halted.</summary>
+internal static class PriceText
+{
+    /// <summary>The latencies that such a study compares, unless time compression distorts them.</summary>
+    public static readonly IReadOnlyList<string> Latencies =
+        [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
+
+    /// <summary>The metrics of the price that some set has.</summary>
+    public static string[] Metrics(ScenarioResult result) =>
+    [
+        .. Latencies.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
+            .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
+    ];
+
+    /// <summary>Replaces the study's verdict on divergence, which has nothing to rank.</summary>
+    public static Claims Of(ScenarioResult result, Claims study) => study.WithoutVerdict() with
+    {
+        Conclusion = DivergenceAnswer.Conclusion(result.Divergence!),
+        Details = [$"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."],
+        Key = null,
+    };
+}

@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What an answer is about. Its conclusion, key table, overview and report files all follow from this.
+/// </summary>
+internal enum AnswerSubject : byte
+{
+    /// <summary>The primary metrics of one or more parameter sets, or else their latencies.</summary>
+    Metrics,
+
+    /// <summary>The latencies during a scripted rollout that changes no result.</summary>
+    Rollout,
+
+    /// <summary>The criteria that each strategy of a grid meets.</summary>
+    Scores,
+
+    /// <summary>The risks of an upgrade: diverged nodes, or the primary metrics of its study.</summary>
+    Risk,
+
+    /// <summary>The latencies, pauses and operator actions of a study in which no node can diverge.</summary>
+    Price,
+
+    /// <summary>Whether finalization stalls, with late operators or in some phase of the epoch.</summary>
+    Liveness,
+
+    /// <summary>Whether new consensus rules can ship node by node.</summary>
+    Rules,
+
+    RareCause,
+
+    Orderings,
+
+    Map,
+
+    Tune,
+
+    Sensitivity,
+
+    Robustness,
+}
+
+/// <summary>Gives a result its subject: that of its kind of study, or else the one that was planned.</summary>
+internal static class AnswerSubjects
+{
+    public static AnswerSubject Of(ScenarioResult result) => result switch
+    {
+        { RareCause: not null } => AnswerSubject.RareCause,
+        { Limitations: not null } => AnswerSubject.Orderings,
+        { Map: not null } => AnswerSubject.Map,
+        { Tune: not null } => AnswerSubject.Tune,
+        { Sensitivity: not null } => AnswerSubject.Sensitivity,
+        { Robustness: not null } => AnswerSubject.Robustness,
+        { Divergence: { } rates, Kind: <= StudyKind.Divergence } => OfUpgrade(result, rates),
+        { Estimates.Count: 0 } => AnswerSubject.Scores,
+        _ => AnswerSubject.Metrics,
+    };
+
+    /// <summary>Whether the answer tells what an upgrade does to the nodes, and not only how sets perform.</summary>
+    public static bool IsOfUpgrade(this AnswerSubject subject) =>
+        subject is AnswerSubject.Risk or AnswerSubject.Price or AnswerSubject.Liveness or AnswerSubject.Rules;
+
+    private static AnswerSubject OfUpgrade(ScenarioResult result, DivergenceResult rates)
+    {
+        // A grid's cells are not compared as sets, and a caller's own result has no plan.
+        if (result.PlannedSubject is not { } planned)
+            return result is { PrimaryMetrics.Count: > 0, Arms.Count: 0 } ? AnswerSubject.Metrics : AnswerSubject.Risk;
+        return planned switch
+        {
+            AnswerSubject.Rollout when rates.Arms.Any(Diverged) => AnswerSubject.Risk,
+            AnswerSubject.Price when !rates.Arms.All(HasNoRisk) => AnswerSubject.Risk,
+            _ => planned,
+        };
+    }
+
+    private static bool Diverged(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
+
+    /// <summary>Whether the runs confirm the plan's zero. No plan rules out a halt, by which a study ranks its arms.
+    /// </summary>
+    private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
+        && arm.Of(Role.Execution)?.ByConstruction is not null;
+}

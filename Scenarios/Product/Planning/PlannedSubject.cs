@@ -1,0 +1,69 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Decides what the answer on a scenario's sets is about: what its file asks, or else what its runs can show.
+/// </summary>
+/// <param name="variants">The scenario under each of its conditions and model variants.</param>
+internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> variants)
+{
+    /// <summary>A run of each set with an upgrade, under each condition and challenge.</summary>
+    private RunSpec[] Runs => field ??=
+    [
+        .. variants.Where(IsCompared).Prepend(scenario).SelectMany(Plan.OnePerSet).Select(run => run.Spec)
+            .Where(run => run.Upgrade is not null),
+    ];
+
+    public AnswerSubject Decide()
+    {
+        if (scenario.Arms.Count > 0) return OfStudy();
+        bool hasUpgrade = scenario.Sets.Any(set => (set.Upgrade ?? scenario.Upgrade) is not null);
+        bool namesMetric = scenario.Criteria.Decides.Count + scenario.Limits.Count > 0;
+        return hasUpgrade && !namesMetric ? OfScript() : AnswerSubject.Metrics;
+    }
+
+    private AnswerSubject OfStudy()
+    {
+        HashSet<string> primary = new(scenario.Criteria.Decides, StringComparer.Ordinal);
+        if (primary.SetEquals(WindowMetrics.PrimaryOfRules)) return AnswerSubject.Rules;
+        if (scenario.Limits.Count > 0) return AnswerSubject.Risk;
+        if (primary.SetEquals(WindowMetrics.PrimaryOfLiveness(hasSwitchover: true))
+            || primary.SetEquals(WindowMetrics.PrimaryOfLiveness(hasSwitchover: false))) return AnswerSubject.Liveness;
+        if (!primary.SetEquals(WindowMetrics.Primary) || Runs.Any(CanDiverge)) return AnswerSubject.Risk;
+        if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
+
+        // That a single plan makes a change of results safe is itself the answer.
+        return scenario.Arms.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
+    }
+
+    private AnswerSubject OfScript()
+    {
+        if (Runs.Any(CanDiverge)) return AnswerSubject.Risk;
+        if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
+        if (Runs.Any(ChangesResults) || Runs.Any(HasOwnTopic)) return AnswerSubject.Risk;
+
+        // With nothing to compare, the question is whether the upgrade activates, and which nodes it stops.
+        bool isOneActivation = Runs is [{ Upgrade.Strategy: not RollingUpgrade }];
+        return isOneActivation ? AnswerSubject.Risk : AnswerSubject.Rollout;
+    }
+
+    private bool IsCompared(Scenario variant) => scenario.World is null
+        && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.World, StringComparer.Ordinal);
+
+    /// <summary>Whether the release has its own processing times, consensus rules or message formats.</summary>
+    private static bool HasOwnTopic(RunSpec run) =>
+        run.HasImageCosts || run.AllRules.Skip(1).Any() || run.Upgrade!.Images.Any(image => image.Messages.Count > 0);
+
+    private static bool CanDiverge(RunSpec run) => run.MayDisputeLeaders || Zeros(run).Contains(null);
+
+    private static bool ChangesResults(RunSpec run) => Zeros(run).Any(zero => zero is not StructuralZero.SameRules);
+
+    /// <summary>For each of a run's roles that computes results, why it cannot diverge; null if it can.</summary>
+    private static IEnumerable<StructuralZero?> Zeros(RunSpec run) => run.Nodes.Select(node => node.Role)
+        .Intersect([Role.Execution, Role.Verification]).Select(role => StructuralZeros.Of([run], role, null, null));
+}
