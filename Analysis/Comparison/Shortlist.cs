@@ -21,15 +21,13 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
-    public string Text
+    public string Text => TextOf(inPercent: false);
+
+    /// <inheritdoc cref="Limit.TextOf"/>
+    internal string TextOf(bool inPercent)
     {
-        get
-        {
-            string metric = Limit.Metric.Name;
-            string what = Than is null ? Limit.Text
-                : Limit.Text.Replace(metric, $"{metric} − that of {Than}", StringComparison.Ordinal);
-            return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
-        }
+        string what = Limit.TextOf(Limit.Metric.Name + (Than is null ? "" : $" − that of {Than}"), inPercent);
+        return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
     }
 
     /// <summary>Whether the limit allows no symptom. One run with a symptom breaks it, so it needs no interval.
@@ -229,12 +227,26 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
     public string MeasuredText => IsDistance ? $"|{Metric.Name}|" : Metric.Name;
 
     /// <summary>For instance <c>|epoch-end-error| ≤ 1 s</c>.</summary>
-    public string Text => (Min, Max) switch
+    public string Text => TextOf(Metric.Name, inPercent: false);
+
+    /// <summary>The limit as an inequality.</summary>
+    /// <param name="quantity">What is limited.</param>
+    /// <param name="inPercent">Whether a share is given in percent.</param>
+    internal string TextOf(string quantity, bool inPercent)
     {
-        (null, { } max) when this.IsOnSymptoms() => FormattableString.Invariant($"{Metric.Name} ≤ {max}"),
-        (_, { } max) when IsDistance => FormattableString.Invariant($"{MeasuredText} ≤ {max} {Metric.Unit}"),
-        ({ } min, { } max) => FormattableString.Invariant($"{min} ≤ {Metric.Name} ≤ {max} {Metric.Unit}"),
-        ({ } min, null) => FormattableString.Invariant($"{Metric.Name} ≥ {min} {Metric.Unit}"),
-        _ => FormattableString.Invariant($"{Metric.Name} ≤ {Max} {Metric.Unit}"),
-    };
+        bool isPercent = inPercent && Metric.Unit is "share";
+        string unit = isPercent ? "" : $" {Metric.Unit}";
+        return (Min, Max) switch
+        {
+            (null, not null) when this.IsOnSymptoms() => $"{quantity} ≤ {Number(Max)}",
+            _ when IsDistance => $"|{quantity}| ≤ {Number(Max)}{unit}",
+            (not null, not null) => $"{Number(Min)} ≤ {quantity} ≤ {Number(Max)}{unit}",
+            (not null, null) => $"{quantity} ≥ {Number(Min)}{unit}",
+            _ => $"{quantity} ≤ {Number(Max)}{unit}",
+        };
+
+        string Number(double? end) => isPercent
+            ? FormattableString.Invariant($"{100 * end:0.######}%")
+            : FormattableString.Invariant($"{end}");
+    }
 }

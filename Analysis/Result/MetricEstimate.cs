@@ -192,16 +192,23 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <inheritdoc cref="RareBreach.Symptoms"/>
     internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
 
+    /// <summary>What <c>Limit</c> puts into words; null if a caller gave only the words.</summary>
+    internal SetLimit? Source { get; init; }
+
+    /// <summary>The limit with a share in percent, like the value beside it.</summary>
+    internal string InPercent => Source?.TextOf(inPercent: true) ?? Limit;
+
     internal static IEnumerable<LimitResult> Of(SetStanding set) =>
         from at in set.Breaches.Select(one => (one.Limit, one.Condition))
             .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
         let breach = set.Breaches.FirstOrDefault(one => (one.Limit, one.Condition) == at)
         let rare = set.Rare.FirstOrDefault(one => (one.Limit, one.Condition) == at)
         let state = breach is null ? LimitState.Met : breach.IsShown ? LimitState.Broken : LimitState.Unconfirmed
+        let limit = at.Limit with { In = [], NotIn = [] }
         orderby state descending
-        select new LimitResult(set.Set, at.Condition, at.Limit.Limit.Metric.Name, (at.Limit with { In = [] }).Text,
-            state)
+        select new LimitResult(set.Set, at.Condition, limit.Limit.Metric.Name, limit.Text, state)
         {
+            Source = limit,
             Estimate = IntervalEstimate.OfLimited(breach?.Figure, at.Limit.Limit.Metric),
             Runs = rare?.Runs ?? 0,
             OfRuns = rare?.Of ?? 0,

@@ -330,6 +330,10 @@ public sealed record ScenarioResult
     internal FindingScope AsSampled(FindingScope scope) =>
         Scenario.EndsWith($"@{scope.Condition}", StringComparison.Ordinal) ? scope with { Condition = null } : scope;
 
+    /// <summary>Whether a condition that counts for the ranking does not reach some set, so that none can win.
+    /// </summary>
+    internal bool HasUntestedSet => Decision is not null && Cancelled.Any(one => one.IsRanked);
+
     /// <summary>Whether a set overrides a condition, so that its runs do not test it.</summary>
     internal bool IsCancelled(string set, string condition) =>
         Cancelled.Any(one => (one.Set, one.Variant) == (set, condition));

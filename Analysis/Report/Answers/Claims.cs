@@ -40,10 +40,6 @@ internal sealed record Claims(Topic Topic)
 
     public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
 
-    /// <summary>The tables, drawbacks and notes, for runs that support no conclusion on this topic.</summary>
-    public Claims WithoutVerdict() =>
-        this with { All = [.. All.Where(claim => claim.Rank >= ClaimRank.Caveat)], Favoured = [] };
-
     private AnswerClaim[] With(ClaimRank rank, IEnumerable<string?> sentences) =>
         [.. All, .. sentences.Where(text => text is [_, ..]).Select(text => new AnswerClaim(Topic, rank, text!))];
 }

@@ -51,8 +51,8 @@ internal static class DrawbackSummary
             { IsOffSchedule: true, Contrast.SetValue: { } error } =>
                 $"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}",
             { Contrast.Compared: ({ } value, { } reference) } =>
-                $"{amounts.Called} {Digits.Censored(amounts.Number(value.Value), value.Censoring)} vs "
-                + Digits.Censored(amounts.Text(reference.Value), reference.Censoring)
+                $"{amounts.Called} {amounts.Of(value).Marked(amounts.Number(value.Value))} vs "
+                + amounts.Of(reference).Marked(amounts.Text(reference.Value))
                 + (result.Sets is [var first, _] && contrast.Reference.Equals(first, StringComparison.Ordinal) ? ""
                     : $" with {contrast.Reference}"),
             _ => $"worse {amounts.Called}",

@@ -27,7 +27,7 @@ internal static class TopicCatalogue
             LivenessText.Of(result),
             HaltRiskText.Of(result),
             ImpactText.Of(result),
-            Supported(study, result, marked),
+            study,
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
@@ -38,41 +38,33 @@ internal static class TopicCatalogue
         ];
     }
 
-    /// <summary>What remains of the study's claims if its runs do not support a verdict, or another topic gives it.
-    /// </summary>
-    private static Claims Supported(Claims study, ScenarioResult result, ScenarioResult marked)
-    {
-        // The caveats of an upgrade study and the risks of a rare cause hold for each set alone.
-        if (result is { Unchanged.NoSetCanDiffer: true, RareCause: null })
-        {
-            return IsOfArms(result) ? study.WithoutVerdict()
-                : new Claims(Topic.Study) { Tables = study.Tables, Key = study.Key, Size = study.Size };
-        }
-
-        if (OverrideText.Answer(result) is not null || LivenessText.Leads(result)) return study.WithoutVerdict();
-        return result.Subject is AnswerSubject.Price ? PriceText.Of(marked, study) : study;
-    }
-
     private static bool IsOfArms(ScenarioResult result) => result.Arms.Count > 0 && result.Subject.IsOfUpgrade();
 
     private static Claims Study(ScenarioResult result, ScenarioResult marked, bool isShort)
     {
-        if (IsOfArms(result)) return new ArmText(result).Of(new ArmText(marked), isShort);
-        Claims own = result.Subject switch
+        if (IsOfArms(result)) return new ArmText(result).Of(marked, isShort);
+
+        // Without a primary metric, such a scenario asks nothing of the other metrics.
+        if (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0)
+            return new Claims(Topic.Study) { Tables = MetricTables(result, isShort), MayLead = false };
+        return result.Subject switch
         {
             AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!, isShort),
             AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!, isShort),
-            AnswerSubject.Map => MapText.Of(result.Map!),
+            AnswerSubject.Map => MapText.Of(result),
             AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(isShort),
             AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked, isShort),
             AnswerSubject.Robustness => RobustnessStatement.Of(result, marked, isShort),
             _ => OfSets(result, marked, isShort),
         };
-        // Without a primary metric, such a scenario asks nothing of the other metrics.
-        return result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0
-            ? new Claims(Topic.Study) { Tables = own.Tables, MayLead = false }
-            : own;
     }
+
+    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result, bool isShort) => result switch
+    {
+        { Estimates.Count: 0 } => [],
+        { Committees: { } committees } => [new CommitteeText(result, committees).Table()],
+        _ => ResultTables.Of(result, isShort),
+    };
 
     private static Claims OfSets(ScenarioResult result, ScenarioResult marked, bool isShort) => result switch
     {

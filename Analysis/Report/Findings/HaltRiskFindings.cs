@@ -37,7 +37,7 @@ internal static class HaltRiskFindings
             new FindingEvidence(halts.Events, halts.Total) { Value = risk.Value })
         {
             Detail = $"The estimated halt risk of {arm.Set}{Digits.Under(arm.Condition, result)} is "
-                + Invariant($"{HaltRiskText.Percent(risk.Value)}, but {halts.Events} of {Count(halts.Total, "run")} ")
+                + Invariant($"{Notation.Risk.Text(risk.Value)}, but {halts.Events} of {Count(halts.Total, "run")} ")
                 + "halted; remove 'halt-risk' to decide by the runs.",
         };
 

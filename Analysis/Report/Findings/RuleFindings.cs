@@ -28,7 +28,7 @@ internal static class RuleFindings
             {
                 Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + string.Join(" and ",
                     ends.Where(one => one.Share > 0).Select(one =>
-                        $"to the {one.End} {limit} in {DivergenceTable.Percent(one.Share)}%"))
+                        $"to the {one.End} {limit} in {Notation.Rate.Text(one.Share)}"))
                     + $" of its calls{FindingText.Where(result, sample.Scope)}.",
             };
         }

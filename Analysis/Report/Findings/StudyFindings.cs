@@ -117,7 +117,7 @@ internal static class StudyFindings
         string worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
             : "worst: " + new Digits(limit.Metric, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });
-        return $"{limit.Set} breaks {LimitText.InPercent(limit.Limit)} in {runs}"
+        return $"{limit.Set} breaks {limit.InPercent} in {runs}"
             + $"{Digits.Under(limit.Condition, result)} ({worst}), "
             + $"although its {(MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median")} meets it.";
     }

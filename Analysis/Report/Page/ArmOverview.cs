@@ -117,7 +117,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                        let mean = result.Find(shown, arm.Set)?.Estimate
                        let text = ArmTable.Cell(result, shown, arm.Set)
                        where mean is not null
-                       select new ChartRow(Marked(arm.Series, arm), ArmText.Value(shown, mean),
+                       select new ChartRow(Marked(arm.Series, arm), Figure.Of(shown, mean).Cell,
                        [
                            MarkOf(Array.IndexOf(own, arm), arm, shown, mean, $"{Name(arm)}: {amounts.Called} {text}."),
                        ]),
@@ -204,13 +204,13 @@ internal sealed class ArmOverview(ScenarioResult result)
         string called = MetricCatalogue.Named(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
-            : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
+            : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({Figure.Of(shown, other).Cell}): "
                 + ContrastText.Word(change);
         return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
             which is null
                 ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
                 : null,
-            result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean) : "-",
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? Figure.Of(shown, mean).Cell : "-",
             string.Join(" · ", ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus])
                 .OfType<string>()), startsWithName: true)
         {

@@ -45,8 +45,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         }
 
         foreach (KeyNumber number in result.Arms.Count == 1 ? ImpactNumbers() : []) yield return number;
-        if (result.Arms is [{ RunsWithDivergence: var runs }])
-            yield return new KeyNumber("Runs with a divergence", Counts(runs), Interval(runs) ?? "");
+        if (result.Arms is [{ RunsWithDivergence: var runs }] && Figure.Of(runs) is { } share)
+            yield return new KeyNumber("Runs with a divergence", share.Marked(Counts(runs)), Interval(runs) ?? "");
     }
 
     private KeyNumber Number(DivergenceArm arm, string which)
@@ -54,12 +54,10 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         RoleDivergence role = RoleOf(arm);
         bool isLone = result.Arms.Count == 1;
         string what = $"{NodesOf(role.Role)} that diverged{Per(result, [arm])}";
-        string value = (role.Nodes.Censored > 0 ? "≥ " : "") + PerUpgrade(arm, role);
-        int unharmed = UpgradeFindings.Unharmed(arm), nodes = role.Nodes.Total / arm.Runs;
-        string basis = HasRates && role.Nodes.Shown is { } share
-            ? Interval(nodes * share.Low, nodes * share.High)
-            : $"in {Count(arm.Runs, "run")}";
-        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, value,
+        Figure nodes = PerUpgrade(arm, role).WithInterval(HasRates);
+        int unharmed = UpgradeFindings.Unharmed(arm);
+        string basis = nodes.Interval() ?? $"in {Count(arm.Runs, "run")}";
+        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, nodes.Cell,
             (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "") + basis, startsWithName: !isLone)
         {
             Set = arm.Set,
@@ -79,19 +77,15 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         if (result.Arms is not [{ Runs: > 1, Exposure: { HasRisk: true, IsZero: false } own }]) yield break;
         if (own is { IsSplit: true, Starts: { } starts })
         {
+            Figure figure = Figure.Of(starts, Notation.MeanCount).WithInterval(HasRates);
             yield return new KeyNumber(ExposureTable.StartsHeading + PeriodText.Over(result, result.Arms), null,
-                (starts.Bound is Bound.None ? "" : "≥ ") + ExposureFigures.Number(starts.Value),
-                HasRates ? Interval(starts.Low, starts.High) : "");
+                figure.Cell, figure.Interval() ?? "");
         }
 
-        if (own.Risk is not { Diverged: var risk, Censored: var censored }) yield break;
-        yield return new KeyNumber(ExposureTable.RiskHeading, null,
-            $"{(censored > 0 ? "≥ " : "")}{DivergenceTable.Percent(risk.Rate!.Value)}%",
+        if (own.Risk is not { Diverged: var risk }) yield break;
+        yield return new KeyNumber(ExposureTable.RiskHeading, null, Figure.Of(own.Risk)!.Cell,
             Interval(risk) ?? Counts(risk));
     }
-
-    private static string Interval(double low, double high) =>
-        $"95% CI {ExposureFigures.Number(low)} to {ExposureFigures.Number(high)}";
 
     /// <summary>
     /// The key numbers on performance after the rollout, for the arm that the report's conclusion names.
@@ -159,8 +153,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         return row with
         {
             Label = label,
-            Text = role.ByConstruction is not null ? row.Text
-                : (role.Nodes.Censored > 0 ? "≥ " : "") + PerUpgrade(arm, role),
+            Text = role.ByConstruction is not null ? row.Text : PerUpgrade(arm, role).Cell,
             Badge = row.Tone is Tone.Bad ? row.Badge : "",
         };
     }
@@ -266,7 +259,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         if (frequency?.Shown is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
-        string least = isCensored ? "≥ " : "";
+        Figure figure = Figure.Of(frequency)!;
         Mark mark = new(index, 100 * rate.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
             + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
                 : Interval(frequency) is { } interval ? $" ({interval})" : "")
@@ -282,18 +275,15 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         };
         if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);
         return HasRates
-            ? new ChartRow(label, $"{least}{DivergenceTable.Percent(rate.Value)}%", [mark])
-            { Badge = DivergenceTable.Counts(frequency) }
-            : new ChartRow(label, least + DivergenceTable.Counts(frequency), [mark]);
+            ? new ChartRow(label, figure.Cell, [mark]) { Badge = DivergenceTable.Counts(frequency) }
+            : new ChartRow(label, figure.Marked(DivergenceTable.Counts(frequency)), [mark]);
     }
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>
         arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main : Leading(result, arm);
 
-    private string? Interval(Frequency frequency) => HasRates && frequency.Shown is { } rate
-        ? $"95% CI {DivergenceTable.Percent(rate.Low)} to {DivergenceTable.Percent(rate.High)}%"
-        : null;
+    private string? Interval(Frequency frequency) => HasRates ? Figure.Of(frequency)?.Interval(UnitAt.Last) : null;
 
     private static double AtWorst(Frequency nodes) =>
         (double)(nodes.Events + nodes.Censored) / Math.Max(1, nodes.Total);

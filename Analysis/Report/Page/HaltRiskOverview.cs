@@ -29,18 +29,19 @@ internal static class HaltRiskOverview
     private static IEnumerable<KeyNumber> Numbers(ArmHaltRisk arm)
     {
         (_, IntervalEstimate risk, IntervalEstimate? down) = arm.AsWritten!;
-        yield return new KeyNumber("Estimated halt risk", Percent(risk.Value), Interval(risk, Percent));
-        if (down is not null)
-            yield return new KeyNumber("Estimated downtime", Minutes(down.Value), Interval(down, Minutes));
+        yield return Number("Estimated halt risk", Figure.Of(risk, Notation.Risk));
+        if (down is not null) yield return Number("Estimated downtime", Figure.Of(down, Notation.Downtime));
         yield return new KeyNumber("Critical chunks", FormattableString.Invariant($"{arm.CriticalChunks:0.##}"),
             "per run; a change to one halts sealing");
+
+        static KeyNumber Number(string label, Figure figure) => new(label, figure.Cell, figure.Interval(UnitAt.Both)!);
     }
 
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
         (string called, Digits amounts) = (isRisk ? "halt risk" : "downtime", new Digits(points[0].Metric.Name, []));
-        Func<double, string> text = isRisk ? Percent : Minutes;
+        Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct(StringComparer.Ordinal)];
         return new Curves($"{Digits.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => new Series(set, result.Sets.ToList().IndexOf(set)))],
@@ -48,12 +49,13 @@ internal static class HaltRiskOverview
                 .. points.GroupBy(point => point.Arm.Condition, StringComparer.Ordinal).Select(there =>
                     new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,
                         [.. there.GroupBy(point => point.Share)
-                            .Select(level => new ChartRow(Percent(level.Key), "", [.. level.Select(MarkOf)]))])),
+                            .Select(level =>
+                                new ChartRow(Notation.Risk.Text(level.Key), "", [.. level.Select(MarkOf)]))])),
             ])
         { EndsInTotal = points[^1].Arm.Condition is ArmHaltRisk.ByChance };
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
-            $"{at.Arm.Set}, if {Percent(at.Share)} of chunks change: estimated {called} {text(at.Mean.Value)} "
-            + $"({Interval(at.Mean, text)}).");
+            $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
+            + $"{Figure.Of(at.Mean, notation)} ({Figure.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
     }
 }

@@ -47,8 +47,7 @@ internal static class ContrastText
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
     public static string Values(Contrast contrast) =>
         contrast.Compared is ({ } set, { } reference) && new Digits(contrast) is var amounts
-            ? $"{Digits.InWords(amounts.Text(set.Value), set.Censoring)} vs "
-                + Digits.InWords(amounts.Text(reference.Value), reference.Censoring)
+            ? $"{Figure.Of(set, amounts.Notation)} vs {Figure.Of(reference, amounts.Notation)}"
                 + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 

@@ -18,7 +18,7 @@ internal static class CountText
     /// <summary>Formats a failure count: <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
     public static string Long(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
-        + $"(95% CI {Range(any.Share)})";
+        + $"({Interval(any.Share)})";
 
     /// <summary>Formats a failure count for a narrow column: <c>mean 0.25; 3/20 runs</c>.</summary>
     public static string Short(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
@@ -45,8 +45,8 @@ internal static class CountText
     /// Formats a share of node starts, as in <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
     /// </summary>
     public static string OfStarts(Estimate? share, int starts) => share is null ? "-"
-        : Invariant($"{Successes(share, starts)} of {starts} ({Percent(share.Value)}%")
-            + (share.HasInterval ? $"; 95% CI {Range(share)})" : ")");
+        : Invariant($"{Successes(share, starts)} of {starts} ({Notation.FineRate.Text(share.Value)}")
+            + (share.HasInterval ? $"; {Interval(share)})" : ")");
 
     /// <summary>The numerator of a share.</summary>
     public static int Successes(Estimate? share, int trials) => (int)Math.Round((share?.Value ?? 0) * trials);
@@ -69,13 +69,5 @@ internal static class CountText
 
     private static string AtLeast(RunsWithAny any) => any.Censored > 0 ? "≥ " : "";
 
-    private static string Range(Estimate share) => $"{Percent(share.Low)} to {Percent(share.High)}%";
-
-    /// <summary>Formats a percentage with enough decimals to show two digits of its distance from 0 or 100.</summary>
-    private static string Percent(double share)
-    {
-        double distance = 100 * Math.Min(share, 1 - share);
-        int decimals = distance > 0 ? Math.Clamp(1 - (int)Math.Floor(Math.Log10(distance)), 0, 6) : 0;
-        return (100 * share).ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);
-    }
+    private static string? Interval(Estimate share) => Figure.Of(share, Notation.FineRate).Interval(UnitAt.Last);
 }

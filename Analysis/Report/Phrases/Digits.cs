@@ -77,51 +77,42 @@ internal sealed class Digits
         : metric.Unit is "1/s" ? " per second"
         : $" {metric.Unit}";
 
-    public string Number(double value, bool isSigned = false)
-    {
-        string text = Math.Abs(value * Scale).ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);
-        return text.AsSpan().IndexOfAnyExcept("0.") < 0 ? text : value < 0 ? $"-{text}" : isSigned ? $"+{text}" : text;
-    }
+    public Notation Notation => Notation.WithDecimals(decimals, CellUnit, Scale) with { UnitInWords = Unit };
+
+    /// <summary>The notation of differences. Those of shares are in percentage points.</summary>
+    public Notation OfSteps => IsShare ? Notation.WithDecimals(decimals, " pp", Scale) : Notation;
+
+    /// <summary>An estimate among medians. A censored one has no interval.</summary>
+    /// <param name="isSigned">Whether it is a difference.</param>
+    public Figure Of(IntervalEstimate estimate, bool isSigned = false) =>
+        Figure.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is Bound.None) with
+        {
+            IsDifference = isSigned,
+            IsUnknown = isSigned && estimate.Censoring is Bound.InPart,
+            IsMeanPerRun = estimate.Statistic is Statistic.Mean,
+        };
+
+    public string Number(double value, bool isSigned = false) => Notation.Number(value, isSigned);
 
     /// <summary>A value with its unit, for a sentence.</summary>
-    public string Text(double value) => Number(value) + Unit;
+    public string Text(double value) => Notation.Text(value);
 
     /// <summary>A possibly censored estimate, for a sentence.</summary>
-    public string Text(IntervalEstimate estimate) =>
-        InWords(Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : ""), estimate.Censoring);
-
-    /// <summary>A value with its censoring, for a sentence.</summary>
-    public static string InWords(string value, Bound censoring) => censoring switch
-    {
-        Bound.AtLeast => $"at least {value}",
-        Bound.AtMost => $"at most {value}",
-        Bound.InPart => $"{value} until the halt",
-        _ => value,
-    };
+    public string Text(IntervalEstimate estimate) => Of(estimate).Words;
 
     /// <summary>The size of a difference, for a sentence.</summary>
-    public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " pp" : Unit);
+    public string Step(double difference) => OfSteps.Text(Math.Abs(difference));
 
     /// <summary>Formats an estimate as a cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
-    public string Cell(IntervalEstimate? estimate, bool isSigned = false) => estimate is null ? "-"
-        : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
-        : (estimate.Statistic is Statistic.Mean ? "mean " : "")
-            + Censored(Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit), estimate.Censoring);
+    public string Cell(IntervalEstimate? estimate, bool isSigned = false) =>
+        estimate is null ? "-" : Of(estimate, isSigned).Cell;
 
     /// <summary>Formats a paired difference and its CI: <c>+0.39 s (0.31 to 0.43)</c>.</summary>
-    public string Paired(IntervalEstimate? difference) => CellWithInterval(difference, isSigned: true);
-
-    /// <summary>A value with the mark of its censoring, if it has any.</summary>
-    public static string Censored(string value, Bound censoring) =>
-        Bounded.Sign(censoring) + value + (censoring is Bound.InPart ? " until halt" : "");
-
-    /// <summary>A cell with its confidence interval; the column heading states the level.</summary>
-    public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)
-        + (estimate is { Censoring: Bound.None } && Range(estimate) is { } range ? $" ({range})" : "");
+    public string Paired(IntervalEstimate? difference) =>
+        difference is null ? "-" : Of(difference, isSigned: true).Wide;
 
     /// <summary>Formats a CI, such as <c>90% CI 0.31 to 0.43</c>; null without one.</summary>
-    public string? Interval(IntervalEstimate estimate) => estimate.Censoring is Bound.None
-        && Range(estimate) is { } range ? Invariant($"{100 * estimate.Level:0}% CI {range}") : null;
+    public string? Interval(IntervalEstimate estimate) => Of(estimate).Interval();
 
     /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
     public static string Under(string? condition, ScenarioResult result) =>
@@ -163,14 +154,5 @@ internal sealed class Digits
         : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>A share in percent, with a decimal below 10%.</summary>
-    public static string Percent(double share) =>
-        share is > 0 and < 0.095 ? Invariant($"{100 * share:0.#}%") : Invariant($"{100 * share:0}%");
-
-    private string? Range(IntervalEstimate estimate) => (estimate.Low, estimate.High) switch
-    {
-        ({ } low, { } high) => $"{Number(low)} to {Number(high)}",
-        ({ } low, null) => $"{Number(low)} or more",
-        (null, { } high) => $"{Number(high)} or less",
-        _ => null,
-    };
+    public static string Percent(double share) => Notation.Share.Text(share);
 }

@@ -10,36 +10,25 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class ExposureFigures
 {
-    /// <summary>A mean count, with two decimals below 1 and enough of them to tell it from 0.</summary>
-    public static string Number(double count) => Math.Abs(count) switch
-    {
-        0 => "0",
-        < 0.0095 => Invariant($"{count:0.000#}"),
-        < 0.995 => Invariant($"{count:0.00}"),
-        _ => Invariant($"{count:0.0}"),
-    };
+    /// <summary>A mean count per upgrade, for a narrow cell.</summary>
+    public static Figure Of(Estimate mean) => Figure.Of(mean, Notation.MeanCount) with { IsNarrow = true };
 
     /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
     public static string Cell(DivergenceResult result, Estimate? mean, bool hasInterval = true) => mean switch
     {
         null => "",
         { High: 0 } => DivergenceRows.Zero,
-        _ => Least(mean.Bound is not Bound.None)
-            + (hasInterval && DivergenceTable.HasRates(result) ? WithInterval(mean.Value, mean.Low, mean.High)
-                : Number(mean.Value)),
+        _ => Of(mean).WithInterval(hasInterval && DivergenceTable.HasRates(result)).Compact,
     };
-
-    public static string WithInterval(double mean, double low, double high) =>
-        $"{Number(mean)} ({Number(low)}-{Number(high)})";
 
     /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
     /// </summary>
-    public static string Cell(DivergenceResult result, Frequency count, int censored) =>
-        count.Shown is not { } rate ? ""
-        : Least(censored > 0) + (DivergenceTable.HasRates(result)
-            ? $"{DivergenceTable.Percent(rate.Value)}% "
-                + $"({DivergenceTable.Percent(rate.Low)}-{DivergenceTable.Percent(rate.High)})"
-            : DivergenceTable.Counts(count));
+    public static string Cell(DivergenceResult result, Frequency count, int censored)
+    {
+        if (Figure.Of(count with { Censored = censored }) is not { } rate) return "";
+        Figure narrow = rate with { IsNarrow = true };
+        return DivergenceTable.HasRates(result) ? narrow.Compact : narrow.Marked(DivergenceTable.Counts(count));
+    }
 
     /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
     public static string Time(double seconds) => seconds switch
@@ -75,8 +64,6 @@ internal static class ExposureFigures
             + (curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "") + " change"
             + (hasTwin ? Invariant($", {curve.ChunksPerSecond:0.0} chunks per second") : "");
     }
-
-    public static string Least(bool isLowerBound) => isLowerBound ? "≥" : "";
 
     private static bool IsShare(string metric) => metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal);
 }

@@ -23,12 +23,9 @@ internal static class RecoveryText
             && !(figure.Heading is Downtime && Decides(result) && result.Downtime is null)),
     ];
 
-    /// <summary>Seconds as minutes, with a decimal below ten.</summary>
-    public static double Minutes(double seconds) => Bounded.Printed(seconds / 60, Math.Abs(seconds) < 597 ? 1 : 0);
-
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook.</summary>
     public static string? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
-        ? $"Sealing was down for {Length(only.MeanDowntime)} per upgrade on average"
+        ? $"Sealing was down for {Figure.Duration(only.MeanDowntime)} per upgrade on average"
             + (arm.Scenario.Split('@', 2) is [_, var variant] ? $" under '{variant}'. " : ". ")
             + Invariant($"{only.Outages.Count} of {DivergenceText.Count(only.Downtime.Count, "run")} had an outage ")
             + (Unrepaired(arm) is > 0 and var lasting
@@ -49,7 +46,7 @@ internal static class RecoveryText
 
     /// <summary>The mean outage, as in <c>down for 52 min on average</c>; null without an outage.</summary>
     public static string? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
-        ? $"down for {Length(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}"
+        ? $"down for {Figure.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}"
         : null;
 
     private static IEnumerable<(string Heading, Func<ArmRecovery, string> Cell)> Figures(
@@ -57,15 +54,12 @@ internal static class RecoveryText
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
         if (all.Any(one => one.Outages.Count > 0))
-            yield return ("mean outage", one => one.MeanOutage is { } mean ? Length(mean) : "-");
-        if (all.Length > 0) yield return (Downtime, one => Length(one.MeanDowntime));
+            yield return ("mean outage", one => one.MeanOutage is { } mean ? Figure.Duration(mean).Words : "-");
+        if (all.Length > 0) yield return (Downtime, one => Figure.Duration(one.MeanDowntime).Words);
         if (all.Any(one => one.RepairedNodes > 0)) yield return (Repaired, one => Invariant($"{one.RepairedNodes}"));
         if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));
         if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => Of(one.CalledOff, one));
 
         static string Of(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }
-
-    public static string Length(Bounded time) =>
-        (time.Bound is Bound.None ? "" : "at least ") + HaltFindings.Length(time.Value);
 }

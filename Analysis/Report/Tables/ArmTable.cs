@@ -79,10 +79,10 @@ internal static class ArmTable
         ScenarioResult result, string metric, string set, string? condition = null, bool isStarred = false)
     {
         if (result.Find(metric, set, condition) is not { Estimate: { } mean } one) return "-";
-        string value = ArmText.Value(metric, mean.Value);
-        if (isStarred && MetricCatalogue.Named(metric) == WindowMetrics.Downtime
-            && mean is { Low: { } low, High: { } high, Censoring: Bound.None })
-            value += Invariant($" ({RecoveryText.Minutes(low)} to {RecoveryText.Minutes(high)})");
+        var figure = Figure.Of(metric, mean);
+        if (isStarred && MetricCatalogue.Named(metric) == WindowMetrics.Downtime && figure.Bound is Bound.None)
+            return figure.Wide;
+        string value = figure.Amount;
         if (mean.Statistic is Statistic.Share && MetricCatalogue.Named(metric) != WindowMetrics.HaltRisk)
         {
             bool isOfRuns = RateMetrics.Find(metric) is null && MetricCatalogue.Named(metric) is var known
@@ -93,41 +93,35 @@ internal static class ArmTable
                 value = $"{DivergenceTable.Counts(count)} = {value}";
         }
 
-        return isStarred && Mark(one) is { Length: > 0 } mark ? value + mark : Digits.Censored(value, mean.Censoring);
+        return isStarred && Mark(one) is { Length: > 0 } mark ? value + mark : figure.Marked(value);
     }
 
     /// <summary>Formats a difference, as in <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>
     public static string Difference(Contrast? contrast) =>
-        contrast?.Difference is not { } difference ? ""
-        : Gap(contrast) + (difference is { Low: { } low, High: { } high }
-            ? $" ({Signed(contrast, low)} to {Signed(contrast, high)})"
-            : "") + Word(contrast);
+        contrast?.Difference is null ? "" : FigureOf(contrast).Wide + Word(contrast);
 
     /// <summary>The paired difference, for instance <c>-32 pp</c>.</summary>
-    public static string Gap(Contrast? contrast)
-    {
-        if (contrast?.Difference is not { } difference) return "";
-        MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
-        string unit = metric.Unit is "share" ? " pp" : metric == WindowMetrics.Downtime ? " min"
-            : metric.Unit is "s" ? " s" : "";
-        return difference.Censoring is Bound.InPart && !contrast.IsSignificant ? "unknown"
-            : Digits.Censored(Signed(contrast, difference.Value) + unit, difference.Censoring);
-    }
+    public static string Gap(Contrast? contrast) => contrast?.Difference is null ? "" : FigureOf(contrast).Cell;
 
     public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition) =>
         PrintedRates.ArmOf(result, set, condition);
 
-    /// <summary>
-    /// Formats a signed difference or CI end. Shares are in percentage points, with a decimal below 1.
-    /// </summary>
-    private static string Signed(Contrast contrast, double value) => MetricCatalogue.Named(contrast.Metric) switch
+    private static Figure FigureOf(Contrast contrast)
     {
-        { IsOfWindow: true, Unit: "share" } => (100 * value).ToString(
-            Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0", CultureInfo.InvariantCulture),
-        var metric when metric == WindowMetrics.Downtime =>
-            RecoveryText.Minutes(value).ToString("+0.#;-0.#;0", CultureInfo.InvariantCulture),
-        _ => new Digits(contrast).Number(value, isSigned: true),
-    };
+        IntervalEstimate difference = contrast.Difference!;
+        Notation notation = MetricCatalogue.Named(contrast.Metric) switch
+        {
+            { IsOfWindow: true, Unit: "share" } => Notation.Points,
+            var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
+            _ => new Digits(contrast).OfSteps,
+        };
+        return Figure.Of(difference, notation).WithInterval(difference is { Low: not null, High: not null }) with
+        {
+            IsDifference = true,
+            HasSignedEnds = true,
+            IsUnknown = difference.Censoring is Bound.InPart && !contrast.IsSignificant,
+        };
+    }
 
     private static string Word(Contrast? contrast) =>
         contrast?.Verdict is Claim.Better or Claim.Worse or Claim.Equivalent or Claim.Incomplete

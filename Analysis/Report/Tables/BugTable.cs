@@ -54,6 +54,6 @@ internal static class BugTable
         if (result.IsCancelled(set, condition)) return OverrideText.NotTested;
         if (ArmTable.ArmOf(result, set, condition) is not { Exposure.Diverged: var nodes } arm) return "-";
         return Invariant($"{arm.RunsHalted.Events}, {arm.RunsWithWrongSeal.Events}, ")
-            + ExposureFigures.Least(nodes.Bound is not Bound.None) + ExposureFigures.Number(nodes.Value);
+            + ExposureFigures.Of(nodes).Cell;
     }
 }

@@ -9,8 +9,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The tables of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceTable
 {
-    internal const string Censored =
-        "Values with * are lower bounds: a halt, or the end of the run or window, cut the observation short.";
+    internal const string Censored = $"Values with * {AreBounds}";
+
+    internal const string AreBounds =
+        "are lower bounds: a halt, or the end of the run or window, cut the observation short.";
 
     /// <summary>Above this many arms (compared strategies or sets), each gets a row instead of a column.</summary>
     private const int MostColumns = 6;
@@ -177,26 +179,13 @@ public static class DivergenceTable
     internal static string Stuck(KindRate rate) => Invariant($"{rate.Stuck} stuck");
 
     private static string Cell(DivergenceResult result, Frequency frequency) =>
-        frequency.Shown is not { } rate ? None
-        : Counts(frequency)
-            + (HasRates(result) ? $" = {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})" : "")
+        Figure.Of(frequency) is not { } rate ? None
+        : Counts(frequency) + (HasRates(result) ? $" = {rate.Amount} ({rate.Ends(between: "-")})" : "")
             + Star(frequency);
 
     private static string Star(Frequency frequency) => frequency.Censored > 0 ? "*" : "";
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
-
-    /// <summary>Formats a share in whole percent, with decimals within one point of 0 or 100.</summary>
-    internal static string Percent(double share) =>
-        (100 * share).ToString(Invariant($"F{DecimalsOf(share)}"), CultureInfo.InvariantCulture);
-
-    internal static int DecimalsOf(double share) => Math.Min(100 * share, 100 - 100 * share) switch
-    {
-        0 or >= 1 => 0,
-        >= 0.1 => 1,
-        >= 0.01 => 2,
-        _ => 3,
-    };
 
     internal static string Detection(RoleDivergence role) => role.MedianTimeToDetection switch
     {

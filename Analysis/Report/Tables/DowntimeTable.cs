@@ -65,5 +65,5 @@ internal static class DowntimeTable
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
     private static string Outages(DivergenceArm? arm) => arm is null ? "-"
         : Invariant($"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}")
-            + (arm.Recovery?.MeanOutage is { } mean ? $", {RecoveryText.Length(mean)}" : "");
+            + (arm.Recovery?.MeanOutage is { } mean ? $", {Figure.Duration(mean)}" : "");
 }

@@ -49,10 +49,10 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
-        string least = Least(own.Diverged.Bound is not Bound.None);
+        Figure total = Of(own.Diverged).WithInterval(false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
-            string share = $"{Least(risk.Censored > 0)}{DivergenceTable.Percent(risk.Diverged.Rate!.Value)}%";
+            string share = (Figure.Of(risk)! with { IsNarrow = true }).Cell;
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes),
                 own.IsSplit ? PerUpgrade(starts) : "",
                 own.IsSplit ? $"{share} = {DivergenceTable.Counts(risk.Diverged)}" : share);
@@ -61,7 +61,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         int others = arm.Of(Role.Execution)!.Nodes.Events - own.Kinds.Sum(kind => kind.DivergedNodes);
         yield return new ExposureRow("other starts", PerUpgrade(others), "", "");
 
-        string PerUpgrade(int count) => least + Number((double)count / arm.Runs);
+        string PerUpgrade(int count) => (total with { Value = (double)count / arm.Runs }).Cell;
     }
 
     /// <summary>The table of all arms with their kinds of start.</summary>
@@ -93,7 +93,7 @@ internal sealed class ExposureTable(ScenarioResult result)
             [.. curves.Select(curve => (string[])
             [
                 NameOf(curve, curves), .. times.Select(time => RiskText.Percent(curve.At(time))),
-                Least(curve.Bins.Any(bin => bin.Censored > 0))
+                (curve.Bins.Any(bin => bin.Censored > 0) ? "≥" : "")
                     + Invariant($"{curve.Starts.Count(one => one.HasDiverged)}/{curve.Starts.Count}"),
                 Invariant($"{curve.Starts.Sum(one => curve.At(one.SecondsBehind)):0.0}"),
             ])],

@@ -83,8 +83,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
     private static string Stall(LivenessRow row)
     {
         if (row.Stalls is []) return row.Finalization is Finalization.Live ? "no stall" : "no stall seen";
-        Bounded longest = row.Stalls.MaxBy(one => one.Value);
-        return $"stalls {(longest.Bound is Bound.AtLeast ? "≥ " : "")}{HaltFindings.Length(longest.Value)}";
+        return $"stalls {Figure.Longest(row.Stalls).Cell}";
     }
 
     private static string NextEpoch(LivenessRow row)

@@ -224,11 +224,11 @@ internal static class ResultTables
     public static string Cell(ScenarioResult result, Digits amounts, MetricEstimate? one, bool hasInterval)
     {
         if (one?.Estimate is not { } estimate) return "-";
-        string text = hasInterval ? amounts.CellWithInterval(estimate) : amounts.Cell(estimate);
+        string text = amounts.Of(estimate).WithInterval(hasInterval).Wide;
         if (one.RunsWithAny is { Share: { } share } any)
         {
             return Invariant($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")
-                + (hasInterval ? Invariant($" (95% CI {100 * share.Low:0} to {100 * share.High:0}%)") : "");
+                + (hasInterval ? $" ({Figure.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})" : "");
         }
 
         return text + (one.SkewedMean is { } mean ? $", mean {amounts.Number(mean)}" : "")

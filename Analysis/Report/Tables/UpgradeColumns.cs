@@ -152,11 +152,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private KeyCell Mean(MetricDefinition metric, string set, string? condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return new KeyCell("-");
-        string range = mean is { Low: { } low, High: { } high, Censoring: Bound.None } && HasRates(rates)
-            ? $" ({Number(low)}-{Number(high)})"
-            : "";
-        return new KeyCell(ArmText.Value(metric.Name, mean) + range) { Bar = IsMain(metric) ? mean.Value : null };
-
-        string Number(double value) => ArmText.Value(metric.Name, value).Split(' ', '%')[0];
+        Figure figure = Figure.Of(metric.Name, mean).WithInterval(mean.Censoring is Bound.None && HasRates(rates));
+        return new KeyCell(figure.Compact) { Bar = IsMain(metric) ? figure.Value : null };
     }
 }

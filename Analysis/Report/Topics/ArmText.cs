@@ -36,48 +36,65 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether the conclusion ranks only the sets that flow-go supports.</summary>
     public static bool RanksFlowGo(ScenarioResult result) =>
         result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null }
-        && OverrideText.Answer(result) is null && new ArmText(result).Today is not null;
+        && !result.HasUntestedSet && new ArmText(result).Today is not null;
 
     /// <summary>What the study says about its arms.</summary>
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
-    public Claims Of(ArmText marked, bool isShort)
+    public Claims Of(ScenarioResult marked, bool isShort)
     {
+        Claims evidence = result.Decision is null ? EvidenceOfOne(isShort) : Evidence(isShort);
+        if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
+        if (result.Subject is AnswerSubject.Price) return PriceText.Of(marked, evidence);
+
+        Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
         if (result.Decision is not { } decision)
         {
-            Claims rates = DivergenceAnswer.Of(divergence);
-            return rates with
+            return claims with
             {
                 Conclusion = downtime.OfOneArm() ?? DivergenceAnswer.Conclusion(divergence),
-                Qualifiers = [HaltRiskText.Basis(result)],
-                Details = downtime.LeftOut(),
-                Key = Bugs,
-                Tables = result.Conditions.Count > 1 ? [.. Tables(isShort, isExplained: false)] : rates.Tables,
-                Notes = downtime.Notes(),
+                Details = [.. DivergenceAnswer.Details(divergence), .. downtime.LeftOut()],
             };
         }
 
-        SummaryTable[] cases = IsOfStrategies ? [DivergenceTable.Of(divergence)] : [];
-        Claims claims = new(Topic.Study)
+        claims = claims with
         {
-            Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
-                + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
-            Conclusion = marked.Conclusion(),
-            Qualifiers = [HaltRiskText.Basis(result)],
+            Conclusion = new ArmText(marked).Conclusion(),
             Favoured = Favoured(decision),
             Details = [.. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens()],
-            Caveats = Gaps(divergence),
-            Key = Sweep?.Key() ?? Bugs,
-            Tables = [.. Sweep?.Tables() ?? Tables(isShort, isExplained: cases.Length > 0), .. cases],
-            Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
         if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking, isShort) };
         bool isRanked = Today is null && Decided is not null;
-        return KeyRows.WithRanks(claims with
+        if (isRanked && decision is not { Winners.Count: 1, Gains.Count: 0 })
+            claims = claims with { Minor = Unconfirmed() };
+        return KeyRows.WithRanks(claims, result, isRanked ? DecisionText.Contention(result, decision) : [], isShort);
+    }
+
+    private Claims EvidenceOfOne(bool isShort)
+    {
+        Claims rates = DivergenceAnswer.Evidence(divergence);
+        return rates with
         {
-            Minor = isRanked && decision is not { Winners.Count: 1, Gains.Count: 0 } ? Unconfirmed() : [],
-            Drawbacks = [.. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold).Distinct()], isShort),
-                .. Drawbacks(divergence)],
-        }, result, isRanked ? DecisionText.Contention(result, decision) : [], isShort);
+            Key = Bugs,
+            Tables = result.Conditions.Count > 1 ? [.. Tables(isShort, isExplained: false)] : rates.Tables,
+            Notes = downtime.Notes(),
+        };
+    }
+
+    /// <summary>The tables, drawbacks and caveats, which hold with or without a verdict.</summary>
+    private Claims Evidence(bool isShort)
+    {
+        SummaryTable[] cases = IsOfStrategies ? [DivergenceTable.Of(divergence)] : [];
+        Drawback[] told = [.. result.Drawbacks.Where(IsTold).Distinct()];
+        return new Claims(Topic.Study)
+        {
+            Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
+                + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
+            Caveats = Gaps(divergence),
+            Key = Sweep?.Key() ?? Bugs,
+            Tables = [.. Sweep?.Tables() ?? Tables(isShort, isExplained: cases.Length > 0), .. cases],
+            Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told, isShort), .. Drawbacks(divergence)] : [],
+            Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+        };
     }
 
     private string Conclusion() =>
@@ -116,30 +133,14 @@ internal sealed class ArmText(ScenarioResult result)
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
-    /// <summary>Formats a metric's mean for a sentence or cell; shares are in percent.</summary>
-    public static string Value(string metric, double value) => MetricCatalogue.Named(metric) switch
-    {
-        { IsOfWindow: false } => new Digits(metric, [value]).Text(value),
-        { Unit: "share" } => $"{DivergenceTable.Percent(value)}%",
-        var known when known == WindowMetrics.Downtime => Invariant($"{RecoveryText.Minutes(value)} min"),
-        var known when known == WindowMetrics.FinalizationStall => HaltFindings.Length(value),
-        { Unit: "s" } => Invariant($"{value:F0} s"),
-        _ when ExposureMetrics.IsCount(metric) => ExposureFigures.Number(value),
-        _ => Invariant($"{value:F1}"),
-    };
-
-    /// <summary>Formats an estimate, marked if it is censored.</summary>
-    public static string Value(string metric, IntervalEstimate estimate) =>
-        Digits.Censored(Value(metric, estimate.Value), estimate.Censoring);
-
     /// <summary>An arm's value with its censoring, for a sentence.</summary>
-    public static string Value(ScenarioResult result, string metric, string set, string? condition = null) =>
-        result.Find(metric, set, condition)?.Estimate is { } mean
-            ? mean is { Value: 0, Statistic: Statistic.Share, Censoring: Bound.AtLeast } ? "an unknown share"
-                : mean is { Value: 0, Censoring: Bound.AtLeast } && ExposureMetrics.IsCount(metric)
-                    ? "an unknown number"
-                : Digits.InWords(Value(metric, mean.Value), mean.Censoring)
-            : "no result";
+    public static string Value(ScenarioResult result, string metric, string set, string? condition = null)
+    {
+        if (result.Find(metric, set, condition)?.Estimate is not { } mean) return "no result";
+        bool isUnknown = mean is { Value: 0, Censoring: Bound.AtLeast };
+        if (isUnknown && mean.Statistic is Statistic.Share) return "an unknown share";
+        return isUnknown && ExposureMetrics.IsCount(metric) ? "an unknown number" : Figure.Of(metric, mean).Words;
+    }
 
     /// <summary>
     /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must
@@ -316,7 +317,7 @@ internal sealed class ArmText(ScenarioResult result)
         }
         else if (sweep is { HasLowerBounds: true })
         {
-            yield return DivergenceTable.Censored.Replace('*', '≥')
+            yield return $"Values with ≥ {DivergenceTable.AreBounds}"
                 + (CompressionText.Hidden(result, MainMetric(result)) is { } why ? $" Also, {why}." : "");
         }
 

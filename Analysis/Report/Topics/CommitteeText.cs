@@ -164,7 +164,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             Invariant($"{amounts.Text(one.Value)} at {one.Size}{(i == 0 ? " consensus nodes" : "")}")), "and") + ".";
     }
 
-    private SummaryTable Table()
+    public SummaryTable Table()
     {
         string[] metrics = Metrics;
         MetricEstimate[] shown =

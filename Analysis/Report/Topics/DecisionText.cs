@@ -12,23 +12,22 @@ internal static class DecisionText
 {
     public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
     {
-        Claims claims = new(Topic.Study)
+        Claims claims = new(Topic.Study) { Tables = ResultTables.Of(result, isShort) };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+        Decision? decision = result.Decision;
+        Contrast? gain = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
+        claims = claims with
         {
-            Tables = ResultTables.Of(result, isShort),
+            Caveats = [Evidence(gain, result.Seeds)],
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
             Notes = [.. NoDrawback(result), .. Unrated(result), .. Model(result)],
         };
+        if (result.HasUntestedSet) return claims;
+
         // Without a primary metric ('decides'), the conclusion is whether the expectations or limits hold.
         string? asked = ExpectationText.Answer(marked);
-        if (result.Decision is not { } decision)
-        {
-            return claims with
-            {
-                Conclusion = asked ?? Undecided(result),
-                Details = [asked is null ? null : Undecided(result)],
-                Caveats = [Evidence(null, result.Seeds)],
-            };
-        }
+        if (decision is null && asked is null) return claims with { Conclusion = Undecided(result) };
+        if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
         asked ??= result.HasDefaultMetric ? LimitText.Answer(marked, marked.Decision!) : null;
         return KeyRows.WithRanks(claims with
@@ -38,7 +37,6 @@ internal static class DecisionText
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
             Details = [asked is null ? null : Answer(result, decision), .. Second(result, decision),
                 DefaultMetric(result), .. GainsAndCosts(result, decision)],
-            Caveats = [Evidence(Improvement(result, decision) ?? decision.Gains.FirstOrDefault(), result.Seeds)],
         }, result, Contention(result, decision), isShort);
     }
 

@@ -37,9 +37,16 @@ public static class DivergenceAnswer
         RecoveryText.Answer(result) ?? DivergenceText.Answer(result);
 
     /// <summary>Everything but the conclusion.</summary>
-    internal static Claims Of(DivergenceResult result) => new(Topic.Divergence)
+    internal static Claims Of(DivergenceResult result) =>
+        Evidence(result) with { Details = Details(result) };
+
+    /// <summary>The sentence on divergence, if the conclusion is about downtime.</summary>
+    internal static string[] Details(DivergenceResult result) =>
+        RecoveryText.Answer(result) is null ? [] : [DivergenceText.Answer(result)];
+
+    /// <summary>The rates and their limits, which hold whatever the conclusion.</summary>
+    internal static Claims Evidence(DivergenceResult result) => new(Topic.Divergence)
     {
-        Details = RecoveryText.Answer(result) is null ? [] : [DivergenceText.Answer(result)],
         Size = DivergenceText.Size(result),
         Tables = [DivergenceTable.Of(result)],
         Drawbacks = DivergenceText.Drawbacks(result),

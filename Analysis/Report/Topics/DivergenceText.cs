@@ -234,8 +234,10 @@ public static class DivergenceText
             .Select(arm => Leading(result, arm).Role).Distinct()];
         if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return Answer(result);
         return $"diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
-            $"{Qualified(arm)} {(arm.Of(role)!.Nodes.Censored > 0 ? "≥ " : "")}"
-            + DivergenceTable.Counts(arm.Of(role)!.Nodes)));
+            $"{Qualified(arm)} {Counts(arm.Of(role)!.Nodes)}"));
+
+        static string Counts(Frequency nodes) =>
+            Figure.Of(nodes)?.Marked(DivergenceTable.Counts(nodes)) ?? DivergenceTable.Counts(nodes);
     }
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
@@ -274,14 +276,16 @@ public static class DivergenceText
     }
 
     private static string Share(DivergenceArm arm, RoleDivergence role, bool isNamed) =>
-        (role.Nodes.Censored > 0 ? "at least " : "") + PerUpgrade(arm, role)
-        + (isNamed ? $" {NodesOf(role.Role)}" : "");
+        PerUpgrade(arm, role).Words + (isNamed ? $" {NodesOf(role.Role)}" : "");
 
     /// <summary>The nodes of a role that diverge in one upgrade, such as <c>0.73 of 7</c>.</summary>
-    internal static string PerUpgrade(DivergenceArm arm, RoleDivergence role) =>
-        (arm.Runs == 1 ? Invariant($"{role.Nodes.Events}")
-            : ExposureFigures.Number((double)role.Nodes.Events / arm.Runs))
-        + Invariant($" of {role.Nodes.Total / arm.Runs}");
+    internal static Figure PerUpgrade(DivergenceArm arm, RoleDivergence role)
+    {
+        int nodes = role.Nodes.Total / arm.Runs;
+        string unit = Invariant($" of {nodes}");
+        Notation notation = arm.Runs == 1 ? Notation.WithDecimals(0, unit) : Notation.MeanCount with { Unit = unit };
+        return Figure.Of(role.Nodes)?.Times(nodes, notation) ?? new Figure(0, notation);
+    }
 
     private static string Diverge(DivergenceResult result, DivergenceArm[] arms) => $"diverged{Per(result, arms)}";
 

@@ -111,7 +111,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         {
             bool isAbove = one.Chance > terms.Chances.First(chance => Same(chance.Condition, one.Condition)).Chance;
             yield return $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
-                + $"'{one.Condition}' is {(isAbove ? "above" : "below")} {DivergenceTable.Percent(one.Chance)}%, "
+                + $"'{one.Condition}' is {(isAbove ? "above" : "below")} {Notation.Rate.Text(one.Chance)}, "
                 + (isAbove ? $"{one.Above} overtakes {one.Below}" : $"{one.Below} overtakes {one.Above}")
                 + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
         }

@@ -28,7 +28,7 @@ internal static class HaltRiskText
         string Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
             + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
                 : Digits.Under(result.Conditions[0], result))
-            + $": above {Percent(one.Share)} of chunks, {one.Above} "
+            + $": above {Notation.Risk.Text(one.Share)} of chunks, {one.Above} "
             + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
 
@@ -43,27 +43,23 @@ internal static class HaltRiskText
         result is { Arms.Count: 1, Kind: StudyKind.Divergence, Downtime: null }
             && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
 
-    /// <summary>A percentage with two significant digits.</summary>
-    public static string Percent(double share) =>
-        double.Parse(Invariant($"{100 * share:E1}"), CultureInfo.InvariantCulture)
-            .ToString("0.######", CultureInfo.InvariantCulture) + "%";
-
-    public static string Minutes(double seconds) => ArmText.Value(WindowMetrics.Downtime.Name, seconds);
-
-    public static string Interval(IntervalEstimate mean, Func<double, string> text) =>
-        $"95% CI {text(mean.Low!.Value)} to {text(mean.High!.Value)}";
-
     public static string Assumptions(ArmHaltRisk[] arms) =>
         "The estimates count critical chunks, which would halt sealing if they changed. They assume that chunks change "
-        + "independently" + (arms.Select(arm => arm.OutageSeconds).OfType<double>().Select(HaltFindings.Length)
-            .Distinct(StringComparer.Ordinal).ToArray() is [_, ..] outages
+        + "independently" + (arms.Select(arm => arm.OutageSeconds).OfType<double>()
+            .Select(seconds => Figure.Duration(seconds).Words).Distinct(StringComparer.Ordinal).ToArray()
+            is [_, ..] outages
             ? $", and that a halt lasts {Joined(outages, "or")}"
             : "")
         + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts, plus 30 s.";
 
-    private static string Answer(ShareRisk at) => $"If {DowntimeText.Percent(at.Share)} of chunks change, the "
-        + $"estimated halt risk is {Percent(at.Risk.Value)} ({Interval(at.Risk, Percent)})"
-        + (at.DowntimeSeconds is { } down ? $", and the expected downtime {Minutes(down.Value)}." : ".");
+    private static string Answer(ShareRisk at)
+    {
+        var risk = Figure.Of(at.Risk, Notation.Risk);
+        string downtime = at.DowntimeSeconds is not { } down ? ""
+            : $", and the expected downtime {Figure.Of(down, Notation.Downtime)}";
+        return $"If {DowntimeText.Percent(at.Share)} of chunks change, the estimated halt risk is {risk} "
+            + $"({risk.Interval(UnitAt.Both)}){downtime}.";
+    }
 
     /// <summary>Says what the sign test shows beyond the verdict on the means.</summary>
     private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
@@ -77,14 +73,14 @@ internal static class HaltRiskText
     {
         string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
         return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
-            ["", "critical (cap)", .. Listed.Select(Percent)],
+            ["", "critical (cap)", .. Listed.Select(Notation.Risk.Text)],
             [.. arms.Select(arm => (string[])
             [
                 (result.Conditions.Count > 1 ? Digits.Heading(arm.Condition) + PlainTable.GroupMark : "") + arm.Set
                     + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
                 Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
-                .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Percent(at.Risk.Value)
-                    + (at.DowntimeSeconds is { } down ? Invariant($" ({RecoveryText.Minutes(down.Value)})") : "")),
+                .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
+                    + (at.DowntimeSeconds is { } down ? $" ({Notation.Downtime.Number(down.Value)})" : "")),
             ])],
             [Assumptions(arms)])
         { Samples = new RowSamples("", [.. arms.Select(arm => ((string, string?)[])[(arm.Set, arm.Condition)])]) };

@@ -99,19 +99,13 @@ internal static class LimitText
     public static string Sentence(ScenarioResult result, LimitResult limit)
     {
         Digits amounts = new(limit.Metric, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
-        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {InPercent(limit.Limit)}"
+        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
             + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }
-
-    /// <summary>A limit on a share in percent, like the value beside it. Other limits stay as they are.</summary>
-    public static string InPercent(string limit) => limit.Split(' ') is not [.. var words, "share"] ? limit
-        : string.Join(' ', words.Select(word => double.TryParse(word, CultureInfo.InvariantCulture, out double share)
-            ? Invariant($"{100 * share:0.######}%")
-            : word));
 
     /// <summary>Whether a set meets the limits, as cell text.</summary>
     /// <param name="limits">The set's limit results, most severe first.</param>
@@ -123,7 +117,7 @@ internal static class LimitText
         {
             LimitResult most = limits.MaxBy(one => (double)one.Runs / one.OfRuns)!;
             return Invariant($"met in {most.OfRuns - most.Runs} of {DivergenceText.Count(most.OfRuns, "run")}")
-                + (isShort ? "" : $": {InPercent(most.Limit)}{Where(most)}");
+                + (isShort ? "" : $": {most.InPercent}{Where(most)}");
         }
 
         string[] told = [.. limits.Where(one => one.State == first.State).Select(one =>

@@ -90,11 +90,9 @@ internal static class LivenessText
 
     private static string Longest(Bounded[] stalls, LivenessRow[] rows)
     {
-        Bounded most = stalls.MaxBy(one => one.Value);
-        string length = HaltFindings.Length(most.Value), among = Among(stalls.Length, rows);
-        bool areAlike = stalls.Min(one => one.Value) >= 0.99 * most.Value;
-        if (most.Bound is not Bound.AtLeast) return $"for {(areAlike ? "" : "up to ")}{length}{among}";
-        return areAlike ? $"for at least {length}{among}" : $"for at least {length} in the worst run";
+        var longest = Figure.Longest(stalls);
+        string length = longest is { IsUniform: true, Bound: Bound.None } ? longest.Amount : longest.Words;
+        return $"for {length}{Among(stalls.Length, rows)}";
     }
 
     /// <summary>Counts the affected runs, unless that is all runs of their rows.</summary>

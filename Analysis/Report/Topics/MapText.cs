@@ -13,15 +13,19 @@ internal static class MapText
 
     private const int MostDetails = 3;
 
-    public static Claims Of(MapResult map) => new(Topic.Study)
+    public static Claims Of(ScenarioResult result)
     {
-        Conclusion = Answer(map),
-        Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-        Minor = Lines(map).SelectMany(line => line).All(IsHeld) ? []
-            : Lines(map).Skip(1).Take(MostDetails).Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}."),
-        Tables = [Table(map)],
-        Key = Key(map),
-    };
+        MapResult map = result.Map!;
+        Claims tables = new(Topic.Study) { Tables = [Table(map)], Key = Key(map) };
+        if (result.Unchanged.NoSetCanDiffer) return tables;
+        return tables with
+        {
+            Conclusion = Answer(map),
+            Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
+            Minor = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : Lines(map).Skip(1).Take(MostDetails)
+                .Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}."),
+        };
+    }
 
     public static string Answer(MapResult map)
     {
@@ -80,7 +84,7 @@ internal static class MapText
     {
         Title = $"Runs in which {Outcome(map)} (95% CI)",
         Rows = [.. Rows(map).Select(row => (string[])[row.Key, .. row.Select(cell => cell.Met.Share is { } share
-            ? Invariant($"{Runs(cell)} ({100 * share.Low:0}-{100 * share.High:0}%)") : "-")])],
+            ? $"{Runs(cell)} ({Figure.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})" : "-")])],
         Notes = Uncounted(map),
         Samples = new RowSamples(Tight($"{map.Cells[0].X} to {map.Cells[^1].X}"),
             [.. Rows(map).Select(row => row.Select(cell => (cell.Set, (string?)null)).ToArray())]),
@@ -109,6 +113,5 @@ internal static class MapText
     ];
 
     private static string Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
-        : Invariant($"{Runs(cell)} = {100 * share.Value:0}% ({100 * share.Low:0}-{100 * share.High:0})")
-            + (cell.Halted > 0 ? "*" : "");
+        : $"{Runs(cell)} = {Figure.Of(share, Notation.WholePercent).Compact}" + (cell.Halted > 0 ? "*" : "");
 }

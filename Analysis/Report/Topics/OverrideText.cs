@@ -24,18 +24,18 @@ internal static class OverrideText
             + $"whose own {variants.Key.Keys} takes precedence. ")
         + "Write 'overrides-sets: true' in the condition or assumption, or remove the key from the set.";
 
-    /// <summary>The conclusion if a set cannot be ranked; null if all can.</summary>
-    public static string? Answer(ScenarioResult result) => result.Decision is not null
-        && result.Cancelled.Where(one => one.IsRanked).GroupBy(one => one.Variant, one => one.Set,
-            StringComparer.Ordinal).FirstOrDefault() is { } sets
-            ? $"No winner: '{sets.Key}' does not reach {Named(sets)}."
-            : null;
+    private static string Answer(ScenarioResult result)
+    {
+        IGrouping<string, string> sets = result.Cancelled.Where(one => one.IsRanked)
+            .GroupBy(one => one.Variant, one => one.Set, StringComparer.Ordinal).First();
+        return $"No winner: '{sets.Key}' does not reach {Named(sets)}.";
+    }
 
     /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
-    public static Claims? Of(ScenarioResult result) => Answer(result) is not { } answer ? null
+    public static Claims? Of(ScenarioResult result) => !result.HasUntestedSet ? null
         : new Claims(Topic.Overrides)
         {
-            Conclusion = answer,
+            Conclusion = Answer(result),
             Details =
             [
                 .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)

@@ -17,8 +17,8 @@ internal static class PriceText
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
     ];
 
-    /// <summary>Replaces the study's verdict on divergence, which has nothing to rank.</summary>
-    public static Claims Of(ScenarioResult result, Claims study) => study.WithoutVerdict() with
+    /// <summary>Adds the conclusion to a study's evidence. Divergence has nothing to rank.</summary>
+    public static Claims Of(ScenarioResult result, Claims evidence) => evidence with
     {
         Conclusion = DivergenceAnswer.Conclusion(result.Divergence!),
         Details = [$"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."],

@@ -12,14 +12,36 @@ internal static class RobustnessStatement
     {
         RobustnessResult robustness = result.Robustness!;
         SummaryTable[] tables = [.. Tables(robustness)];
-        return new Claims(Topic.Study)
+        Claims claims = new(Topic.Study)
+        {
+            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
+                + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
+            Tables = tables,
+            Key = tables.Length == 0 ? null : tables[0] with
+            {
+                Samples = new RowSamples("by case", [.. tables[0].Rows.Select(row => result.Samples
+                    .Where(one => row[0].Equals(one.Scope.Set, StringComparison.Ordinal))
+                    .Select(one => (row[0], one.Scope.Condition)).ToArray())]),
+            },
+        };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+
+        claims = claims with
+        {
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
+            Caveats =
+                [.. SensitivityStatement.NotVaried(robustness.NotVaried), ContrastText.Evidence(null, result.Seeds)],
+            Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
+                + "it breaks a limit or halts."],
+        };
+        if (result.HasUntestedSet) return claims;
+
+        return claims with
         {
             Conclusion = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
                 : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
                     robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
-            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
-                + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
             Details =
             [
                 result.Decision is { } decision
@@ -29,18 +51,6 @@ internal static class RobustnessStatement
                 .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
                     StringComparer.Ordinal).Select(set => $"{set} {Losses(robustness, set)}."),
             ],
-            Tables = tables,
-            Key = tables.Length == 0 ? null : tables[0] with
-            {
-                Samples = new RowSamples("by case", [.. tables[0].Rows.Select(row => result.Samples
-                    .Where(one => row[0].Equals(one.Scope.Set, StringComparison.Ordinal))
-                    .Select(one => (row[0], one.Scope.Condition)).ToArray())]),
-            },
-            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
-            Caveats =
-                [.. SensitivityStatement.NotVaried(robustness.NotVaried), ContrastText.Evidence(null, result.Seeds)],
-            Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
-                + "it breaks a limit or halts."],
         };
     }
 

@@ -17,22 +17,17 @@ internal static class SensitivityStatement
         SensitivityResult sensitivity = result.Sensitivity!;
         SensitivityAnswer[] answers = InOrder(sensitivity);
         bool isSeveral = answers.Length > 1, leads = !InputStatement.Leads(result);
-        return new Claims(Topic.Study)
+        Claims claims = new(Topic.Study)
         {
             MayLead = leads,
-            Conclusion = (leads ? "" : "Among the simulated variants: ")
-                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0], isSeveral)),
-            Favoured = answers[0].Reference is not { } reference ? []
-                : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
-            Details =
-            [
-                .. Details(answers[0]),
-                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(one => Answer(one, isSeveral)),
-                .. Winners(result, sensitivity),
-            ],
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
+        };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+
+        claims = claims with
+        {
             Caveats = [.. NotVaried(sensitivity.NotVaried), ContrastText.Evidence(null, result.Seeds)],
             Notes =
             [
@@ -43,6 +38,21 @@ internal static class SensitivityStatement
                 .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
                 .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
+            ],
+        };
+        if (result.HasUntestedSet) return claims;
+
+        return claims with
+        {
+            Conclusion = (leads ? "" : "Among the simulated variants: ")
+                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0], isSeveral)),
+            Favoured = answers[0].Reference is not { } reference ? []
+                : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
+            Details =
+            [
+                .. Details(answers[0]),
+                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(one => Answer(one, isSeveral)),
+                .. Winners(result, sensitivity),
             ],
         };
     }
@@ -132,7 +142,7 @@ internal static class SensitivityStatement
                 .. rows.Select(one => (string[])
                 [
                     one.Name, amounts.Cell(one.Estimate, isDifference),
-                    one.Shift is null ? "" : amounts.CellWithInterval(one.Shift, isSigned: true),
+                    one.Shift is null ? "" : amounts.Paired(one.Shift),
                     .. isDifference ? [Verdict(one)] : (string[])[],
                 ]),
             ], [])

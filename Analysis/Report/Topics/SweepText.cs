@@ -221,21 +221,15 @@ internal sealed class SweepText(ScenarioResult result)
         _ => "of all nodes",
     };
 
-    private string Cell(string shown, string set, string condition) =>
-        result.Find(shown, set, condition) is not { Estimate: { } mean } one ? "-"
-        : result.IsCancelled(set, condition) ? OverrideText.NotTested
-        : mean.High == 0 && (mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(shown)) ? DivergenceRows.Zero
-        : (ArmTable.Mark(one) is "" ? "" : "≥ ") + Cell(shown, mean);
-
-    private static string Cell(string shown, IntervalEstimate mean) =>
-        ExposureMetrics.IsCount(shown) ? ExposureFigures.WithInterval(mean.Value, mean.Low!.Value, mean.High!.Value)
-        : mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
-            ? new Digits(shown, [mean.Value]).CellWithInterval(mean with
-            {
-                Statistic = Statistic.Median,
-                Censoring = MetricCatalogue.Named(shown).IsOfWindow ? Bound.None : mean.Censoring,
-            })
-        : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
+    private string Cell(string shown, string set, string condition)
+    {
+        if (result.Find(shown, set, condition)?.Estimate is not { } mean) return "-";
+        if (result.IsCancelled(set, condition)) return OverrideText.NotTested;
+        if (mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(shown))
+            return mean.High == 0 ? DivergenceRows.Zero : Figure.Of(shown, mean).Compact;
+        Digits amounts = new(shown, [mean.Value]);
+        return Figure.Of(mean, amounts.Notation).WithInterval(amounts.IsOfWindow || mean.Censoring is Bound.None).Wide;
+    }
 
     private bool IsFlat(StudyArm[] line) => result.Conditions.All(condition =>
         !line.DistinctBy(arm => result.Find(metric, arm.Set, condition)?.Estimate?.Value).Skip(1).Any());

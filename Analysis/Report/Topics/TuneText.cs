@@ -13,26 +13,40 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
 
-    public Claims Of(bool isShort) => new(Topic.Study)
+    public Claims Of(bool isShort)
     {
-        Conclusion = Answer(),
-        Favoured = [.. new[] { tune.Overall.Set ?? Recommended, Stopgap }.OfType<string>()],
-        Details = [.. Details(), DecisionText.DefaultMetric(result)],
-        Minor =
-        [
-            .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
-            .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
-        ],
-        Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds(),
-            Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds)],
-        Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
-        Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort), .. tune.Chosen.SelectMany(Fragility)],
-        Notes =
-        [
-            .. tune.Chosen.SelectMany(Checks), "All values come from seeds that the search did not use.",
-            .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
-        ],
-    };
+        Claims claims = new(Topic.Study)
+        {
+            Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
+        };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+
+        claims = claims with
+        {
+            Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds(),
+                Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds)],
+            Drawbacks =
+                [.. DrawbackText.Lines(result, result.Drawbacks, isShort), .. tune.Chosen.SelectMany(Fragility)],
+            Notes =
+            [
+                .. tune.Chosen.SelectMany(Checks), "All values come from seeds that the search did not use.",
+                .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
+            ],
+        };
+        if (result.HasUntestedSet) return claims;
+
+        return claims with
+        {
+            Conclusion = Answer(),
+            Favoured = [.. new[] { tune.Overall.Set ?? Recommended, Stopgap }.OfType<string>()],
+            Details = [.. Details(), DecisionText.DefaultMetric(result)],
+            Minor =
+            [
+                .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
+                .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
+            ],
+        };
+    }
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
     private bool NamesFlagsOnly => !IsOfFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)

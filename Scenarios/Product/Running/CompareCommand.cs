@@ -138,7 +138,7 @@ public sealed class CompareCommand(
         JudgedStudy judged = on.Judged;
         HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
         ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
-        string state = OverrideText.Answer(outcome.Result) is not null ? "More seeds cannot decide."
+        string state = outcome.Result.HasUntestedSet ? "More seeds cannot decide."
             : outcome.Result.Unchanged.NoSetCanDiffer ? "No seed can make the sets differ."
             : judged.IsHopeless
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."

@@ -57,7 +57,7 @@ public sealed class ExposureTests
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
         Assert.That(answer.Table.Columns[0].Cells.Skip(1).Sum(cell => double.Parse(cell.Text.TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
-        Assert.That(answer.Text, Does.Contain($"{DivergenceTable.Percent(risk)}% (").And.Not.Contain("rejoin"));
+        Assert.That(answer.Text, Does.Contain($"{Notation.Rate.Text(risk)} (").And.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
         Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),

@@ -65,7 +65,7 @@ public sealed class RateMetricTests
         {
             double nodes = line.Average(run => run.Number("execution-nodes-diverged"));
             string first = output.Split('\n').First(text => text.Contains("nodes  ", StringComparison.Ordinal));
-            Assert.That(first, Does.Contain($" {ExposureFigures.Number(nodes)} ("));
+            Assert.That(first, Does.Contain($" {Notation.MeanCount.Text(nodes)} ("));
         }
 
         foreach (CsvRow row in CsvRow.Read(tiny.Derived, EstimatesCsv.File)
@@ -105,7 +105,7 @@ public sealed class RateMetricTests
         double rate = Sum(runs, "execution-rejoins-diverged") / Sum(runs, "execution-rejoins");
         Assert.That(Sum(runs, "execution-rejoins-censored"), Is.Positive.And.EqualTo(row.Number("censored")));
         Assert.That((row.Number("value"), row["qualifiers"]), Is.EqualTo((rate, "lower-bound")));
-        Assert.That(output, Does.Contain($"≥ {DivergenceTable.Percent(rate)}% ("));
+        Assert.That(output, Does.Contain($"≥ {Notation.Rate.Text(rate)} ("));
     }
 
     [Test, Long]
@@ -123,7 +123,7 @@ public sealed class RateMetricTests
         {
             Assert.That(output, Does.Contain($"{Percent("value")}% ({Percent("low")}-{Percent("high")})"));
 
-            string Percent(string heading) => DivergenceTable.Percent(row.Number(heading));
+            string Percent(string heading) => Notation.Rate.Number(row.Number(heading));
         }
 
         JsonElement result = tiny.Result();

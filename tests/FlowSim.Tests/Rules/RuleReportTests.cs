@@ -33,7 +33,7 @@ public sealed class RuleReportTests
             Assert.That(calls.Where(call => call.Unconstrained < SimDuration.Zero).Select(call => call.Target)
                 .Distinct(), Is.EqualTo([CruiseControlConfig.Default.MinViewDuration]));
             string said = "controller rule of anti-windup was clamped to the minimum view duration in "
-                + $"{DivergenceTable.Percent(calls.Average(call => call.Unconstrained < call.Target ? 1 : 0))}%";
+                + $"{Notation.Rate.Text(calls.Average(call => call.Unconstrained < call.Target ? 1 : 0))}";
             using Tiny whole = new(Outage), sharded = new(Outage);
             sharded.Run("--shard", "1/1");
             foreach ((int code, string output, string error) in new[] { whole.Run(), whole.Run(), sharded.Run() })

@@ -1,0 +1,158 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Which ends of an interval repeat the unit of their estimate.</summary>
+internal enum UnitAt : byte
+{
+    Neither,
+    Last,
+    Both,
+}
+
+/// <summary>A measured value with its unit, interval, bound and population, and each way in which answers print it.
+/// </summary>
+/// <param name="Value">In the metric's own unit, like the ends of the interval.</param>
+/// <param name="Notation">That of the value and of both ends.</param>
+internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bound.None)
+{
+    /// <summary>Whether it is a difference, which has a plus sign if positive.</summary>
+    public bool IsDifference { get; init; }
+
+    public bool HasSignedEnds { get; init; }
+
+    /// <summary>Whether halts hide so much that the value says nothing.</summary>
+    public bool IsUnknown { get; init; }
+
+    /// <summary>Whether it is a mean that could be taken for a median.</summary>
+    public bool IsMeanPerRun { get; init; }
+
+    /// <summary>Whether a cell has no room for a space after the sign of a bound.</summary>
+    public bool IsNarrow { get; init; }
+
+    /// <summary>If the value is the largest of several, the smallest of them; otherwise null.</summary>
+    private Figure? Smallest { get; init; }
+
+    private double? Low { get; init; }
+
+    private double? High { get; init; }
+
+    private double? Level { get; init; }
+
+    /// <summary>The value and its unit alone, for a table that marks bounds in its own way.</summary>
+    public string Amount => Notation.Number(Value, IsDifference) + Notation.Unit;
+
+    /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>. The heading must name a population.</summary>
+    public string Cell => IsUnknown ? "unknown" : (IsMeanPerRun ? "mean " : "") + Marked(Amount);
+
+    /// <summary>For instance <c>+0.39 s (0.31 to 0.43)</c>.</summary>
+    public string Wide => Cell + Parenthesized(Ends());
+
+    /// <summary>For instance <c>13 s (0-148)</c>, for values that cannot be negative.</summary>
+    public string Compact => Cell + Parenthesized(Ends(between: "-"));
+
+    /// <summary>For a sentence, such as <c>at least 6 min</c>. It holds for every member of the population.</summary>
+    public string Words
+    {
+        get
+        {
+            string amount = Notation.Text(Value) + (IsMeanPerRun ? " per run" : "");
+            return Bound switch
+            {
+                Bound.AtLeast when !IsUniform => $"{Smallest!.Amount} to {amount} or more",
+                Bound.AtLeast => $"at least {amount}",
+                Bound.AtMost => $"at most {amount}",
+                Bound.InPart => $"{amount} until the halt",
+                _ => Smallest is null ? amount : $"up to {amount}",
+            };
+        }
+    }
+
+    /// <summary>Whether all members of the population print alike.</summary>
+    public bool IsUniform => Smallest is null || Smallest.Amount.Equals(Amount, StringComparison.Ordinal);
+
+    public static Figure Of(Bounded value, Notation notation) => new(value.Value, notation, value.Bound);
+
+    public static Figure Of(IntervalEstimate estimate, Notation notation) =>
+        new(estimate.Value, notation, estimate.Censoring)
+        {
+            Low = estimate.Low,
+            High = estimate.High,
+            Level = estimate.Level,
+        };
+
+    /// <summary>A mean or share, with its 95% confidence interval.</summary>
+    public static Figure Of(Estimate mean, Notation notation) => Of(IntervalEstimate.OfShare(mean)!, notation);
+
+    /// <summary>An estimate of an upgrade study.</summary>
+    public static Figure Of(string metric, IntervalEstimate estimate) =>
+        Of(estimate, Notation.For(metric, estimate.Value));
+
+    /// <summary>A share of cases, nodes or runs; null without any.</summary>
+    public static Figure? Of(Frequency count) => count.Shown is not { } rate ? null
+        : Of(rate, Notation.Rate) with { Bound = count.Censored > 0 ? Bound.AtLeast : Bound.None };
+
+    /// <summary>The share of some cases that diverged; null without any.</summary>
+    public static Figure? Of(KindRate rate) => Of(rate.Diverged with { Censored = rate.Censored });
+
+    /// <summary>A length of time. If its end was not seen, it is a lower bound.</summary>
+    public static Figure Duration(Bounded seconds) => new(
+        seconds.Value, Notation.ForDuration(seconds.Value), seconds.Bound is Bound.None ? Bound.None : Bound.AtLeast);
+
+    /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
+    public static Figure Longest(IEnumerable<Bounded> seconds) => Largest(seconds.Select(Duration));
+
+    /// <summary>The largest of some figures, with all their populations. If any is censored, that one might be the
+    /// largest, so the result is a lower bound.</summary>
+    public static Figure Largest(IEnumerable<Figure> figures)
+    {
+        Figure[] all = [.. figures];
+        if (all is [var only]) return only;
+        return all.MaxBy(one => one.Value)! with
+        {
+            Bound = all.All(one => one.Bound is Bound.None) ? Bound.None : Bound.AtLeast,
+            Smallest = all.Select(one => one.Smallest ?? one).MinBy(one => one.Value),
+        };
+    }
+
+    /// <summary>The same figure, with its interval only if that is to be shown.</summary>
+    public Figure WithInterval(bool isShown) => isShown ? this : this with { Low = null, High = null };
+
+    /// <summary>A share as the number that it stands for.</summary>
+    public Figure Times(int total, Notation notation) =>
+        this with { Value = total * Value, Low = total * Low, High = total * High, Notation = notation };
+
+    /// <summary>Marks another spelling of the value, such as the counts of a share, with its bound.</summary>
+    public string Marked(string amount)
+    {
+        string sign = IsNarrow ? Bounded.Sign(Bound).TrimEnd() : Bounded.Sign(Bound);
+        return sign + amount + (Bound is Bound.InPart ? " until halt" : "");
+    }
+
+    /// <summary>For instance <c>90% CI 0.31 to 0.43</c>; null without an interval.</summary>
+    public string? Interval(UnitAt unit = UnitAt.Neither) =>
+        Ends(unit) is { } ends ? Invariant($"{100 * Level:0}% CI {ends}") : null;
+
+    /// <summary>The interval without its level; null without one.</summary>
+    public string? Ends(UnitAt unit = UnitAt.Neither, string between = " to ")
+    {
+        return (Low, High) switch
+        {
+            ({ } low, { } high) => End(low, UnitAt.Both) + between + End(high, UnitAt.Last),
+            ({ } low, null) => $"{End(low, UnitAt.Last)} or more",
+            (null, { } high) => $"{End(high, UnitAt.Last)} or less",
+            _ => null,
+        };
+
+        string End(double end, UnitAt from) =>
+            Notation.Number(end, HasSignedEnds) + (unit >= from ? Notation.Unit : "");
+    }
+
+    /// <summary>The <see cref="Words"/>, so that a sentence cannot quote a figure without its bound.</summary>
+    public override string ToString() => Words;
+
+    private static string Parenthesized(string? text) => text is null ? "" : $" ({text})";
+}

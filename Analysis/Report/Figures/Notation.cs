@@ -1,0 +1,114 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One unit, and how numbers are rounded in it. The unit never depends on the number that is printed.
+/// </summary>
+/// <param name="Unit">What follows a number in a cell, with its space.</param>
+/// <param name="Magnitude">Converts a value of 0 or more from its metric's unit, and rounds it.</param>
+internal sealed record Notation(string Unit, Func<double, string> Magnitude)
+{
+    /// <summary>Whole percent, with decimals within one point of 0 or 100.</summary>
+    public static readonly Notation Rate = new("%", share => Fixed(100 * share, RateDecimals(share)));
+
+    /// <summary>Percent, with two digits of the distance from 0 or 100.</summary>
+    public static readonly Notation FineRate = new("%", share => Fixed(100 * share, FineDecimals(share)));
+
+    /// <summary>Percent, with a decimal below 10.</summary>
+    public static readonly Notation Share =
+        new("%", share => share < 0.095 ? Invariant($"{100 * share:0.#}") : Invariant($"{100 * share:0}"));
+
+    public static readonly Notation WholePercent = new("%", share => Invariant($"{100 * share:0}"));
+
+    /// <summary>Percent, with two significant digits.</summary>
+    public static readonly Notation Risk = new("%", share =>
+        Invariant($"{double.Parse(Invariant($"{100 * share:E1}"), CultureInfo.InvariantCulture):0.######}"));
+
+    /// <summary>Percentage points, with a decimal below 1.</summary>
+    public static readonly Notation Points =
+        new(" pp", gap => gap < 0.01 ? Invariant($"{100 * gap:0.0;;0}") : Invariant($"{100 * gap:0}"));
+
+    /// <summary>A mean count, with two decimals below 1 and enough of them to tell it from 0.</summary>
+    public static readonly Notation MeanCount = new("", count => count switch
+    {
+        0 => "0",
+        < 0.0095 => Invariant($"{count:0.000#}"),
+        < 0.995 => Invariant($"{count:0.00}"),
+        _ => Invariant($"{count:0.0}"),
+    });
+
+    /// <summary>Minutes, as operators count downtime, with a decimal below ten.</summary>
+    public static readonly Notation Downtime =
+        new(" min", seconds => Invariant($"{Bounded.Printed(seconds / 60, seconds < 597 ? 1 : 0)}"));
+
+    private static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));
+
+    private static readonly Notation Minutes = new(" min", seconds =>
+        seconds < 600 ? Invariant($"{seconds / 60:0.#}") : Invariant($"{seconds / 60:0}"));
+
+    private static readonly Notation Hours = new(" h", seconds => Invariant($"{seconds / 3_600:0.#}"));
+
+    /// <summary>What follows a number in a sentence, which has no heading to name the unit.</summary>
+    public string UnitInWords { get => field ?? Unit; init; }
+
+    /// <summary>Seconds, minutes or hours, whichever suits a duration.</summary>
+    public static Notation ForDuration(double seconds) => seconds switch
+    {
+        < 120 => Seconds,
+        < 7_200 => Minutes,
+        _ => Hours,
+    };
+
+    /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>
+    public static Notation For(string metric, double value)
+    {
+        MetricDefinition known = MetricCatalogue.Named(metric);
+        if (!known.IsOfWindow)
+        {
+            Notation usual = new Digits(metric, [value]).Notation;
+            return usual with { Unit = usual.UnitInWords };
+        }
+
+        if (known.Unit is "share") return Rate;
+        if (known == WindowMetrics.Downtime) return Downtime;
+        if (known == WindowMetrics.FinalizationStall) return ForDuration(value);
+        if (known.Unit is "s") return WithDecimals(0, " s");
+        return ExposureMetrics.IsCount(metric) ? MeanCount : WithDecimals(1, "");
+    }
+
+    /// <param name="scale">The factor from the metric's unit to this one.</param>
+    public static Notation WithDecimals(int decimals, string unit, double scale = 1) =>
+        new(unit, value => Fixed(value * scale, decimals));
+
+    /// <summary>A value without its unit. One that rounds to 0 has no sign.</summary>
+    public string Number(double value, bool isSigned = false)
+    {
+        string digits = Magnitude(Math.Abs(value));
+        if (digits.AsSpan().IndexOfAnyExcept("0.") < 0) return digits;
+        if (value < 0) return $"-{digits}";
+        return isSigned ? $"+{digits}" : digits;
+    }
+
+    /// <summary>An exact value with its unit, for a sentence.</summary>
+    public string Text(double value) => Number(value) + UnitInWords;
+
+    private static string Fixed(double value, int decimals) =>
+        value.ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);
+
+    private static int RateDecimals(double share) => Math.Min(100 * share, 100 - 100 * share) switch
+    {
+        0 or >= 1 => 0,
+        >= 0.1 => 1,
+        >= 0.01 => 2,
+        _ => 3,
+    };
+
+    private static int FineDecimals(double share)
+    {
+        double distance = 100 * Math.Min(share, 1 - share);
+        return distance > 0 ? Math.Clamp(1 - (int)Math.Floor(Math.Log10(distance)), 0, 6) : 0;
+    }
+}

@@ -1,0 +1,39 @@
+namespace FlowSim.Tests.Answers;
+
+/// <summary>A figure keeps its unit, its bound and its population in print.</summary>
+public sealed class PrintedFigureTests
+{
+    [TestCase(12.9, 0.3, 148, "13 s (0-148)")]
+    [TestCase(0, 0, 192.8, "0 s (0-193)")]
+    [TestCase(193, 66, 9_000, "3.2 min (1.1-150)")]
+    [TestCase(9_000, 720, 86_400, "2.5 h (0.2-24)")]
+    public void An_interval_has_the_unit_of_its_estimate(double mean, double low, double high, string cell)
+    {
+        IntervalEstimate stall = new(mean, Statistic.Mean, 15) { Low = low, High = high };
+        Assert.That(Figure.Of(WindowMetrics.FinalizationStall.Name, stall).Compact, Is.EqualTo(cell));
+    }
+
+    [TestCase(new[] { 360.0 }, new double[0], "6 min")]
+    [TestCase(new[] { 89.0, 360 }, new double[0], "up to 6 min")]
+    [TestCase(new double[0], new[] { 359.0, 360 }, "at least 6 min")]
+    [TestCase(new double[0], new[] { 164.0, 89, 360, 162 }, "89 s to 6 min or more")]
+    [TestCase(new[] { 840.0 }, new[] { 86_400.0 }, "14 min to 24 h or more")]
+    [TestCase(new[] { 360.0 }, new[] { 89.0 }, "89 s to 6 min or more")]
+    public void The_length_of_several_stalls_holds_for_each(double[] ended, double[] censored, string words)
+    {
+        Bounded[] all =
+            [.. ended.Select(one => new Bounded(one)), .. censored.Select(one => new Bounded(one, Bound.AtLeast))];
+        Assert.That($"{Figure.Longest(all)}", Is.EqualTo(words));
+    }
+
+    [Test]
+    public void Pooled_sets_keep_their_shortest_stall() => Assert.That(
+        Figure.Largest([Figure.Longest([70, 600]), Figure.Duration(new Bounded(300, Bound.AtLeast))]).Words,
+        Is.EqualTo("70 s to 10 min or more"));
+
+    [TestCase(-0.0001, "0 pp")]
+    [TestCase(-0.004, "-0.4 pp")]
+    [TestCase(0.32, "+32 pp")]
+    public void A_difference_has_a_sign_unless_it_rounds_to_zero(double gap, string cell) =>
+        Assert.That(new Figure(gap, Notation.Points) { IsDifference = true }.Cell, Is.EqualTo(cell));
+}
