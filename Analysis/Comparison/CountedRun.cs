@@ -12,6 +12,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 {
     public bool HasDiverged => Cases.Any(one => one.DivergedInWindow);
 
+    /// <summary>Null without time compression.</summary>
+    public RunClock? Clock { get; private init; }
+
     /// <summary>Tells which of the cases are exposed starts.</summary>
     public ExposureRule Rule { get; private init; } = ExposureRule.Unknown;
 
@@ -41,6 +44,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {
+            Clock = RunClock.Of(run),
             Rule = rule,
             Exposed = [.. cases.Where(IsExposed).Where(one => !rule.EndsByItself || !IsRepeat(one.Case))],
             HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),

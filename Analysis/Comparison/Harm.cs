@@ -1,7 +1,5 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -17,10 +15,7 @@ internal sealed record Harm(
     /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
     /// <remarks>The metric <c>halted</c> also counts a planned pause that outlasts the observation window.</remarks>
     public static readonly Harm Halt = new("halt", "halts", "halts",
-        [RecoveryMetrics.Outages, ScriptedRecoveries.Count], run =>
-        EndsHalted(run) || Has(run, RecoveryMetrics.Outages) || Has(run, ScriptedRecoveries.Count)
-        || (run.Upgrade is not null && RunHalt.AtEnd(run) is not null)
-        || (Has(run, WindowMetrics.Halted) && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is not Bound.None));
+        [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
     public static readonly Harm IncorrectSeal = new("incorrect-seal", "seals an incorrect result", "incorrect seals",
         [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => RecordedHealth.Of(run).HasIncorrectSeal);
@@ -29,7 +24,7 @@ internal sealed record Harm(
         "called-off upgrades", [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
 
     public static readonly Harm CollectionOutage = new(CollectionWatch.Longest.Name, "has a collection outage",
-        "collection outages", [CollectionWatch.Longest], run => StallSymptoms.OfCollection(run).Any());
+        "collection outages", [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
 
     public static readonly Harm OffSchedule = new(ScheduleDrift.OffSchedule.Name, "is off schedule", "off schedule",
         [ScheduleDrift.OffSchedule], run => RecordedHealth.Of(run).Drift is not null);
@@ -41,7 +36,7 @@ internal sealed record Harm(
     public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
-    public static bool EndsHalted(Measurement run) => run.Halted is not null || run.UnsealedSince is not null;
+    public static bool EndsHalted(Measurement run) => RunStalls.Of(run).Any(RunStalls.CensorsMetrics);
 
     /// <summary>The runs that have this harm. A drift counts only if a set's other runs do not make it up.</summary>
     public IEnumerable<Measurement> In(IEnumerable<Measurement> runs) => this != OffSchedule ? runs.Where(IsIn)

@@ -14,8 +14,9 @@ internal static class LivenessValues
     {
         if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
-        Bounded longest = run.Health!.Stalls
-            .Where(stall => stall.Of is Progression.Finalization).Select(stall => RealLengths.Of(run, stall).Seconds)
+        Bounded longest = RunStalls.Of(run)
+            .Where(stall => stall is { Stage: Progression.Finalization, IsInHealth: true })
+            .Select(stall => stall.Length.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
             .DefaultIfEmpty((Bounded)0).MaxBy(length => length.Value);
         if (MayHideStalls(run)) longest = longest with { Bound = Bound.AtLeast };

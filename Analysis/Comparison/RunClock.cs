@@ -1,10 +1,10 @@
+using System.Runtime.CompilerServices;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Converts the times of one compressed run to real ones.</summary>
+/// <summary>Converts the times of one compressed run to real ones. No other type converts a timestamp.</summary>
 /// <remarks>
 /// Operators' schedules are compressed evenly, so most times are multiplied by the factor. The protocol is not: a stall
 /// takes its real length, and the blocks around an upgrade height may run in real time. After such a period the clock
@@ -12,6 +12,11 @@ namespace FlowSim.Analysis.Comparison;
 /// </remarks>
 internal sealed class RunClock
 {
+    /// <summary>A time within this many seconds of the schedule is on it, apart from rounding.</summary>
+    private const double Rounding = 1e-4;
+
+    private static readonly ConditionalWeakTable<Measurement, RunClock> Clocks = [];
+
     private readonly List<Knot> knots = [default];
 
     /// <param name="periods">The periods that do not scale with the factor, each with its real seconds.</param>
@@ -49,10 +54,28 @@ internal sealed class RunClock
     public IReadOnlyList<Knot> Knots => knots;
 
     /// <summary>A run's clock; null without time compression.</summary>
-    /// <param name="course">Null if it is not known.</param>
-    public static RunClock? Of(Measurement run, RunSpec? spec, RunCourse? course)
+    public static RunClock? Of(Measurement run) => run.Clock is null ? null : Clocks.GetValue(run, OfCompressed);
+
+    /// <summary>The real time of an event in a run.</summary>
+    public static SimTime RealTime(Measurement run, SimTime simulated) => Of(run)?.Real(simulated) ?? simulated;
+
+    /// <summary>The real time of something that is planned for all runs, such as the divergence window.</summary>
+    public static SimTime OnSchedule(SimTime simulated, int factor) =>
+        SimTime.Zero + (simulated - SimTime.Zero).Times(factor);
+
+    /// <summary>The real seconds since the start of the run.</summary>
+    public double Real(double simulated) => Between(knots, simulated);
+
+    public SimTime Real(SimTime simulated)
     {
-        if (run.Clock is not { Factor: var factor }) return null;
+        SimTime scheduled = OnSchedule(simulated, Factor);
+        double seconds = Real(simulated.TotalSeconds);
+        if (Math.Abs(seconds - scheduled.TotalSeconds) < Rounding) return scheduled;
+        return new SimTime((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond));
+    }
+
+    private static RunClock OfCompressed(Measurement run)
+    {
         List<(Outage, double)> periods = [];
         foreach (Disruption one in run.Disruptions ?? [])
         {
@@ -67,20 +90,13 @@ internal sealed class RunClock
             periods.Add(InRealTime(until, until + Layer.Tolerance));
         }
 
-        if (spec?.Upgrade?.RealTime is not { Boundary.Value: var height } around || course is null)
-            return new RunClock(factor, periods);
-        periods.Add(InRealTime(Reached(height - Math.Min(height, around.Before)), Reached(height + around.After)));
-        return new RunClock(factor, periods, Reached(height));
-
-        SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)
-            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(course.EndedAt);
+        RealTimeBlocks? blocks = run.Health?.RealTimeBlocks ?? run.Clock!.RealTimeBlocks;
+        if (blocks is not null) periods.Add(InRealTime(blocks.From, blocks.Until));
+        return new RunClock(run.Clock!.Factor, periods, blocks?.Activation);
 
         static (Outage, double) InRealTime(SimTime from, SimTime until) =>
             (new Outage(from, until), (until - from).TotalSeconds);
     }
-
-    /// <summary>The real seconds since the start of the run.</summary>
-    public double Real(double simulated) => Between(knots, simulated);
 
     private static double Between(IReadOnlyList<Knot> points, double at)
     {

@@ -39,11 +39,8 @@ public enum HaltKind : byte
 /// </summary>
 public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {
-    /// <summary>
-    /// The shortest stall that counts as a halt: half of <c>DivergenceWindow.FollowUp</c>. Shorter stalls are common
-    /// after a few timeouts.
-    /// </summary>
-    private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
+    /// <summary>Its entry in the run's list of stalls; null unless it was found in a run.</summary>
+    internal RunStall? Stall { get; private init; }
 
     /// <summary>
     /// Whether the network was already halted when the observation window closed, or the halt left the window's last
@@ -63,34 +60,26 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// <summary>The messages that nodes dropped in a run because they could not decode the format.</summary>
     public static long UnreadableIn(Measurement run) => (long)(run[UnreadableMessage.Kind.Name] ?? 0);
 
-    internal static RunHalt? Of(Measurement run, DivergenceWindow window) => InWindow(run, window) is { } halt
-        ? halt with { UnreadableMessages = halt.Kind is HaltKind.ExecutionFork ? 0 : UnreadableIn(run) }
-        : null;
+    /// <summary>Two halts are equal if their public values are, whichever copy of a run they were found in.</summary>
+    public bool Equals(RunHalt? other) => other is not null && (Seed, Kind, Since, IsInWindow, UnreadableMessages)
+        == (other.Seed, other.Kind, other.Since, other.IsInWindow, other.UnreadableMessages);
 
-    private static RunHalt? InWindow(Measurement run, DivergenceWindow window)
+    public override int GetHashCode() => (Seed, Kind, Since).GetHashCode();
+
+    /// <summary>The stall that the metric <c>halted</c> counts, or else a halt after the window; null for neither.
+    /// </summary>
+    internal static RunHalt? Of(Measurement run, DivergenceWindow window)
     {
-        UpgradeCourse course = run.Upgrade!;
-        RunHalt? atEnd = AtEnd(run);
-        if (run[RecoveryMetrics.Outages.Name] is > 0 and { } outages)
-        {
-            // The run record has only the outages' count and total length. To find when they began, take the sealing
-            // stalls whose length is closest to the mean outage.
-            double mean = run[RecoveryMetrics.OutageTime.Name]!.Value / outages;
-            SimTime began = course.Layers.Single(layer => layer.Name is "sealing").Standstills
-                .OrderBy(stall => Math.Abs(((stall.Until ?? course.End) - stall.From).TotalSeconds - mean))
-                .Take((int)outages).Min(stall => stall.From);
-            return (atEnd ?? new RunHalt(run.Key.Seed, HaltKind.Recovered, began)) with
-            {
-                IsInWindow = began <= window.ObservedUntil,
-            };
-        }
+        RunStall? halt = RunStalls.HaltOf(run);
+        RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
+        if (halt is not null && run[RecoveryMetrics.Outages.Name] > 0)
+            return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
-        SimTime? atClose = window.LastHeight is { } last && run.Divergence!.Heights is { } heights
-            ? heights.Sealed < last ? atEnd?.Since ?? HaltedSince(course, course.End) : null
-            : course.End < window.Until ? atEnd?.Since : HaltedSince(course, window.Until);
-        if (atClose is not { } since) return atEnd;
-        HaltKind kind = HaltedSince(course, course.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
-        return (atEnd ?? new RunHalt(run.Key.Seed, kind, since)) with { IsInWindow = true };
+        RunStall? atClose = AtClose(run, window, atEnd);
+        if (atEnd is not null) return Of(atEnd, KindAtEnd(atEnd), isInWindow: atClose is not null);
+        if (atClose is null) return null;
+        HaltKind kind = OngoingAt(run, run.Upgrade!.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
+        return Of(halt ?? atClose, kind, isInWindow: true);
     }
 
     /// <summary>
@@ -98,32 +87,67 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// hides whether nodes would have diverged.
     /// </summary>
     internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
-        StalledSince(course, at, "finality", "execution");
+        Standstills(course, "finality", at).Concat(Standstills(course, "execution", at)).Min(one => (SimTime?)one.From);
 
-    private static SimTime? HaltedSince(UpgradeCourse course, SimTime at) =>
-        CutSince(course, at) ?? StalledSince(course, at, "sealing");
-
-    /// <summary>The halt at the end of a run; null for none.</summary>
-    /// <remarks>
-    /// <see cref="Measurement.Halted"/> alone would miss a late stall during a rollout, as it gives the network time to
-    /// resume after each planned restart.
-    /// </remarks>
-    internal static RunHalt? AtEnd(Measurement run)
+    /// <summary>What a halt stopped, and whether that may resume.</summary>
+    internal static HaltKind KindOf(RunStall halt)
     {
-        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)
-            return run.UnsealedSince is { } unsealed ? new RunHalt(run.Key.Seed, HaltKind.Sealing, unsealed) : null;
-        bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
-            && found.AtSeconds + Layer.Tolerance.TotalSeconds >= since.TotalSeconds));
-        return new RunHalt(run.Key.Seed, hasFork ? HaltKind.ExecutionFork
-            : run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow
-            : run.Halted is { Timeout: null } ? HaltKind.Finalization
-            : HaltKind.FinalizationMayResume, since);
+        if (!halt.IsOpen) return HaltKind.Resumed;
+        if (halt.Stage is Progression.Sealing) return HaltKind.Sealing;
+        return halt.Run.Halted is { Timeout: null } ? HaltKind.Finalization : HaltKind.FinalizationMayResume;
     }
 
-    private static SimTime? StalledSince(UpgradeCourse course, SimTime at, params string[] layers) =>
-        course.Layers.Where(layer => layers.Contains(layer.Name, StringComparer.Ordinal))
-            .SelectMany(layer => layer.Standstills).Where(stall => stall.From + Shortest < at && !(stall.Until <= at))
-            .Min(stall => (SimTime?)stall.From);
+    private static RunHalt Of(RunStall stall, HaltKind kind, bool isInWindow) =>
+        new(stall.Run.Key.Seed, kind, stall.Simulated.From!.Value)
+        {
+            Stall = stall,
+            IsInWindow = isInWindow,
+            UnreadableMessages = kind is HaltKind.ExecutionFork ? 0 : UnreadableIn(stall.Run),
+        };
+
+    /// <summary>In a run with an upgrade, two causes of a halt of finalization are kinds of their own.</summary>
+    private static HaltKind KindAtEnd(RunStall halt)
+    {
+        if (halt.Stage is not Progression.Finalization) return KindOf(halt);
+        double earliest = halt.Simulated.From!.Value.TotalSeconds - Layer.Tolerance.TotalSeconds;
+        bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
+            .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliest);
+        if (hasFork) return HaltKind.ExecutionFork;
+        return halt.Run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow : KindOf(halt);
+    }
+
+    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.Of(run).Any(one =>
+        one is { Stage: Progression.Sealing, Ending: not StallEnding.Resumed }
+        && one.Simulated.From <= window.ObservedUntil);
+
+    /// <summary>The stall that was ongoing when the window closed, or that left its last block unsealed.</summary>
+    private static RunStall? AtClose(Measurement run, DivergenceWindow window, RunStall? atEnd)
+    {
+        SimTime end = run.Upgrade!.End;
+        if (window.LastHeight is not { } last || run.Divergence!.Heights is not { } heights)
+            return end < window.Until ? atEnd : OngoingAt(run, window.Until);
+        if (heights.Sealed >= last) return null;
+        return atEnd ?? OngoingAt(run, end);
+    }
+
+    /// <summary>The stall that is old enough to count at a time. It also counts if fewer than two nodes have executed
+    /// for that long, which stops sealing a little later.</summary>
+    private static RunStall? OngoingAt(Measurement run, SimTime at)
+    {
+        RunStall[] ongoing = [.. RunStalls.Of(run).Where(one => one.CanHalt && Lasts(one.Simulated.During, at, default))
+            .OrderBy(one => one.Stage)];
+        if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
+        if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
+        return ongoing.FirstOrDefault() ?? RecordedStalls.Entry(run, Progression.Execution, unexecuted);
+    }
+
+    private static Outage[] Standstills(UpgradeCourse course, string layer, SimTime at) =>
+        [.. course.Layers.Where(one => one.Name.Equals(layer, StringComparison.Ordinal))
+            .SelectMany(one => one.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
+
+    /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>
+    private static bool Lasts(Outage? stall, SimTime at, SimDuration age) =>
+        stall is { } during && during.From + age < at && !(during.Until <= at);
 }
 
 /// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>

@@ -47,7 +47,8 @@ internal static class Symptoms
 
     /// <summary>The real seconds of a planned pause that is no symptom, but lasts over a minute; null for none.
     /// </summary>
-    public static double? PlannedPause(Measurement run) => StallSymptoms.PlannedPause(run);
+    public static double? PlannedPause(Measurement run) =>
+        RunStalls.Of(run).Where(one => one.IsPlannedPause).Max(one => (double?)one.Length.Seconds.Value);
 
     /// <summary>The code of the finding that reports a kind of symptom.</summary>
     public static string CodeOf(SymptomKind kind) => kind switch
@@ -119,9 +120,9 @@ internal static class Symptoms
         if (run.ForkedSince is not null) found.Add(new RunSymptom(SymptomKind.Fork, run));
         if (health.HasIncorrectSeal)
             found.Add(new RunSymptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
-        if (Harm.Halt.IsIn(run)) found.Add(StallSymptoms.HaltOf(run));
-        found.AddRange(StallSymptoms.Of(run).GroupBy(one => one.Stall.Of)
-            .Select(stage => stage.MaxBy(one => (one.Follows is null, one.Length.Seconds.Value))!.Symptom)
+        if (Harm.Halt.IsIn(run)) found.Add(Halt(run));
+        found.AddRange(RunStalls.Outages(run).GroupBy(one => one.Stage)
+            .Select(stage => Stalled(stage.MaxBy(one => (one.Follows is null, one.Length.Seconds.Value))!))
             .OrderBy(one => one.Kind));
         if (health.Fallback is { } seconds)
         {
@@ -138,6 +139,27 @@ internal static class Symptoms
         if (health.Behind.Count > 0) found.Add(Behind(run, health, found));
         if (OffSchedule(run, health, found, countsDrift) is { } late) found.Add(late);
         return found;
+    }
+
+    private static RunSymptom Stalled(RunStall stall) => new(stall.Kind, stall.Run, stall.Length.Seconds)
+    {
+        Cause = stall.Cause,
+        IsConsequence = stall.Follows is not null,
+        IsUnderstated = stall.Length.IsUnderstated,
+    };
+
+    private static RunSymptom Halt(Measurement run)
+    {
+        if (RunStalls.HaltOf(run) is not { } halt) return new RunSymptom(SymptomKind.Halt, run);
+        // An older record may lack the end of its run.
+        bool hasLength = halt.Simulated.Length > SimDuration.Zero;
+        return new RunSymptom(SymptomKind.Halt, run, hasLength ? halt.Length.Seconds : (Bounded?)null)
+        {
+            Halted = halt.Stage,
+            Cause = halt.Cause,
+            // A halt that outlasts the run is no shorter for compression.
+            IsUnderstated = !halt.IsOpen && halt.Length.IsUnderstated,
+        };
     }
 
     private static bool IsStall(RunSymptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall

@@ -35,6 +35,9 @@ public sealed record TimeCompression(int Factor)
     /// </summary>
     internal bool ShortensLateness { get; init; }
 
+    /// <summary>The real median downtime, if only downtimes were shortened; null if it is not declared.</summary>
+    internal SimDuration? RealDowntime { get; init; }
+
     /// <summary>Whether the factor exceeds the study's limit for compression, so that any rate may be biased.</summary>
     public bool ExceedsRule { get; init; }
 
@@ -44,8 +47,8 @@ public sealed record TimeCompression(int Factor)
     /// <summary>The parts of the result that reports show as simulated, and mark as possibly biased.</summary>
     public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
 
-    /// <summary>The real time that a simulated one stands for.</summary>
-    public SimTime RealTime(SimTime simulated) => SimTime.Zero + (simulated - SimTime.Zero).Times(Factor);
+    /// <summary>The real time that a simulated one stands for on the operators' schedule.</summary>
+    public SimTime RealTime(SimTime simulated) => RunClock.OnSchedule(simulated, Factor);
 
     /// <summary>Converts every point in time in a result from simulated to real time.</summary>
     public DivergenceResult InRealTime(DivergenceResult result) => result with
@@ -58,48 +61,27 @@ public sealed record TimeCompression(int Factor)
             Until = Rounded(RealTime(result.Window.Until)),
             Factor = Factor,
         },
-        Arms =
-        [
-            .. result.Arms.Select(arm => arm with
-            {
-                Cases = [.. arm.Cases.Select(InRealTime)],
-                Halts = [.. arm.Halts.Select(halt => halt with { Since = RealTime(halt.Since) })],
-                EndedEarlyAt = RealTime(arm.EndedEarlyAt),
-                Stalls = Withheld.Contains(TimedFigure.Stalls) ? [] : arm.Stalls,
-            }),
-        ],
+        Arms = [.. result.Arms.Select(InRealTime)],
     };
 
     /// <summary>Rounds to milliseconds, to remove the rounding error from dividing a real time by the factor.</summary>
     private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
         (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 
-    /// <summary>
-    /// Converts a divergence case to real time. The detection delay is not scaled, as protocol time is never
-    /// compressed.
-    /// </summary>
-    private WindowedCase InRealTime(WindowedCase one) => one with
+    /// <summary>Converts the events of each run by its own clock.</summary>
+    private DivergenceArm InRealTime(DivergenceArm arm)
     {
-        Simulated = one,
-        RunEnd = RealTime(one.RunEnd),
-        Case = one.Case with
+        ILookup<ulong, RunClock?> clocks = arm.Counted.ToLookup(run => run.Key.Seed, run => run.Clock);
+        return arm with
         {
-            BeganAt = RealTime(one.Case.BeganAt),
-            ObservedAt = RealTime(one.Case.ObservedAt),
-            EndedAt = RealTime(one.Case.EndedAt),
-            Exposure = one.Case.Exposure is { } exposure
-                ? exposure with { From = RealTime(exposure.From), Until = RealTime(exposure.Until) }
-                : null,
-            Idle = one.Case.Idle is { } idle ? idle with { From = RealTime(idle.From), Until = RealTime(idle.Until) }
-                : null,
-            Divergence = one.Case.Divergence is not { } divergence ? null : divergence with
-            {
-                At = RealTime(divergence.At),
-                DetectedAt = RealTime(divergence.At) + (divergence.DetectedAt - divergence.At),
-                RepairedAt = RealTime(divergence.RepairedAt),
-            },
-        },
-    };
+            Cases = [.. arm.Cases.Select(one => one.InRealTime(ClockOf(one.Run.Seed)))],
+            Halts = [.. arm.Halts.Select(halt => halt with { Since = ClockOf(halt.Seed).Real(halt.Since) })],
+            EndedEarlyAt = RealTime(arm.EndedEarlyAt),
+            Stalls = Withheld.Contains(TimedFigure.Stalls) ? [] : arm.Stalls,
+        };
+
+        RunClock ClockOf(ulong seed) => clocks[seed].FirstOrDefault() ?? new RunClock(Factor, []);
+    }
 
     private SimTime? RealTime(SimTime? simulated) => simulated is { } time ? RealTime(time) : null;
 }

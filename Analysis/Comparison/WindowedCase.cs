@@ -66,6 +66,31 @@ public sealed record WindowedCase(
     /// <summary>Whether the node was due to start, but the run ended first.</summary>
     internal bool IsPending => IsUnfinished && Case.BeganAt >= RunEnd;
 
+    /// <summary>The case in real time. The detection delay stays, as protocol time is never compressed.</summary>
+    internal WindowedCase InRealTime(RunClock clock)
+    {
+        DivergenceCase real = Case with
+        {
+            BeganAt = clock.Real(Case.BeganAt),
+            ObservedAt = Time(Case.ObservedAt),
+            EndedAt = Time(Case.EndedAt),
+            Exposure = Period(Case.Exposure),
+            Idle = Period(Case.Idle),
+            Divergence = Case.Divergence is not { } divergence ? null : divergence with
+            {
+                At = clock.Real(divergence.At),
+                DetectedAt = clock.Real(divergence.At) + (divergence.DetectedAt - divergence.At),
+                RepairedAt = Time(divergence.RepairedAt),
+            },
+        };
+        return this with { Simulated = this, RunEnd = clock.Real(RunEnd), Case = real };
+
+        SimTime? Time(SimTime? simulated) => simulated is { } at ? clock.Real(at) : null;
+
+        Outage? Period(Outage? simulated) =>
+            simulated is { } during ? new Outage(clock.Real(during.From), Time(during.Until)) : null;
+    }
+
     /// <summary>Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an
     /// outcome, except for a node that was offline then.</summary>
     /// <param name="plan">Null if it is unknown.</param>

@@ -159,10 +159,4 @@ internal sealed record Disruption(Progression Of, Outage During, ulong View, Obs
 
     /// <summary>Whether operators diagnosed an outage during it, which a planned pause does not need.</summary>
     public bool WasDiagnosed { get; init; }
-
-    /// <summary>The stall behind a halted run's halt; null if the record has none.</summary>
-    public static Disruption? BehindHalt(Measurement run) => run.Disruptions?.Where(one => one.IsStall).MaxBy(one => (
-        one.During.Until is null
-            && (one.Of is Progression.Finalization ? run.Halted?.Since : run.UnsealedSince) is not null,
-        one.WasDiagnosed, one.During.Until is null && one.Held >= EndedOutages.Shortest, one.Held));
 }

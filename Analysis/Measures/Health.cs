@@ -22,6 +22,13 @@ internal sealed record Health
     /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
+    /// <summary>The stalls of sealing in which operators made a repair. Records of releases before 0.7.0 have none.
+    /// </summary>
+    public IReadOnlyList<Outage> Repairs { get; init; } = [];
+
+    /// <summary>Null without such blocks, and in records of releases before 0.7.0.</summary>
+    public RealTimeBlocks? RealTimeBlocks { get; init; }
+
     /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
     public IReadOnlyList<OperatorWait> Waits { get; init; } = [];
 
@@ -120,6 +127,9 @@ internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWit
 /// <param name="SwapDelay">That of swap delays.</param>
 internal sealed record RealClock(int Factor, Bounded Downtime, Bounded SwapDelay)
 {
+    /// <summary>What the course of an older record has in place of <see cref="Health.RealTimeBlocks"/>.</summary>
+    public RealTimeBlocks? RealTimeBlocks { get; init; }
+
     public Bounded Of(WaitKind kind) => kind switch
     {
         WaitKind.Downtime => Downtime,

@@ -84,7 +84,8 @@ internal sealed class HealthObserver : IMeter
     }
 
     /// <summary>Adds the health to the finished run's other measurements.</summary>
-    public Measurement Added(Measurement run, SimTime end, RunResult? result)
+    /// <param name="repairs">The stalls of sealing in which operators made a repair.</param>
+    public Measurement Added(Measurement run, SimTime end, RunResult? result, Outage[] repairs)
     {
         Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
         OperatorWait[] waits =
@@ -102,6 +103,8 @@ internal sealed class HealthObserver : IMeter
             {
                 End = end,
                 Stalls = kept,
+                Repairs = repairs,
+                RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
                 UnsealedShare = pipeline?.Transactions.UnsealedShare,
                 Stuck = stuck,

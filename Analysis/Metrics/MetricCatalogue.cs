@@ -154,7 +154,12 @@ public sealed class RunObserver : IProbe
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
-        return health.Added(run, end, result);
+        Outage[] repairs =
+        [
+            .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
+            .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.Repairs(end)),
+        ];
+        return health.Added(run, end, result, repairs);
     }
 }
 

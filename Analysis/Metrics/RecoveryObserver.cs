@@ -57,9 +57,13 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
         }
     }
 
+    /// <summary>The stalls of sealing that needed the runbook.</summary>
+    public Outage[] Repairs(SimTime end) =>
+        [.. sealing.Standstills(end).Where(stall => NeededSteps(stall) && !EndedWithFault(stall))];
+
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        Outage[] outages = [.. sealing.Standstills(end).Where(stall => NeededSteps(stall) && !EndedWithFault(stall))];
+        Outage[] outages = Repairs(end);
         sheet.Put(RecoveryMetrics.Outages, outages.Length);
         sheet.Put(OutageTime, Outage.Total(outages, end));
         sheet.Put(RepairedNodes, repaired.Count);

@@ -29,6 +29,9 @@ internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
             sealing.Reach(payload.LastSeal.Height, entry.At);
     }
 
-    public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, sealing.Standstills(end)
-        .Count(stall => repairs.Exists(at => stall.From + alert <= at && !(stall.Until <= at))));
+    /// <summary>The stalls of sealing that the metric counts.</summary>
+    public Outage[] Repairs(SimTime end) => [.. sealing.Standstills(end)
+        .Where(stall => repairs.Exists(at => stall.From + alert <= at && !(stall.Until <= at)))];
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, Repairs(end).Length);
 }

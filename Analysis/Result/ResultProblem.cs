@@ -88,7 +88,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The problem's effect on the exit code. A halt that the scenario allows has none.</summary>
     public ResultStatus Status { get; init; }
 
-    /// <summary>The earliest onset over the affected runs, in simulated time.</summary>
+    /// <summary>The earliest onset over the affected runs, in real time.</summary>
     public double? FirstSeconds { get; init; }
 
     /// <summary>The latest onset over the affected runs.</summary>

@@ -14,10 +14,29 @@ namespace FlowSim.Analysis.Result;
 internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IReadOnlyList<SymptomResult> Symptoms,
     IReadOnlyList<Indicator> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
 {
+    /// <summary>The stalls of each run. Of many short ones, it has only those whose cause the record kept.</summary>
+    public IReadOnlyList<StallResult> Stalls { get; private init; } = [];
+
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
         [.. sample.Symptoms.Select(SymptomResult.Of)],
         [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
-        sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff));
+        sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
+    {
+        Stalls = [.. sample.Runs.SelectMany(RunStalls.Of)
+            .Where(one => one.IsHalt || one.IsInHealth || one.Cause is not null).Select(StallResult.Of)],
+    };
+}
+
+/// <summary>An entry of a run's list of stalls. Times are real.</summary>
+internal sealed record StallResult(ulong Seed, Progression Stage, double? StartSeconds, double Seconds, Bound Bound,
+    string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
+{
+    public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,
+        stall.Length.Seconds.Value, stall.Length.Seconds.Bound, NameOf(stall.Cause), stall.Ending, stall.IsHalt,
+        stall.IsSymptom);
+
+    public static string? NameOf(Obstacle? cause) =>
+        cause is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(cause.Cause.ToString());
 }
 
 /// <summary>A symptom of some runs. Its size, cause and nodes are those of the example, the worst run.</summary>
@@ -29,8 +48,7 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
     {
         RunSymptom worst = symptom.Worst;
         return new SymptomResult(symptom.Kind, Symptoms.CodeOf(symptom.Kind), symptom.Each.Count, worst.Size?.Value,
-            worst.Size?.Bound ?? Bound.None,
-            worst.Cause is { Cause: var cause } ? JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString()) : null,
+            worst.Size?.Bound ?? Bound.None, StallResult.NameOf(worst.Cause),
             worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
     }
 }

@@ -92,9 +92,10 @@ internal static class AffectedRuns
 
     private static IEnumerable<(RunKey Run, Obstacle Obstacle)> Obstacles(string code, Occurrence one)
     {
-        SymptomKind kind = code is Fallback ? SymptomKind.EpochFallback : SymptomKind.Halt;
-        Func<Measurement, Obstacle?>? causeIn = code is not Fallback && !Is(code, Harm.Halt) ? one.CauseIn
-            : run => Symptoms.Of(run).FirstOrDefault(symptom => symptom.Kind == kind)?.Cause;
+        Func<Measurement, Obstacle?>? causeIn = one.CauseIn;
+        if (Is(code, Harm.Halt)) causeIn ??= run => RunStalls.HaltOf(run)?.Cause;
+        if (code is Fallback)
+            causeIn = run => Symptoms.Of(run).FirstOrDefault(found => found.Kind is SymptomKind.EpochFallback)?.Cause;
         return
             from run in causeIn is null ? [] : one.Runs
             where run.Disruptions is not null

@@ -78,15 +78,15 @@ internal static class HaltFindings
     /// explains it.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
-        from same in sample.Runs.SelectMany(StallSymptoms.Of)
-            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stall.Of: not Progression.Collection })
-            .GroupBy(one => (one.Stall.IsOpen, one.Stall.Of)).OrderBy(same => same.Key)
-        select OfStalls(sample, same, NameOf(same.Key.Of) + (same.Key.IsOpen ? Open : ""));
+        from same in sample.Runs.SelectMany(RunStalls.Outages)
+            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stage: not Progression.Collection })
+            .GroupBy(one => (one.IsOpen, one.Stage)).OrderBy(same => same.Key)
+        select OfStalls(sample, same, NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : ""));
 
     /// <summary>The occurrence of some stalls, with the longest in real seconds as its value.</summary>
-    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<JudgedStall> stalls, string cause)
+    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause)
     {
-        Dictionary<RunKey, JudgedStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
+        Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
             .DistinctBy(one => one.Run.Key).ToDictionary(one => one.Run.Key);
         Bounded longest = runs.Values.Select(one => one.Length.Seconds).MaxBy(seconds => seconds.Value);
         return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
@@ -125,11 +125,12 @@ internal static class HaltFindings
     {
         HaltKind kind = halts[0].Kind;
         int late = halts.Count(halt => !halt.IsInWindow);
-        HashSet<ulong> seeds = [.. halts.Select(halt => halt.Seed)];
+        ILookup<ulong, RunStall?> stalls = halts.ToLookup(halt => halt.Seed, halt => halt.Stall);
         bool hasCauses = result.Samples.Any(sample => sample.Runs is [{ Disruptions: not null }, ..]);
         return place with
         {
-            IsIn = run => seeds.Contains(run.Key.Seed),
+            IsIn = run => stalls.Contains(run.Key.Seed),
+            CauseIn = run => stalls[run.Key.Seed].First()?.Cause,
             Evidence = place.Evidence with
             {
                 Runs = halts.Length,
@@ -145,9 +146,21 @@ internal static class HaltFindings
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
                     : kind is HaltKind.Recovered ? RecoveryText.Outages(recovery)
                     : null,
+                EndedByItself(halts),
                 late > 0 ? UpgradeFindings.Late(late) : null,
                 Unreadable(halts.Sum(halt => halt.UnreadableMessages))),
         };
+    }
+
+    /// <summary>The length of the stalls that count only because the window closed; null for none.</summary>
+    private static string? EndedByItself(RunHalt[] halts)
+    {
+        Bounded[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()
+            .Where(stall => stall.Ending is StallEnding.Resumed).Select(stall => stall.Length.Seconds)];
+        if (lengths is []) return null;
+        Bounded longest = lengths.MaxBy(length => length.Value);
+        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after "
+            + (longest.Bound is Bound.None ? "" : "at least ") + Length(longest.Value);
     }
 
     private static string? Unreadable(long? messages) => messages > 0
@@ -163,13 +176,11 @@ internal static class HaltFindings
         _ => null,
     };
 
-    private static HaltKind? KindOf(Measurement run) => run switch
+    private static HaltKind? KindOf(Measurement run)
     {
-        { ForkedSince: not null } => null,
-        { Halted: { } halt } => halt.Timeout is null ? HaltKind.Finalization : HaltKind.FinalizationMayResume,
-        { UnsealedSince: not null } => HaltKind.Sealing,
-        _ => Harm.Halt.IsIn(run) ? HaltKind.Resumed : null,
-    };
+        if (run.ForkedSince is not null || !RunStalls.HasHalt(run)) return null;
+        return RunStalls.HaltOf(run) is { } halt ? RunHalt.KindOf(halt) : HaltKind.Resumed;
+    }
 
     private static string LeadOf(string cause) =>
         Enum.GetValues<HaltKind>().First(kind => NameOf(kind).Equals(cause, StringComparison.Ordinal)) switch

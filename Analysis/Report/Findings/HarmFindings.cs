@@ -13,12 +13,11 @@ internal static class HarmFindings
 
     public static IEnumerable<Occurrence> CollectionOutages(ScenarioResult result) =>
         from sample in result.Samples
-        let stalls = sample.Runs.SelectMany(StallSymptoms.OfCollection).ToArray()
+        let stalls = sample.Runs.SelectMany(RunStalls.CollectionOutages).ToArray()
         where stalls.Length > 0
-        let isOpen = stalls.Any(stall => stall.Stall.IsOpen)
+        let isOpen = stalls.Any(stall => stall.IsOpen)
         let one = HaltFindings.OfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed")
-        let starts = stalls.GroupBy(stall => stall.Run.Key).Select(run => run.Min(stall =>
-            (stall.Stall.From?.TotalSeconds ?? stall.Run[CollectionWatch.Start.Name]) * (stall.Run.Clock?.Factor ?? 1)))
+        let starts = stalls.GroupBy(stall => stall.Run.Key).Select(run => run.Min(stall => stall.Start?.TotalSeconds))
         select one with
         {
             Evidence = one.Evidence with

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.ProtocolState;
@@ -24,9 +25,6 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     /// <summary>The most divergences listed per arm, role and kind; divergence-cases.csv lists all.</summary>
     private const int MostOfKind = 200;
 
-    /// <summary>Real seconds per simulated second.</summary>
-    public int Factor { get; private init; }
-
     /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
     public bool WithholdsStalls { get; private init; }
 
@@ -34,17 +32,16 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
         result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
         [
             .. from arm in result.Arms
-               let kinds = arm.Cases.Select(one => one.Simulated ?? one).Where(one => one.DivergedInWindow)
+               let kinds = arm.Cases.Where(one => one.DivergedInWindow)
                    .GroupBy(one => (one.Case.Role, one.Case.Kind)).ToArray()
                select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MostOfKind),
                [
                    .. kinds.SelectMany(kind => kind.Take(MostOfKind))
                        .OrderBy(one => (one.Run.Seed, one.Case.Divergence!.At))
-                       .Select(one => new ListedCase(one.Run.Seed, one.IsCounted, DrawnDivergence.Of(one.Case))),
+                       .Select(ListedCase.Of),
                ]),
         ])
     {
-        Factor = result.Window.Factor,
         WithholdsStalls = result.Compression?.Withheld.Contains(TimedFigure.Stalls) ?? false,
     };
 }
@@ -53,7 +50,18 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
 internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
 
 /// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>
-internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence);
+internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence)
+{
+    /// <summary>When it diverged in real seconds; null without time compression.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? RealAt { get; private init; }
+
+    public static ListedCase Of(WindowedCase one) =>
+        new(one.Run.Seed, one.IsCounted, DrawnDivergence.Of((one.Simulated ?? one).Case))
+        {
+            RealAt = one.Simulated is null ? null : Short(one.Case.Divergence!.At),
+        };
+}
 
 /// <summary>
 /// A node's first block with an incorrect result. Times are in seconds, and null for what did not happen.

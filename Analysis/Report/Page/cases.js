@@ -3,10 +3,9 @@
 /**
  * @typedef {{ node: string, role: string, kind: string, began: number, at: number, height: number,
  *   detected: number | null, by: string | null, repaired: number | null, group: string | null }} Divergence
- * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence }} ListedCase
+ * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence, realAt?: number }} ListedCase
  * @typedef {{ name: string, scenario: string, set: string, isCut: boolean, cases: ListedCase[] }} ListedArm
- * @typedef {{ from: number, until: number, factor: number, withholdsStalls: boolean,
- *   arms: ListedArm[] }} DivergenceList
+ * @typedef {{ from: number, until: number, withholdsStalls: boolean, arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
  * @typedef {object} TimelineState The selection in the Run tab.
@@ -62,13 +61,12 @@ const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
  * @param {ListedArm} arm
  * @param {ListedCase} chosen
  */
-const chooseCase = (scenario, arm, { seed, divergence }) => {
+const chooseCase = (scenario, arm, { seed, divergence, realAt }) => {
   const { only } = timelineState(scenario);
   Object.assign(chooseRun(scenario, { ...arm, seed }), { row: divergence.node, node: divergence.node, side: 0,
     at: divergence.at, divergence, aside: 'cases', only: only === 'nodes' ? undefined : only });
-  const factor = scenario.divergences?.factor ?? 1, hours = (factor * divergence.at / 3600).toFixed(2);
   tell(`Seed ${seed}: ${divergenceText(divergence)}`
-    + (factor > 1 ? ` These times are simulated; in real time it diverged at ${hours} h.` : ''),
+    + (realAt ? ` These times are simulated; in real time it diverged at ${(realAt / 3600).toFixed(2)} h.` : ''),
     commandOf({ name: arm.scenario, repeat: scenario.repeat }, arm.set, 'replay', seed, null, divergence.node));
 };
 

@@ -65,5 +65,5 @@ public static class CompressionText
     /// <summary>Warns that a single run's output is in compressed time.</summary>
     public static string Clock(TimeCompression compression) =>
         Invariant($"Times, heights and views here are simulated. Multiply a time by {compression.Factor} for the ")
-        + "real time, which the answer and divergence-cases.csv show.";
+        + "approximate real time; the answer and divergence-cases.csv have the exact one.";
 }

@@ -35,7 +35,7 @@ internal static class SymptomText
     /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>. It leaves out mere consequences.</summary>
     public static string Cell(ScopedRuns sample)
     {
-        if (sample.Symptoms.Count == 0) return sample.Runs.All(Symptoms.AreStored) ? None : NotStored;
+        if (sample.Symptoms.Count == 0) return WithoutSymptoms(sample.Runs);
         return string.Join(", ", sample.Symptoms.Where(one => !one.IsImplied)
             .Select(one => Invariant($"{Noun(one.Kind)} {one.Each.Count}/{one.OfRuns}")));
     }
@@ -85,6 +85,13 @@ internal static class SymptomText
     public static string InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)
         + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")
         + FindingText.Where(result, one.Scope);
+
+    /// <summary>The metric <c>halted</c> also counts a short stall during which the window closes.</summary>
+    private static string WithoutSymptoms(IReadOnlyList<Measurement> runs)
+    {
+        if (!runs.All(Symptoms.AreStored)) return NotStored;
+        return runs.Any(run => run[Metrics.WindowMetrics.Halted.Name] > 0) ? $"{None} (the chain resumed)" : None;
+    }
 
     private static string Halted(SharedSymptom all) => all.Each.Select(one => one.Halted).Distinct().ToArray() switch
     {

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
@@ -112,11 +113,17 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     private IReadOnlyList<ViewRow> Rows => run.Views.Rows;
 
     /// <summary>When a run forked, halted or stopped sealing; null if it did none of these.</summary>
-    public static (double Seconds, string What)? SinceOf(Measurement run) =>
-        run.ForkedSince is { } fork ? (fork.TotalSeconds, "forked")
-        : run.Halted is { } halt ? (halt.Since.TotalSeconds, halt.Timeout is null ? "halted" : "stalled")
-        : run.UnsealedSince is { } unsealed ? (unsealed.TotalSeconds, "sealing stalled")
-        : null;
+    public static (double Seconds, string What)? SinceOf(Measurement run)
+    {
+        if (run.ForkedSince is { } fork) return (fork.TotalSeconds, "forked");
+        if (RunStalls.HaltOf(run) is not { IsOpen: true, Simulated.From: { } since } halt) return null;
+        return (since.TotalSeconds, RunHalt.KindOf(halt) switch
+        {
+            HaltKind.Finalization => "halted",
+            HaltKind.Sealing => "sealing stalled",
+            _ => "stalled",
+        });
+    }
 
     private IEnumerable<FaultSpan> Injected()
     {

@@ -17,7 +17,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
     private SimTime[] Responses => field ??= [.. log.Events.Where(OpensIncident)
-        .Select(one => one.At).Where(at => at <= Disruption.BehindHalt(run)?.During.Until)];
+        .Select(one => one.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
 
     /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
     private bool HasProcedure => spec.Upgrade?.Procedures.Any() is true;

@@ -14,7 +14,7 @@ internal sealed class PlayedRun
     public PlayedRun(Measurement run, RunSpec? spec = null)
     {
         (Run, Course) = (run, spec is null ? null : RunCourse.Of(run.Course));
-        Clock = RunClock.Of(run, spec, Course);
+        Clock = RunClock.Of(run);
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started, StringComparer.Ordinal)];

@@ -60,7 +60,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Tells the story of a run.</summary>
     public static RunStory Of(RunSpec spec, Measurement run, RunCourse log)
     {
-        var clock = RunClock.Of(run, spec, log);
+        var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
         TroubleChapters troubles = new(spec, run, log, words);
         Chapter[] chapters =

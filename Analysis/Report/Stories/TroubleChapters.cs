@@ -42,8 +42,12 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
 
     private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 
+    /// <summary>The disruptions. One that stalls its stage has the period of that stall.</summary>
+    private Disruption[] Listed => field ??=
+        [.. (run.Disruptions ?? []).Select(one => one with { During = StallOf(one)?.Simulated.During ?? one.During })];
+
     /// <summary>The disruptions, without the short downtimes of access nodes.</summary>
-    private Disruption[] Disruptions => field ??= [.. (run.Disruptions ?? [])
+    private Disruption[] Disruptions => field ??= [.. Listed
         .Where(one => one.Obstacle.Cause is not StallCause.UnavailableAccessNodes || !IsShort(one) || IsGrave(one))];
 
     /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
@@ -68,12 +72,19 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         [.. Divergences(), .. Stuck(), .. Disruptions.Except(Onset.Skip(1)).SelectMany(Of), .. Others(), End()];
 
     private Disruption? Behind(RunSymptom symptom) =>
-        run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause));
+        Array.Find(Listed, one => ReferenceEquals(one.Obstacle, symptom.Cause));
 
-    private bool IsGrave(Disruption one) => symptoms.Concat(StallSymptoms.Of(run).Select(stall => stall.Symptom))
-        .Any(symptom => Behind(symptom) == one);
+    private IEnumerable<RunStall> StallsFrom(Disruption one) =>
+        RunStalls.Of(run).Where(stall => ReferenceEquals(stall.Cause, one.Obstacle));
 
-    private Bounded Seconds(Disruption one) => RealLengths.Of(run, one).Seconds;
+    /// <summary>The stall of a disruption's own stage; null if that stage only fell behind.</summary>
+    private RunStall? StallOf(Disruption one) =>
+        StallsFrom(one).Where(stall => one.HasLength && stall.Stage == one.Of).MaxBy(stall => stall.Simulated.Length);
+
+    private bool IsGrave(Disruption one) =>
+        symptoms.Any(symptom => Behind(symptom) == one) || StallsFrom(one).Any(stall => stall.IsSymptom);
+
+    private Bounded Seconds(Disruption one) => (StallOf(one)?.Length ?? RealLengths.Of(run, one)).Seconds;
 
     private bool IsShort(Disruption one) => Seconds(one).Value < EndedOutages.Shortest.TotalSeconds;
 

@@ -44,7 +44,7 @@ internal static class SymptomColumn
                    sample?.Runs.Count ?? 0))]),
         ];
         if (items.Length == 0)
-            return new KeyCell(known.Select(SymptomText.Cell).MaxBy(text => text is SymptomText.NotStored) ?? "");
+            return new KeyCell(known.Select(SymptomText.Cell).MaxBy(text => text is not SymptomText.None) ?? "");
         string separator = row.Length > 1 ? ";" : ",";
         string[] parts = [.. items[..^1].Select(item => item + separator), items[^1]];
         return new KeyCell(string.Join(' ', parts), Tone.Bad) { Parts = parts };

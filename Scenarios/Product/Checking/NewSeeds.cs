@@ -188,6 +188,13 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             [.. events.Select(one => one.Event.Name).Distinct(StringComparer.Ordinal)], values),
         events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(one => one.Text))}", replay);
 
+    private static string TextOf(RunStall halt) => halt switch
+    {
+        { Ending: StallEnding.Repaired } => "halted until a repair",
+        { Stage: Progression.Sealing } => "sealing halted",
+        _ => WrongRun.Text(WrongRun.ChainStopped),
+    };
+
     /// <summary>
     /// A run's adverse events. A halt counts even if the scenario allows it, as scenarios with <c>upgrade-study</c>,
     /// <c>map</c> or <c>grid</c> do.
@@ -202,10 +209,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             yield break;
         }
 
-        if (measured.Halted is not null) yield return (RunEvent.Halt, WrongRun.Text(WrongRun.ChainStopped));
-        else if (measured.UnsealedSince is not null) yield return (RunEvent.Halt, "sealing halted");
-        else if (Harm.Halt.IsIn(measured))
-            yield return (RunEvent.Halt, RecoveryMetrics.HasRecovered(measured) ? "halted until a repair" : "halted");
+        if (RunStalls.HaltOf(measured) is { } halt) yield return (RunEvent.Halt, TextOf(halt));
         if (Harm.IncorrectSeal.IsIn(measured)) yield return (RunEvent.IncorrectSeal, "an incorrect result was sealed");
         if (Harm.CalledOff.IsIn(measured)) yield return (RunEvent.CalledOff, "the upgrade was called off");
         if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])

@@ -72,10 +72,18 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         // Releases before 0.5.0 did not store whether a run began in fallback mode.
         if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
             run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
-        run = Symptoms.Counted(run, Scenario.Compression is not { } compression ? null
-            : Scenario.Clocks?.GetValueOrDefault(Set.Name)
-                ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators));
+        run = Symptoms.Counted(run, ClockOf(run));
         return Scenario.MeasuresLiveness ? LivenessValues.Of(run, Spec, Set.Timeline.FinishedEpochs > 0) : run;
+    }
+
+    /// <summary>Null without time compression.</summary>
+    private RealClock? ClockOf(Measurement run)
+    {
+        if (Scenario.Compression is not { } compression) return null;
+        RealClock clock = Scenario.Clocks?.GetValueOrDefault(Set.Name)
+            ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators);
+        if (run.Health?.RealTimeBlocks is not null) return clock;
+        return clock with { RealTimeBlocks = RealTimeBlocks.Of(run, Spec) };
     }
 }
 

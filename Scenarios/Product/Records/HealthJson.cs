@@ -10,7 +10,8 @@ internal static class HealthJson
 {
     private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
-        Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns";
+        Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
+        Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns";
 
     public static JsonObject? Of(Health? health)
     {
@@ -32,6 +33,9 @@ internal static class HealthJson
             (Awaited, Rows(health.Awaited, one =>
                 new JsonArray(one.Node, one.Since.Nanoseconds, one.Cause.ToString(), one.Start.Nanoseconds))),
             (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
+            (Repairs, Rows(health.Repairs, one => new JsonArray(one.From.Nanoseconds, one.Until?.Nanoseconds))),
+            (RealTime, health.RealTimeBlocks is not { } blocks ? null
+                : new JsonArray(blocks.From.Nanoseconds, blocks.Activation.Nanoseconds, blocks.Until.Nanoseconds)),
         ];
         return new JsonObject(members.Where(one => one.Value is not null)
             .Select(one => KeyValuePair.Create(one.Name, one.Value)));
@@ -62,6 +66,9 @@ internal static class HealthJson
             Awaited = List(Awaited, row =>
                 new AwaitedNode(row[0].GetInt32(), Time(row[1]), Named<StopCause>(row[2]), Time(row[3]))),
             UnsealedActions = List(Actions, Time),
+            Repairs = List(Repairs, row =>
+                new Outage(Time(row[0]), row[1].ValueKind is JsonValueKind.Null ? null : Time(row[1]))),
+            RealTimeBlocks = List(RealTime, Time) is [var from, var at, var until] ? new(from, at, until) : null,
         };
 
         JsonElement? Member(string name) => health.TryGetProperty(name, out JsonElement value) ? value : null;

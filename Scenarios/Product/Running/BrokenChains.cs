@@ -17,7 +17,7 @@ public static class BrokenChains
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
     public static IEnumerable<string> Lines(
         Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken) =>
-        ProblemSearch.OfChains(scenario, runs, broken, runs)
+        ProblemSearch.OfChains(scenario, [.. runs.Select(run => WithClock(scenario, run))], broken, runs)
             .Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
 
     /// <summary>
@@ -28,6 +28,15 @@ public static class BrokenChains
     {
         bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null, Arms.Count: 0 };
         return runs.Any(run => run.ForkedSince is not null || (!mayHalt && Harm.EndsHalted(run)));
+    }
+
+    private static Measurement WithClock(Scenario scenario, Measurement run)
+    {
+        if (run.Clock is not null || scenario.Compression is not { } compression) return run;
+        return run with
+        {
+            Clock = scenario.Clocks?.GetValueOrDefault(run.Key.Set) ?? StudyClock.Inferred(compression, null),
+        };
     }
 }
 

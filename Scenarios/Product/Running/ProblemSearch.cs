@@ -50,8 +50,7 @@ internal static class ProblemSearch
             foreach (var kind in bySet[set].SelectMany(HaltsOf).GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
             {
                 Measurement[] halted = [.. kind.Select(halt => halt.Run)];
-                SimTime[] since = [.. kind.Select(halt => scenario.Compression?.RealTime(halt.Since) ?? halt.Since)];
-                yield return Timed(kind.Key, since, all) with
+                yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
                 {
                     Set = set,
                     Status = StatusOf(
@@ -63,7 +62,7 @@ internal static class ProblemSearch
         }
     }
 
-    /// <summary>Forks and halts by set, in simulated time, of runs whose scenario is unknown.</summary>
+    /// <summary>Forks and halts by set, of runs whose scenario is unknown.</summary>
     public static IEnumerable<ResultProblem> OfUnplanned(IReadOnlyList<Measurement> runs) =>
         from set in runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal)
         from kind in set.SelectMany(HaltsOf).GroupBy(halt => halt.Kind)
@@ -143,8 +142,8 @@ internal static class ProblemSearch
         IEnumerable<ResultProblem> Of(
             ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
             from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set), StringComparer.Ordinal)
-            let times = set.Select(since).OfType<SimTime>().Select(at => scenario.Compression?.RealTime(at) ?? at)
-                .ToArray()
+            let times = set.Where(run => since(run) is not null)
+                .Select(run => RunClock.RealTime(run, since(run)!.Value)).ToArray()
             where times.Length > 0
             select Timed(kind, times, set.Count()) with
             {
@@ -220,17 +219,12 @@ internal static class ProblemSearch
             Detail = Path.GetFileName(expectation.At.ToString()),
         };
 
+    /// <summary>A run's fork, or else the halt that censors its metrics, with its real time.</summary>
     private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> HaltsOf(Measurement run)
     {
-        if (run.ForkedSince is { } forked)
-        {
-            yield return (ProblemKind.Fork, forked, run);
-            yield break;
-        }
-
-        if (run.Halted is { } halt)
-            yield return (halt.Timeout is null ? ProblemKind.Halt : ProblemKind.Stall, halt.Since, run);
-        if (run.UnsealedSince is { } unsealed) yield return (ProblemKind.SealingStall, unsealed, run);
+        if (run.ForkedSince is { } forked) return [(ProblemKind.Fork, RunClock.RealTime(run, forked), run)];
+        return RunStalls.Of(run).Where(RunStalls.CensorsMetrics)
+            .Select(halt => (KindOf(RunHalt.KindOf(halt)), halt.Start!.Value, run));
     }
 
     private static string? DetailOf(Scenario scenario, ProblemKind kind, Measurement[] runs)

@@ -82,7 +82,7 @@ public sealed class PlantedCauseTests
                   rollout: { roles: [verification, execution], waves: 4, over: 4m }
             """))[0]);
 
-        Assert.That(Disruption.BehindHalt(run.Measured)!.Obstacle.Cause, Is.EqualTo(StallCause.TooFewExecutionNodes));
+        Assert.That(RunStalls.HaltOf(run.Measured)!.Cause!.Cause, Is.EqualTo(StallCause.TooFewExecutionNodes));
     }
 
     [Test]
@@ -100,7 +100,7 @@ public sealed class PlantedCauseTests
     {
         const string keys = Protocol + Upgrade + "initial: [ { image: new, of: NODES } ]";
         Told told = new(keys, "execution-002, execution-003, verification-001, verification-002");
-        Obstacle fork = Disruption.BehindHalt(told.Run)!.Obstacle;
+        Obstacle fork = RunStalls.HaltOf(told.Run)!.Cause!;
 
         Assert.That((fork.Cause, fork.Height), Is.EqualTo((StallCause.ExecutionFork, 1UL)));
         Assert.That(fork.Nodes.GroupBy(node => node.How, node => node.Name).Select(side => string.Join(' ', side)),
@@ -295,7 +295,7 @@ public sealed class PlantedCauseTests
         public void AssertHalt(string cause, Height block, string nodes)
         {
             Assert.That(IsHalted, Is.True);
-            AssertTold(Disruption.BehindHalt(Run)!, cause, block, nodes);
+            AssertTold(RunStalls.HaltOf(Run)!.Disruption!, cause, block, nodes);
         }
 
         public void AssertTold(Disruption found, string cause, Height block, string nodes)

@@ -16,7 +16,7 @@ public sealed class ShortTimeoutTests
         Measurement run = Run(parameters, key);
 
         Assert.That(Harm.Halt.IsIn(run));
-        Assert.That(Disruption.BehindHalt(run)!.Obstacle.Cause, Is.EqualTo(StallCause.ShortTimeout));
+        Assert.That(RunStalls.HaltOf(run)!.Cause!.Cause, Is.EqualTo(StallCause.ShortTimeout));
     }
 
     [Test]

@@ -1,0 +1,131 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Merges what the observers of any release recorded into one entry for each stall.</summary>
+/// <remarks>A run's health has the long stalls and their plans. An upgrade's course has every stall from 10 s, and the
+/// disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
+internal static class RecordedStalls
+{
+    /// <summary>Observers that follow different nodes agree on a length within this many seconds.</summary>
+    private const double Agreement = 0.5;
+
+    /// <summary>A run's stalls with their causes and endings, not yet judged.</summary>
+    public static RunStall[] Of(Measurement run)
+    {
+        List<Stall> others = [.. Standstills(run)];
+        AddNew(others, Disrupted(run));
+        AddNew(others, AtEnd(run));
+        List<Stall> all = [.. RecordedHealth.Of(run).Stalls.Select(stall => Dated(run, stall, others))];
+        int inHealth = all.Count;
+        AddNew(all, others);
+        Stall[] repaired = [.. Repaired(run, all)];
+        return [.. all.Select((stall, i) => Entry(run, stall, repaired) with { IsInHealth = i < inHealth })
+            .OrderBy(one => (one.Simulated.From, one.Stage))];
+    }
+
+    /// <summary>The entry for a period of a stage that is not in the list.</summary>
+    public static RunStall Entry(Measurement run, Progression stage, Outage during) =>
+        Entry(run, Period(run, stage, during), repaired: []);
+
+    private static RunStall Entry(Measurement run, Stall stall, Stall[] repaired)
+    {
+        Disruption? cause = run.Disruptions?.Where(one => MayExplain(one, stall))
+            .MaxBy(one => (IsSame(stall, Period(run, one)), one.Of == stall.Of, one.Held));
+        return new RunStall(run, stall, EndingOf(stall, cause, repaired)) { Disruption = cause };
+    }
+
+    private static bool MayExplain(Disruption one, Stall stall)
+    {
+        if (stall.From is null) return one.Of == stall.Of && (!one.IsStall || one.During.Until is null == stall.IsOpen);
+        // An obstacle to execution shows as one to sealing.
+        return stall.Overlaps(one.During)
+            && (one.Of == stall.Of || stall.Of.Follows(one.Of) || (stall.Of is Progression.Execution && one.IsStall));
+    }
+
+    /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
+    private static StallEnding EndingOf(Stall stall, Disruption? cause, Stall[] repaired)
+    {
+        if (stall.IsOpen) return StallEnding.Open;
+        if (stall.Of is Progression.Collection) return StallEnding.Resumed;
+        bool wasDiagnosed = cause?.Of == stall.Of && cause.WasDiagnosed;
+        bool wasRepaired = repaired.Any(one => wasDiagnosed ? stall.Overlaps(one.During) : CoversMostOf(stall, one));
+        return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
+    }
+
+    /// <summary>The stalls of sealing in which operators made a repair.</summary>
+    private static IEnumerable<Stall> Repaired(Measurement run, List<Stall> all)
+    {
+        if (run.Health is { Repairs: [_, ..] repairs })
+            return repairs.Select(during => Period(run, Progression.Sealing, during));
+
+        // Releases before 0.7.0 stored only their number and, with the runbook, their total length.
+        IEnumerable<Stall> sealing = all.Where(stall => stall is { Of: Progression.Sealing, From: not null });
+        int scripted = (int)(run[ScriptedRecoveries.Count.Name] ?? 0);
+        if (run[RecoveryMetrics.Outages.Name] is not (> 0 and { } outages))
+            return sealing.OrderByDescending(stall => stall.Length).Take(scripted);
+        double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / outages;
+        return sealing.OrderBy(stall => Math.Abs(stall.Length.TotalSeconds - mean)).Take((int)outages);
+    }
+
+    /// <summary>Finds the start of a stall whose length alone a release before 0.6.0 stored.</summary>
+    private static Stall Dated(Measurement run, Stall stall, List<Stall> dated)
+    {
+        if (stall.From is not null) return stall;
+        if (stall.Of is Progression.Collection) return stall with { From = FirstCollectionOutage(run) };
+        Stall? same = dated.Find(other => (other.Of, other.IsOpen) == (stall.Of, stall.IsOpen)
+            && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement);
+        return stall with { From = same?.From };
+    }
+
+    private static SimTime? FirstCollectionOutage(Measurement run) => run[CollectionWatch.Start.Name] is { } seconds
+        ? new SimTime((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond))
+        : null;
+
+    /// <summary>The course's layer of execution is left out, as it also stalls while a single node executes.</summary>
+    private static IEnumerable<Stall> Standstills(Measurement run) =>
+        from layer in run.Upgrade?.Layers ?? []
+        where layer.Name is "finality" or "sealing"
+        from during in layer.Standstills
+        select Period(run, layer.Name is "sealing" ? Progression.Sealing : Progression.Finalization, during);
+
+    private static IEnumerable<Stall> Disrupted(Measurement run) =>
+        (run.Disruptions ?? []).Where(one => one.HasLength).Select(one => Period(run, one));
+
+    private static IEnumerable<Stall> AtEnd(Measurement run)
+    {
+        if (run.Halted is { } halt) yield return Period(run, Progression.Finalization, new Outage(halt.Since, null));
+        if (run.UnsealedSince is { } since) yield return Period(run, Progression.Sealing, new Outage(since, null));
+    }
+
+    private static Stall Period(Measurement run, Disruption one) => Period(run, one.Of, one.During, one.Held);
+
+    /// <param name="known">The length of an open period, if the record lacks the run's end.</param>
+    private static Stall Period(Measurement run, Progression stage, Outage during, SimDuration known = default)
+    {
+        SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + known;
+        return new Stall(stage, during.From, until - during.From, IsOpen: during.Until is null);
+    }
+
+    private static void AddNew(List<Stall> known, IEnumerable<Stall> more)
+    {
+        Stall[] added = [.. more.Where(stall => !known.Exists(other => IsSame(stall, other)))];
+        known.AddRange(added);
+    }
+
+    private static bool IsSame(Stall one, Stall other)
+    {
+        if (one.Of != other.Of) return false;
+        if (one.IsOpen && other.IsOpen) return one.From is not null && other.From is not null;
+        if (one.IsOpen != other.IsOpen && one.Of is not Progression.Collection) return false;
+        return CoversMostOf(one, other) || CoversMostOf(other, one);
+    }
+
+    private static bool CoversMostOf(Stall one, Stall other)
+    {
+        if (one.From is not { } from || other.From is not { } otherFrom) return false;
+        SimDuration shared = SimTime.Min(from + one.Length, otherFrom + other.Length) - SimTime.Max(from, otherFrom);
+        return shared > other.Length.Times(1, 2);
+    }
+}

@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>How a stall ended. result.json has the names.</summary>
+internal enum StallEnding : byte
+{
+    /// <summary>It ended without a repair.</summary>
+    Resumed,
+
+    /// <summary>It ended after operators took the steps of the runbook, or those under <c>recovery</c>.</summary>
+    Repaired,
+
+    /// <summary>The run ended first.</summary>
+    Open,
+}
+
+/// <summary>An entry of a run's list of stalls, in real time.</summary>
+/// <param name="Simulated">The period as it was recorded.</param>
+internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding Ending)
+{
+    /// <summary>The real seconds from which a stall is an outage.</summary>
+    public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
+
+    public Progression Stage => Simulated.Of;
+
+    /// <summary>When it began; null if an older record has only its length.</summary>
+    public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
+
+    public RealLength Length { get; } = RealLengths.Of(Run, Simulated);
+
+    /// <summary>What held it up for longest: in its own stage, or else in a neighbouring one.</summary>
+    public Disruption? Disruption { get; init; }
+
+    /// <summary>Null if nothing was identified or stored.</summary>
+    public Obstacle? Cause => Disruption?.Obstacle;
+
+    /// <summary>Its disruption, unless that belongs to another stage.</summary>
+    public Disruption? OwnDisruption => Disruption?.Of == Stage ? Disruption : null;
+
+    public bool IsHalt { get; init; }
+
+    /// <summary>The graver symptom that explains it; null for none.</summary>
+    public SymptomKind? Follows { get; init; }
+
+    /// <summary>Whether the run's health has it, and so knows how much of it was planned.</summary>
+    public bool IsInHealth { get; init; }
+
+    public bool IsOpen => Ending is StallEnding.Open;
+
+    /// <summary>Whether its stage is one of the two that can halt.</summary>
+    public bool CanHalt => Stage is Progression.Finalization or Progression.Sealing;
+
+    /// <summary>Whether it lasts a real minute beyond its plan.</summary>
+    public bool IsOutage => IsInHealth && Length.Seconds.Value - RealLengths.PlannedOf(Run, Simulated) >= Minute;
+
+    /// <summary>Whether it is the symptom of its stage. A halt is a symptom of its own.</summary>
+    public bool IsSymptom => IsOutage && !IsHalt;
+
+    /// <summary>Whether it lasts over a minute, and only its plan keeps it from being a symptom.</summary>
+    public bool IsPlannedPause => Simulated.Planned is not null && Length.Seconds.Value > Minute && !IsOutage
+        && !IsHalt && Follows is not SymptomKind.Halt;
+
+    /// <summary>The symptom that an outage of its stage is.</summary>
+    public SymptomKind Kind => Stage switch
+    {
+        Progression.Finalization => SymptomKind.FinalizationStall,
+        Progression.Execution => SymptomKind.ExecutionStall,
+        Progression.Sealing => SymptomKind.SealingStall,
+        _ => SymptomKind.CollectionStall,
+    };
+
+    public bool Overlaps(RunStall other) => Simulated.Overlaps(other.Simulated.During);
+}

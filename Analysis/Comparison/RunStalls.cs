@@ -1,0 +1,99 @@
+using System.Runtime.CompilerServices;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A run's one list of stalls. It decides which are halts; all that reports a stall is a filter on it.
+/// </summary>
+internal static class RunStalls
+{
+    /// <summary>The age from which a stall that has not ended counts as a halt in a run with an upgrade. Shorter ones
+    /// are common after a few timeouts.</summary>
+    public static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
+
+    private static readonly ConditionalWeakTable<Measurement, RunStall[]> Lists = [];
+
+    /// <summary>A run's stalls, in the order in which they began.</summary>
+    public static IReadOnlyList<RunStall> Of(Measurement run) => Lists.GetValue(run, Judged);
+
+    /// <summary>The stalls that are the symptom of their stage.</summary>
+    public static IEnumerable<RunStall> Outages(Measurement run) => Of(run).Where(one => one.IsSymptom);
+
+    public static IEnumerable<RunStall> CollectionOutages(Measurement run) =>
+        Outages(run).Where(one => one.Stage is Progression.Collection);
+
+    /// <summary>The halt that reports tell: the one that ended the run, or else the longest. Null for none.</summary>
+    public static RunStall? HaltOf(Measurement run) => Of(run).Where(one => one.IsHalt).MaxBy(one =>
+        (CensorsMetrics(one), EndsRun(one), one.OwnDisruption?.WasDiagnosed is true, one.OwnDisruption?.Held,
+            one.Simulated.Length));
+
+    /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
+    public static bool HasHalt(Measurement run)
+    {
+        bool hasStalls = Of(run).Any(one => one is { CanHalt: true, Simulated.From: not null });
+        return hasStalls ? Of(run).Any(one => one.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
+    }
+
+    /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
+    /// only the time before.</summary>
+    public static bool CensorsMetrics(RunStall stall) => stall is { IsOpen: true, Simulated.From: not null }
+        && stall is { Stage: Progression.Finalization, Run.Halted: not null }
+            or { Stage: Progression.Sealing, Run.UnsealedSince: not null };
+
+    /// <summary>Whether a stall is a halt at the end of the run, whatever its divergence window.</summary>
+    /// <remarks>The observers alone would miss a late stall during a rollout, as they give the network time to resume
+    /// after each planned restart.</remarks>
+    public static bool EndsRun(RunStall stall) => CensorsMetrics(stall)
+        || (stall is { IsOpen: true, Stage: Progression.Finalization, Run.Upgrade: not null }
+            && stall.Simulated.From is not null && stall.Simulated.Length > ShortestHalt);
+
+    private static RunStall[] Judged(Measurement run)
+    {
+        RunStall[] recorded = RecordedStalls.Of(run);
+        RunStall[] all = Array.ConvertAll(recorded, one => one with { IsHalt = IsHalt(one, recorded) });
+        RunStall[] grave = Array.FindAll(all, one => one.IsHalt || one.IsOutage);
+        return Array.ConvertAll(all, one => one with { Follows = Explanation(one, grave) });
+    }
+
+    /// <summary>Sealing stalls whenever finalization halts. That is no second halt.</summary>
+    private static bool IsHalt(RunStall stall, RunStall[] all)
+    {
+        if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;
+        if (EndsRun(stall)) return true;
+        if (stall.Stage is Progression.Finalization) return stall.Ending is StallEnding.Repaired;
+        if (stall.IsOpen) return !all.Any(EndsRun) && (IsUnsealedAfterHalt(stall.Run) || IsUnderRepair(stall, all));
+        return stall.OwnDisruption is { WasDiagnosed: true } || !all.Any(other =>
+            other is { Stage: Progression.Finalization, Ending: StallEnding.Repaired } && other.Overlaps(stall));
+    }
+
+    /// <summary>Whether the run ended during the only repair that its operators made.</summary>
+    private static bool IsUnderRepair(RunStall open, RunStall[] all) =>
+        CountsRepairs(open.Run) && !all.Any(one => one is { Stage: Progression.Sealing, Ending: StallEnding.Repaired });
+
+    private static bool CountsRepairs(Measurement run) =>
+        run[RecoveryMetrics.Outages.Name] > 0 || run[ScriptedRecoveries.Count.Name] > 0;
+
+    /// <summary>Whether a run was halted in its divergence window, and was not sealing at its end.</summary>
+    private static bool IsUnsealedAfterHalt(Measurement run) =>
+        run[WindowMetrics.Halted.Name] > 0 && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is not Bound.None;
+
+    private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
+    {
+        if (stall.IsHalt || stall.Stage is Progression.Collection) return null;
+        // A halt explains a stall that lasts as long, or that lies within a halt that ended.
+        if (grave.Any(one => one.IsHalt && one.Overlaps(stall) && (stall.IsOpen || !one.IsOpen)))
+            return SymptomKind.Halt;
+        return Upstream(stall, grave);
+    }
+
+    /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>
+    private static SymptomKind? Upstream(RunStall stall, RunStall[] grave) => (
+        from other in grave
+        where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)
+        group other.Length.Seconds.Value by other.Kind into stage
+        where stall.Length.Seconds.Value - stage.Sum() < RunStall.Minute
+        select (SymptomKind?)stage.Key).Min();
+}

@@ -1,0 +1,20 @@
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>When a compressed run finalized the blocks around an upgrade height, which it simulates in real time.
+/// </summary>
+/// <param name="Activation">When it reached the height itself.</param>
+internal sealed record RealTimeBlocks(SimTime From, SimTime Activation, SimTime Until)
+{
+    /// <summary>Null if the plan has no such blocks, or the record has no course.</summary>
+    public static RealTimeBlocks? Of(Measurement run, RunSpec spec)
+    {
+        if (spec.Upgrade?.RealTime is not { Boundary.Value: var height } around) return null;
+        if (RunCourse.Of(run.Course) is not { } course) return null;
+        return new(Reached(height - Math.Min(height, around.Before)), Reached(height), Reached(height + around.After));
+
+        SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)
+            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(course.EndedAt);
+    }
+}
