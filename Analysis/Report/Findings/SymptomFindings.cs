@@ -14,7 +14,7 @@ internal static class SymptomFindings
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
         Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
-        HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(new(one.Scope.Set, one.Scope.Condition)))];
+        HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(one.Scope))];
         return arms.Concat(In(result, kind).Where(one => !told.Contains(one.Sample.Scope))
             .Select(one => Of(one.Sample, one.Symptom)));
     };

@@ -59,14 +59,14 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                     .Except([Build.Hash], StringComparer.Ordinal).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
         // A run's symptoms depend on its set's other runs.
-        var trends = known.GroupBy(run => run.Key with { Seed = 0 }).ToDictionary(set => set.Key, set =>
+        var trends = known.GroupBy(SampleKey.Of).ToDictionary(set => set.Key, set =>
             Symptoms.TrendOf([.. Until(set.ToArray(), cancel).Select(run => store.Find(run)?.Compact().Measurement)
                 .OfType<Measurement>()]));
         (long rows, long views) = WriteTables(
             from run in Until(known, cancel)
             let record = store.Find(run)
             where record is not null
-            let judged = run.Judged(record.Measurement with { SetTrend = trends[run.Key with { Seed = 0 }] })
+            let judged = run.Judged(record.Measurement with { SetTrend = trends[SampleKey.Of(run)] })
             select judged with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 },
             cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of ")

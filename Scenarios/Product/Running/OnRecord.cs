@@ -85,11 +85,11 @@ public sealed record OnRecord(
 
         runs = [.. runs.Select(run =>
             (run.Item1, run.Item2 with { Measurement = run.Item1.Judged(run.Item2.Measurement) }))];
-        var trends = runs.GroupBy(run => run.Item1.Set.Name, run => run.Item2.Measurement, StringComparer.Ordinal)
-            .ToDictionary(set => set.Key, set => Symptoms.TrendOf([.. set]), StringComparer.Ordinal);
+        var trends = runs.GroupBy(run => SampleKey.Of(run.Item1), run => run.Item2.Measurement)
+            .ToDictionary(sample => sample.Key, sample => Symptoms.TrendOf([.. sample]));
         runs = [.. runs.Select(run => (run.Item1, run.Item2 with
         {
-            Measurement = run.Item1.Judged(run.Item2.Measurement with { SetTrend = trends[run.Item1.Set.Name] }),
+            Measurement = run.Item1.Judged(run.Item2.Measurement with { SetTrend = trends[SampleKey.Of(run.Item1)] }),
         }))];
         if (runs.Select(run => run.Item2.Measurement.Risk).OfType<RiskBasis.Direct>().FirstOrDefault() is { } direct)
         {
