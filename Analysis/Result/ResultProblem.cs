@@ -135,6 +135,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>For an expectation on symptoms, those of the runs that miss it.</summary>
     internal IReadOnlyList<Comparison.SharedSymptom> Symptoms { get; init; } = [];
 
+    /// <summary>The verdict that a challenge reverses; null for other problems.</summary>
+    internal SensitivityAnswer? Challenged { get; init; }
+
     /// <summary>Whether the chain did not stay live.</summary>
     internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
 }

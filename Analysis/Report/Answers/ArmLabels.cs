@@ -52,7 +52,7 @@ internal sealed class ArmLabels
         Problems = [.. result.Problems.Select(one => one with
         {
             Set = OfAny(one.Set),
-            Detail = one is { Kind: ProblemKind.VerdictReversed, Detail: { } said } ? InProse(said) : one.Detail,
+            Challenged = one.Challenged is { } answer ? Of(answer) : null,
         })],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
         Cancelled = [.. result.Cancelled.Select(one => one with { Set = Of(one.Set) })],
@@ -73,7 +73,7 @@ internal sealed class ArmLabels
             [.. risk.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })]),
         Contrasts = Of(result.Contrasts),
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
-        Limits = [.. result.Limits.Select(one => one with { Set = Of(one.Set), Limit = InProse(one.Limit) })],
+        Limits = [.. result.Limits.Select(Of)],
         Estimates = Of(result.Estimates),
         ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
         Divergence = result.Divergence is { } rates ? Of(rates) : null,
@@ -83,8 +83,7 @@ internal sealed class ArmLabels
         },
         Sensitivity = result.Sensitivity is not { } varied ? null : varied with
         {
-            Answers = [.. varied.Answers.Select(one =>
-                one with { Set = Of(one.Set), Reference = OfAny(one.Reference) })],
+            Answers = [.. varied.Answers.Select(Of)],
             Inputs = varied.Inputs is not { } inputs ? null : inputs with
             {
                 Reversals = [.. inputs.Reversals.Select(one =>
@@ -108,8 +107,14 @@ internal sealed class ArmLabels
 
     private string[] Of(IEnumerable<string> sets) => [.. sets.Select(Of)];
 
-    private string InProse(string text) =>
-        labels.Aggregate(text, (said, arm) => said.Replace(arm.Key, arm.Value, StringComparison.Ordinal));
+    private SensitivityAnswer Of(SensitivityAnswer answer) =>
+        answer with { Set = Of(answer.Set), Reference = OfAny(answer.Reference) };
+
+    private LimitResult Of(LimitResult limit)
+    {
+        SetLimit? source = limit.Source is { } written ? written with { Than = OfAny(written.Than) } : null;
+        return limit with { Set = Of(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
+    }
 
     private DivergenceResult Of(DivergenceResult rates) =>
         rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Of(arm.Set) })] };

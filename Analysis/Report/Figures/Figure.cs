@@ -71,8 +71,11 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
         }
     }
 
+    /// <summary>The <see cref="Words"/> without an "up to" that says nothing.</summary>
+    public string Plainly => IsUniform ? Alone().Words : Words;
+
     /// <summary>Whether all members of the population print alike.</summary>
-    public bool IsUniform => Smallest is null || Smallest.Amount.Equals(Amount, StringComparison.Ordinal);
+    private bool IsUniform => Smallest is null || Smallest.Amount.Equals(Amount, StringComparison.Ordinal);
 
     public static Figure Of(Bounded value, Notation notation) => new(value.Value, notation, value.Bound);
 
@@ -120,6 +123,9 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
 
     /// <summary>The same figure, with its interval only if that is to be shown.</summary>
     public Figure WithInterval(bool isShown) => isShown ? this : this with { Low = null, High = null };
+
+    /// <summary>The figure without its population, for a sentence that says that it is the largest.</summary>
+    public Figure Alone() => this with { Smallest = null };
 
     /// <summary>A share as the number that it stands for.</summary>
     public Figure Times(int total, Notation notation) =>

@@ -44,6 +44,13 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     public static readonly Notation Downtime =
         new(" min", seconds => Invariant($"{Bounded.Printed(seconds / 60, seconds < 597 ? 1 : 0)}"));
 
+    /// <summary>A point in time as hours, minutes and seconds, which keep close events distinct.</summary>
+    public static readonly Notation Clock = new(" h", time =>
+    {
+        long seconds = (long)Math.Round(time, MidpointRounding.AwayFromZero);
+        return Invariant($"{seconds / 3_600}:{seconds / 60 % 60:00}:{seconds % 60:00}");
+    });
+
     private static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));
 
     private static readonly Notation Minutes = new(" min", seconds =>
@@ -61,6 +68,9 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
         < 7_200 => Minutes,
         _ => Hours,
     };
+
+    /// <summary>The notation of points in time, up to the latest of them.</summary>
+    public static Notation ForTime(double latest) => latest < CompressionText.HoursFrom.TotalSeconds ? Seconds : Clock;
 
     /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>
     public static Notation For(string metric, double value)
@@ -94,6 +104,10 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 
     /// <summary>An exact value with its unit, for a sentence.</summary>
     public string Text(double value) => Number(value) + UnitInWords;
+
+    /// <summary>For instance <c>46 to 716 s</c>, or one value if both print alike.</summary>
+    public string Range(double from, double until) =>
+        Number(from).Equals(Number(until), StringComparison.Ordinal) ? Text(until) : $"{Number(from)} to {Text(until)}";
 
     private static string Fixed(double value, int decimals) =>
         value.ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);

@@ -26,6 +26,10 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether the evidence's value is a lower bound.</summary>
     public bool IsLowerBound { get; init; }
 
+    /// <summary>The size of the finding in the affected runs, such as their longest stall; null if it has none.
+    /// </summary>
+    public Figure? Size { get; init; }
+
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 

@@ -37,7 +37,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         {
             Occurrence[] named = [.. all.Take(isShort ? MostNamed : all.Count)];
             return Joined(named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))
-                .Concat(named.Length < all.Count ? [Invariant($"{all.Count - named.Length} more times")] : []), "and")
+                .Concat(named.Length < all.Count ? [Count(all.Count - named.Length, "more time")] : []), "and")
                 + When() + (isShared ? Parenthesized(all[0].Detail) : "");
         }
 
@@ -133,10 +133,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         (all.Min(one => one.Evidence.FirstSeconds), all.Max(one => one.Evidence.LastSeconds)) switch
         {
             (_, 0) => ", from the start",
-            ({ } first, { } last) => $", at {CompressionText.Range(TimeOf(first), TimeOf(last))}",
+            ({ } first, { } last) => $", at {Notation.ForTime(last).Range(first, last)}",
             _ => "",
         };
-
-    private static SimTime TimeOf(double seconds) =>
-        SimTime.Zero + SimDuration.FromMilliseconds((long)Math.Round(1000 * seconds));
 }

@@ -88,38 +88,23 @@ internal static class HaltFindings
     {
         Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
             .DistinctBy(one => one.Run.Key).ToDictionary(one => one.Run.Key);
-        Bounded longest = runs.Values.Select(one => one.Length.Seconds).MaxBy(seconds => seconds.Value);
+        var longest = Figure.Longest(runs.Values.Select(one => one.Length.Seconds));
         return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
         {
             IsIn = run => runs.ContainsKey(run.Key),
             CauseIn = run => runs[run.Key].Cause,
-            IsLowerBound = longest.Bound is not Bound.None,
+            Size = longest,
         };
     }
 
     public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
-        let isSeveral = layer.DistinctBy(LengthOf, StringComparer.Ordinal).Count() > 1
+        let isSeveral = layer.DistinctBy(one => one.Size!.Cell, StringComparer.Ordinal).Count() > 1
+        let longest = Figure.Largest(layer.Select(one => one.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
-        select $"{layer.Key.Split('-')[0]} stalled {For(layer)} " + text.Of(layer.Select(one =>
-            isSeveral ? one with { Detail = LengthOf(one) } : one)).Places()
+        select $"{layer.Key.Split('-')[0]} stalled for {longest} " + text.Of(layer.Select(one =>
+            isSeveral ? one with { Detail = one.Size!.Plainly } : one)).Places()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
-
-    /// <summary>The longest of some stalls, as in <c>for up to 10 min</c>.</summary>
-    public static string For(params IEnumerable<Occurrence> stalls)
-    {
-        Occurrence longest = stalls.MaxBy(one => one.Evidence.Value)!;
-        string upTo = stalls.Sum(one => one.Evidence.Runs) > 1 ? "up to " : "";
-        return $"for {(longest.IsLowerBound ? "at least " : upTo)}{Length(longest.Evidence.Value!.Value)}";
-    }
-
-    private static string LengthOf(Occurrence stall) =>
-        (stall.IsLowerBound ? "at least " : "") + Length(stall.Evidence.Value!.Value);
-
-    internal static string Length(double seconds) => seconds < 120 ? Invariant($"{seconds:0} s")
-        : seconds < 600 ? Invariant($"{seconds / 60:0.#} min")
-        : seconds < 7200 ? Invariant($"{seconds / 60:0} min")
-        : Invariant($"{seconds / 3600:0.#} h");
 
     private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {
@@ -158,9 +143,8 @@ internal static class HaltFindings
         Bounded[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()
             .Where(stall => stall.Ending is StallEnding.Resumed).Select(stall => stall.Length.Seconds)];
         if (lengths is []) return null;
-        Bounded longest = lengths.MaxBy(length => length.Value);
-        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after "
-            + (longest.Bound is Bound.None ? "" : "at least ") + Length(longest.Value);
+        var longest = Figure.Longest(lengths);
+        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.Alone()}";
     }
 
     private static string? Unreadable(long? messages) => messages > 0

@@ -26,7 +26,7 @@ internal static class HarmFindings
                 FirstSeconds = starts.Min(),
                 LastSeconds = starts.Max(),
             },
-            Detail = HaltFindings.For(one) + (isOpen ? ", and still at the end" : ""),
+            Detail = $"for {one.Size}" + (isOpen ? ", and still at the end" : ""),
         };
 
     /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>
@@ -37,6 +37,7 @@ internal static class HarmFindings
         where drift is not null || !found.Symptom.IsConsequence
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"
+        let errors = found.Symptom.Each.Select(run => new Figure(Math.Abs(run.Size?.Value ?? 0), Notation.Share))
         let isKnown = drift is null || IsTypical(mean, found.Sample.Runs)
         let one = SymptomFindings.Of(found.Sample, found.Symptom)
         select one with
@@ -49,10 +50,10 @@ internal static class HarmFindings
             },
             Detail = (drift, isKnown) switch
             {
-                (null, _) => $"the run ends {Digits.Percent(Math.Abs(mean))} {side}, and has not recovered",
+                (null, _) => $"the run ends {Figure.Largest(errors).Plainly} {side}, and has not recovered",
                 (_, false) => $"epochs may end {side}; longer runs would tell",
                 _ => $"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
-                    + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
+                    + $"{Figure.Duration(Math.Abs(mean) * WeekSeconds)} in a week",
             },
         };
 

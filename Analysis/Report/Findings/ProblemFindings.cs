@@ -58,10 +58,20 @@ internal static class ProblemFindings
         };
 
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
-        Where(result, ProblemKind.VerdictReversed).Select(Of).Select(one => one with
+        from problem in Where(result, ProblemKind.VerdictReversed)
+        let one = Of(problem with { Detail = Reversal(result, problem) })
+        select one with
         {
             Detail = $"The verdict is not robust{(one.Scope.Set is { } set ? $": {set}" : " in")} {one.Detail}.",
-        });
+        };
+
+    /// <summary>What reverses a verdict, with the labels that the result gives its sets.</summary>
+    private static string? Reversal(ScenarioResult result, ResultProblem problem)
+    {
+        if (problem.Challenged is { } answer) return SensitivityText.Change(result.Scenario, answer);
+        if (problem.Set is not { } set || result.Robustness?.LossesOf(set).Any() is not true) return problem.Detail;
+        return RobustnessStatement.Losses(result.Robustness, set);
+    }
 
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.Overload)

@@ -50,7 +50,7 @@ internal static partial class PeriodText
 
     /// <summary>The real length of a divergence window.</summary>
     public static string Length(DivergenceWindow window) =>
-        HaltFindings.Length((window.Until - window.From).TotalSeconds);
+        Figure.Duration((window.Until - window.From).TotalSeconds).Words;
 
     /// <summary>The runs' length, such as <c>380 s</c> or <c>380 to 440 s</c>.</summary>
     public static string Length(FaultPeriod[] periods) =>

@@ -74,7 +74,7 @@ internal static class SymptomText
         };
 
         string Stalled(string stage) =>
-            $"{stage} stalled for {(size.Bound is Bound.None ? upTo : "at least ")}{HaltFindings.Length(size.Value)}";
+            $"{stage} stalled for {Figure.Longest(symptom.Each.Select(one => one.Size ?? 0))}";
     }
 
     /// <summary>The clauses of several symptoms, without mere consequences.</summary>

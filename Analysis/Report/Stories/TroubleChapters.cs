@@ -88,8 +88,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
 
     private bool IsShort(Disruption one) => Seconds(one).Value < EndedOutages.Shortest.TotalSeconds;
 
-    private string Length(Disruption one) =>
-        (Seconds(one).Bound is Bound.None ? "" : "at least ") + HaltFindings.Length(Seconds(one).Value);
+    private Figure Length(Disruption one) => Figure.Duration(Seconds(one));
 
     private string Occasion(DivergenceCase one) => new CaseText(spec, run).Of(one);
 
@@ -140,7 +139,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
                 $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {(spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled")}",
             (SymptomKind.OffSchedule, _) when one.Size?.Value * log.EndedAt.TotalSeconds is { } error => $"{clause}: "
-                + $"it was still {HaltFindings.Length(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
+                + $"it was still {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
             _ => clause,
         };
     }
@@ -227,7 +226,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {occasion}"))
             + (all.Length > there.Length ? Invariant($" ({all.Length - there.Length} more later)") : ""));
         string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
-            : $" Detected after {HaltFindings.Length(after)} by {Detectors([same.First()])}.";
+            : $" Detected after {Figure.Duration(after)} by {Detectors([same.First()])}.";
         if (same.Key.Role is Role.Verification) detection = "";
         return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
         {

@@ -140,7 +140,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         Measurement[] runs =
             [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];
         yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "
-            + $"{HaltFindings.Length(OutageLength.Unseen(runs))} ("
+            + $"{Figure.Duration(OutageLength.Unseen(runs))} ("
             + (OutageLength.Seen(runs) is null ? "a recovery's expected length" : "the mean of those seen")
             + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }

@@ -88,12 +88,8 @@ internal static class LivenessText
         });
     }
 
-    private static string Longest(Bounded[] stalls, LivenessRow[] rows)
-    {
-        var longest = Figure.Longest(stalls);
-        string length = longest is { IsUniform: true, Bound: Bound.None } ? longest.Amount : longest.Words;
-        return $"for {length}{Among(stalls.Length, rows)}";
-    }
+    private static string Longest(Bounded[] stalls, LivenessRow[] rows) =>
+        $"for {Figure.Longest(stalls).Plainly}{Among(stalls.Length, rows)}";
 
     /// <summary>Counts the affected runs, unless that is all runs of their rows.</summary>
     private static string Among(int runs, LivenessRow[] rows) =>

@@ -15,6 +15,11 @@ public static partial class SensitivityText
         where reversal is not null
         select $"{scenario}: {reversal}";
 
+    /// <summary>Says how a challenge changes a verdict, also if it does not reach every set.</summary>
+    internal static string Change(string scenario, SensitivityAnswer answer) => $"{scenario}: "
+        + (SensitivityStatement.Reversal(answer)
+            ?? $"for {answer.Set}, it changes under a challenge, perhaps only because a set overrides it.");
+
     /// <summary>A value, with a plus sign if it is a positive difference.</summary>
     public static string Number(VariedAnswer answer, Estimate figure)
     {

@@ -48,9 +48,10 @@ internal static class SingleSetText
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
         Digits amounts = new(main.Metric, [main.Estimate?.Value]);
-        return main.Estimate is { Censoring: Bound.None } estimate && halt.Kind is not ProblemKind.Fork
-            ? $"In the median run, {amounts.Subject} {amounts.Text(estimate)}."
-            : $"As a result, {amounts.Called} cannot be estimated.";
+        if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
+            return $"As a result, {amounts.Called} cannot be estimated.";
+        string value = $"{amounts.Subject} {amounts.Text(estimate)}.";
+        return estimate.Statistic is Statistic.Median ? $"In the median run, {value}" : Digits.Capitalized(value);
     }
 
     private static string Value(ScenarioResult result)

@@ -118,7 +118,7 @@ internal static class SymptomClaims
         if (pauses.Length == 0) return null;
         string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
         return "The symptoms do not include a planned pause of up to "
-            + HaltFindings.Length(pauses.Max(one => one.Seconds))
+            + Figure.Duration(pauses.Max(one => one.Seconds)).Words
             + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".")
             + (result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
                 ? " Compressed runs do not show whether transactions expire in it; 'time-compression: 1' does."

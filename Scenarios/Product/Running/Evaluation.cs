@@ -235,21 +235,21 @@ internal static class Evaluation
 
     private static IEnumerable<ResultProblem> Reversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged
-        from line in SensitivityText.Turns(runs.Scenario.Name, [answer]).ToArray() is [_, ..] turns ? turns
-            : Unexplained(runs, answer)
+        where IsReversed(answer) || IsReversedAsRun(runs, answer)
+        let challenged = SensitivityAnswer.Of(answer)
         select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
         {
             Metric = answer.Question.Metric.Name,
             Status = ResultStatus.CheckFailed,
-            Detail = line,
+            Challenged = challenged,
+            Detail = SensitivityText.Change(runs.Scenario.Name, challenged),
         };
 
+    private static bool IsReversed(VariedAnswer answer) => SensitivityText.Turns("", [answer]).Any();
+
     /// <summary>A challenge that misses a set supports no claim, but must not pass if the verdict changes.</summary>
-    private static IEnumerable<string> Unexplained(OnRecord runs, VariedAnswer answer) =>
-        from asRun in answer.Others.Any(other => other.IsUntested)
-            ? runs.Challenged(run => run with { EscapesVariant = false })
-            : []
-        where asRun.Question == answer.Question && SensitivityText.Turns("", [asRun]).Any()
-        select $"{runs.Scenario.Name}: for {answer.Question.Set}, it changes under a challenge, "
-            + "perhaps only because a set overrides it.";
+    private static bool IsReversedAsRun(OnRecord runs, VariedAnswer answer) =>
+        answer.Others.Any(other => other.IsUntested)
+        && runs.Challenged(run => run with { EscapesVariant = false })
+            .Any(asRun => asRun.Question == answer.Question && IsReversed(asRun));
 }

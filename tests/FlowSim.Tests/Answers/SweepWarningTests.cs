@@ -62,10 +62,10 @@ public sealed class SweepWarningTests
                 duration: { views: 100 }
                 sets: [{ name: a }, { name: b }]
             """).Scenarios.Single();
-        FindingText text = new(result, [Stall("a", 300) with { IsLowerBound = true }, Stall("b", 86_400)], true);
+        FindingText text = new(result, [Stall("a", new Bounded(300, Bound.AtLeast)), Stall("b", 86_400)], true);
         Assert.That(HaltFindings.SayOutages(text), Does.Contain("of a (at least 5 min)").And.Contain("of b (24 h)"));
 
-        static Occurrence Stall(string set, double seconds) =>
-            new(new FindingScope(set, null), new(1, 1) { Cause = "finalization", Value = seconds });
+        static Occurrence Stall(string set, Bounded seconds) =>
+            new(new FindingScope(set, null), new(1, 1) { Cause = "finalization" }) { Size = Figure.Duration(seconds) };
     }
 }
