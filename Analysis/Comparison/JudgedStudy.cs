@@ -16,6 +16,9 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     /// <summary>The committee of each set; empty unless their sizes differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
 
+    /// <summary>The timing inputs by set; null without a plan.</summary>
+    internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
+
     /// <summary>Whether two sets have the same committee, and so the same leaders under a seed.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
 
@@ -225,7 +228,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
 
-    private Criteria Criteria { get; init; } = Criteria.Usual;
+    internal Criteria Criteria { get; private init; } = Criteria.Usual;
 
     /// <summary>The verdicts on this study's sets under each condition.</summary>
     public IReadOnlyList<JudgedThere> Conditions { get; init; } = [];

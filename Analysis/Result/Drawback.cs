@@ -19,13 +19,16 @@ public enum DrawbackKind
 
     /// <summary>A metric without a preferred direction changes significantly by 25% or more.</summary>
     LargeChange,
+
+    /// <summary>The set asks for shorter views, so that nodes must process at least 10% more blocks.</summary>
+    MoreBlocks,
 }
 
 /// <summary>A caveat about choosing a set.</summary>
 /// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
-    private const double LargeShare = 0.25;
+    private const double LargeShare = 0.25, MoreBlocksShare = 0.1;
 
     /// <summary>
     /// A non-significant loss of more than this many equivalence margins is reported, whatever its CI.
@@ -38,12 +41,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// baseline.</param>
     public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
     [
-        .. Contrast.Between(worlds, set, reference, judged =>
-                judged.Metrics.Where((metric, i) => i < judged.Decisive
-                    || (metric.Metric == BlockShares.Min && !judged.IsOfUpgrade)
-                    // Interventions are only a part of the operators' actions.
-                    || (judged.IsShown(metric.Metric) && metric.Metric != WindowMetrics.Operators)))
-            .Select(contrast => KindOf(contrast) is { } kind ? new Drawback(kind, contrast) : null).OfType<Drawback>()
+        .. worlds.SelectMany(there => Under(there, set, reference))
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
             .ThenByDescending(one => one.Contrast.Size)
             .DistinctBy(one => one.Contrast.Metric, StringComparer.Ordinal),
@@ -62,6 +60,48 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// </summary>
     private static bool IsGrave(MetricDefinition metric) =>
         metric.IsTrouble || metric.Criterion.Good is Good.Zero || metric == BlockShares.Min;
+
+    private static IEnumerable<Drawback> Under(JudgedThere there, string set, string reference)
+    {
+        Criteria criteria = there.Judged.Criteria;
+        SetTiming? own = criteria.Timings?.GetValueOrDefault(set);
+        SetTiming? other = criteria.Timings?.GetValueOrDefault(reference);
+        foreach (Contrast contrast in Contrast.Between([there], set, reference, Tested))
+        {
+            bool isPrimary = criteria.Decides.Contains(contrast.Metric, StringComparer.Ordinal);
+            DrawbackKind? kind = isPrimary ? KindOf(contrast) : KindBeyondInputs(contrast, own, other);
+            if (kind is { } found) yield return new Drawback(found, contrast);
+        }
+    }
+
+    private static IEnumerable<JudgedMetric> Tested(JudgedStudy judged) =>
+        judged.Metrics.Where((metric, i) => i < judged.Decisive
+            || (metric.Metric == BlockShares.Min && !judged.IsOfUpgrade)
+            // Interventions are only a part of the operators' actions.
+            || (judged.IsShown(metric.Metric) && metric.Metric != WindowMetrics.Operators));
+
+    /// <summary>A metric that only restates the sets' inputs is no drawback. Their consequences are.</summary>
+    private static DrawbackKind? KindBeyondInputs(Contrast contrast, SetTiming? own, SetTiming? other)
+    {
+        MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
+        if (metric == WindowMetrics.LateNodes || metric == WindowMetrics.LateWeight) return null;
+        if (own is null || other is null) return KindOf(contrast);
+        bool hasMoreBlocks = metric == BlockRate.Rate && contrast is { IsSignificant: true, ReferenceValue: > 0 }
+            && contrast.Difference is { Censoring: Bound.None } more
+            && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
+        if (hasMoreBlocks && own.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
+        IEnumerable<double> asked = own.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);
+        return asked.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
+    }
+
+    /// <summary>Whether a difference follows the change of an input, and exceeds it by too little to report.</summary>
+    private static bool Restates(Contrast contrast, double change)
+    {
+        // A slack that is used up is a consequence.
+        if (contrast is not { Difference.Value: var typical, SetValue: not 0 } || typical * change <= 0) return false;
+        double excess = Math.Max(Math.Abs(typical), Math.Abs(contrast.MeanDifference ?? 0)) - Math.Abs(change);
+        return excess <= (contrast.IsHigherBetter is null ? LargeShare * contrast.ReferenceValue : contrast.Margin);
+    }
 
     private static DrawbackKind? KindOf(Contrast contrast)
     {

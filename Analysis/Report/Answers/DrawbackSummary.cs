@@ -31,7 +31,7 @@ internal static class DrawbackSummary
     }
 
     private static bool IsShown(Drawback one) =>
-        one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse
+        one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse or DrawbackKind.MoreBlocks
         || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
         || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0);
 
@@ -48,6 +48,8 @@ internal static class DrawbackSummary
         return drawback switch
         {
             { Kind: DrawbackKind.RareHarm } => $"worse {amounts.Called} in rare runs",
+            { Kind: DrawbackKind.MoreBlocks } => DrawbackText.MoreBlocks(contrast)
+                + (DivergenceText.Same(contrast.Reference, result.Sets[0]) ? "" : $" than with {contrast.Reference}"),
             { IsOffSchedule: true, Contrast.SetValue: { } error } =>
                 $"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}",
             { Contrast.Compared: ({ } value, { } reference) } =>

@@ -31,6 +31,7 @@ internal static class TopicCatalogue
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
+            RollbackText.Of(result),
             ExposureText.Of(result),
             new(Topic.Expectations) { Details = ExpectationText.Tally(result) },
             OutageText.Of(result),

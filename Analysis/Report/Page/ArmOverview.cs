@@ -109,7 +109,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             Digits amounts = new(shown, []);
             return new Intervals(amounts.Called, $"{Digits.Capitalized(amounts.Called)}"
                     + $"{Digits.Under(result.Conditions[0], result, shown)}: {amounts.Summary}",
-                [.. own.Select((arm, i) => new Series(arm.Series, i + 1))],
+                [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
             [
                 new Facet("", amounts.Axis,
                 [
@@ -232,7 +232,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
         $"{title}{PeriodText.Over(result, metrics[0])} vs {Arms[0].Label} "
             + (metrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "(paired, 95% CI)" : "(paired, with CI)"),
-        [.. Arms.Select((arm, i) => new Series(arm.Label, i))],
+        [.. Arms.Select(arm => Series.OfSet(result, arm.Set, arm.Label))],
         [
             .. from shown in metrics
                let contrasts = result.Estimates.Where(one => one.Metric.Equals(shown, StringComparison.Ordinal))

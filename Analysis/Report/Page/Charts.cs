@@ -15,10 +15,6 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
     public bool IsRates { get; init; }
 }
 
-/// <summary>A set, strategy or condition in a chart.</summary>
-/// <param name="Colour">Selects colour, shape and dash pattern; 0 is the baseline's grey.</param>
-internal sealed record Series(string Name, int Colour);
-
 /// <summary>Rows that share an axis.</summary>
 /// <param name="Title">May be empty.</param>
 /// <param name="Axis">The axis label, with the unit.</param>

@@ -166,15 +166,15 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         { IsRates = true };
     }
 
-    /// <summary>An arm's diverged nodes, with its gravest symptom as the badge.</summary>
+    /// <summary>An arm's diverged nodes, with its symptoms as the badge.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
         ChartRow row = Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole,
             zero: arm.Of(result.MainRole)?.ByConstruction);
-        string gravest = SymptomLabel.Of(whole.SymptomsOf(arm.Set)
+        string symptoms = SymptomLabel.Of(whole.SymptomsOf(arm.Set)
             .Where(one => Same(one.Scope.Condition, arm.Condition) || whole.Conditions.Count == 1)
-            .Select(one => one with { Scope = one.Scope with { Condition = null } }).Take(1));
-        return gravest.Length == 0 ? row : row with { Badge = gravest, Tone = Tone.Bad };
+            .Select(one => one with { Scope = one.Scope with { Condition = null } }));
+        return symptoms.Length == 0 ? row : row with { Badge = symptoms, Tone = Tone.Bad };
     }
 
     private Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
@@ -192,7 +192,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
                 .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
         ];
         return facets.Length == 0 ? null : new Intervals("Impact",
-            "After the rollout minus before: median of runs, 90% CI", [new Series("change", 1)], facets);
+            "After the rollout minus before: median of runs, 90% CI", [Series.OfOther(whole, "change", 0)], facets);
 
         static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact one)
         {

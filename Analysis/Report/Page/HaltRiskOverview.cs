@@ -44,7 +44,7 @@ internal static class HaltRiskOverview
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct(StringComparer.Ordinal)];
         return new Curves($"{Digits.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
-            HaltRiskSweep.Factor, [.. sets.Select(set => new Series(set, result.Sets.ToList().IndexOf(set)))],
+            HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
                 .. points.GroupBy(point => point.Arm.Condition, StringComparer.Ordinal).Select(there =>
                     new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,

@@ -18,7 +18,7 @@ internal static class LimitChart
         SetLimit[] broken =
             [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
         return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
-            [.. judged.Worlds.Select((world, i) => new Series(Digits.Heading(world.Name), i + 1))],
+            [.. judged.Worlds.Select(world => Series.OfCondition(result, world.Name))],
             [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MostLimits).Select(FacetOf)]);
 
         Facet FacetOf(SetLimit limit)

@@ -56,12 +56,12 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
         string name = outcome == RiskOutcome.Halt ? "Halts" : $"Incorrect seals{text.SealMark}";
         return new Intervals(name,
-            $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [new Series("risk", 2)],
+            $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [Series.OfBaseCase("risk")],
             [.. facets.Where(risks => risks.Length > 0).Select(risks => FacetOf("", risks,
                 risk => risk.LostNodes is { } lost ? $"{lost} ({Percent(risk.Weight)})" : null))]);
     }
 
-    private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [new Series("risk", 2)],
+    private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
     [
         .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
             FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(one => text.Total(one, outcome))],

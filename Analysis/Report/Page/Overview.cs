@@ -102,7 +102,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
             AnswerSubject.Map => From(MapNumbers(result.Map!), pictures.OfType<Map>().FirstOrDefault()?.With(result)),
             AnswerSubject.Tune => Search(result, result.Tune!, sets, pictures.OfType<Trades>().FirstOrDefault()),
-            AnswerSubject.Sensitivity => VariantOverview.Of(result.Sensitivity!),
+            AnswerSubject.Sensitivity => VariantOverview.Of(result, result.Sensitivity!),
             AnswerSubject.Robustness => VariantOverview.Of(result, result.Robustness!),
             AnswerSubject.Scores => From(ScoreNumbers(result), scores),
             var asked when asked.IsOfUpgrade() => Upgrade(result, rates!, sets),
@@ -128,7 +128,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// under one condition, and otherwise in a tab.</summary>
     private Overview WithRisk(ScenarioResult result)
     {
-        if (result.RareCause is not null || RiskChart.Of(result.Divergence) is not { } risk) return this;
+        if (result.RareCause is not null || RiskChart.Of(result) is not { } risk) return this;
         bool isShown = result.Subject.IsOfUpgrade() && ExposureText.IsAsked(result)
             && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0 } && result.Kind is not StudyKind.Grid;
         return isShown && Charts.Count > 0

@@ -49,7 +49,7 @@ public sealed record PageNews(string Answer, bool IsBad)
         [
             new Intervals("Changes", "Metrics that changed most: each run, and the "
                 + string.Join(" or ", Pictures.Select(one => one.Centre).Distinct(StringComparer.Ordinal)),
-                [new Series("before", 0), new Series("now", 1)], [.. Pictures.Select(one => one.Facet)]),
+                [new Series("before", -2), Series.OfBaseCase("now")], [.. Pictures.Select(one => one.Facet)]),
         ],
         .. Sets.Count == 0 ? (Panel[])[] : [ChangedRuns],
     ];

@@ -9,13 +9,14 @@ internal sealed record RiskChart(
     string Title, string Axis, IReadOnlyList<RiskTick> Ticks, IReadOnlyList<RiskLine> Lines) : Panel
 {
     /// <summary>The chart of a result; null without an exposed start.</summary>
-    public static RiskChart? Of(DivergenceResult? result)
+    public static RiskChart? Of(ScenarioResult result)
     {
-        if (result is null || RiskCurve.Of(result) is not [_, ..] curves) return null;
+        if (result.Divergence is not { } rates || RiskCurve.Of(rates) is not [_, ..] curves) return null;
         (double from, double until) = RiskCurve.Span(curves);
         return new RiskChart($"{RiskText.Title} (95% CI)", RiskText.Axis,
             [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureFigures.Time(time)))],
-            [.. curves.Select((curve, i) => new RiskLine(new Series(ExposureFigures.NameOf(curve, curves), i + 1),
+            [.. curves.Select((curve, i) => new RiskLine(
+                Series.OfOther(result, ExposureFigures.NameOf(curve, curves), i + 1),
                 [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
                 [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
                 Times(curve, hasDiverged: true), Times(curve, hasDiverged: false)))]);

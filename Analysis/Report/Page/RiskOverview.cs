@@ -47,7 +47,7 @@ internal static class RiskOverview
         bool isWith = stratum == Stratum.WithCause;
         string least = isWith && result.IsTruncated ? "≥ " : "", unit = Invariant($"per {per:N0} upgrades");
         return risks.Length == 0 ? null : new Intervals(isWith ? "Risk" : "Other causes",
-            $"Divergence {Where(result, stratum)}: weighted risk, 95% CI", [new Series("risk", 2)],
+            $"Divergence {Where(result, stratum)}: weighted risk, 95% CI", [Series.OfBaseCase("risk")],
             [new Facet("", $"risk {unit}", [.. risks.Select(Row)]) { IsDifference = true }]);
 
         ChartRow Row(StratumRisk risk, int arm)

@@ -145,7 +145,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 continue;
             }
 
-            Contrast? named = basis.FirstOrDefault(one => Same(one.Metric, metric) && Same(one.Set, set));
+            // Gains are shown under the condition of the first card, so that the cards can be read together.
+            Contrast[] all = [.. basis.Where(one => Same(one.Metric, metric) && Same(one.Set, set))];
+            Contrast? named = all.TakeWhile(one => one.IsGain)
+                .FirstOrDefault(one => Same(one.Condition, basis[0].Condition)) ?? all.FirstOrDefault();
             string condition = named?.Condition ?? BaseCase;
             MetricEstimate? own = result.Find(metric, set, condition);
             Contrast? contrast = versus is null ? null
@@ -196,7 +199,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         bool isSingle = result.Sets.Count == 1;
         string[] sets = [.. Listed], metrics = Fitting(isSingle ? result.Conditions.Count : sets.Length);
         return new Intervals("Values", $"{(isSingle ? "Results" : "Each set")}: median{Level}", isSingle
-            ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
+            ? [.. result.Conditions.Select(one => Series.OfCondition(result, one))]
             : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
 
         Facet FacetOf(string metric)
@@ -285,11 +288,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     {
         string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
-            ? [.. result.Conditions.Select((one, i) =>
-                CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
+            ? [.. result.Conditions.Select(one => CurveOf(Series.OfCondition(result, one), RunsOf(Baseline, one)))]
             : [.. (only is null ? Drawn() : [Baseline, only]).Distinct(StringComparer.Ordinal)
-                .Select((set, i) => CurveOf(
-                    new Series(NameOf(set), only is null ? SeriesOf(set).Colour : i), RunsOf(set, condition)))];
+                .Select(set => CurveOf(Series.OfSet(result, set, NameOf(set)), RunsOf(set, condition)))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             "Finality latency"
             + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
@@ -358,7 +359,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     /// <summary>The legend entries: one per condition if there are several, otherwise one per set.</summary>
     private Series[] SeriesOfRows(string[] sets) => result.Conditions.Count > 1
-        ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
+        ? [.. result.Conditions.Select(one => Series.OfCondition(result, one))]
         : [.. sets.Select(SeriesOf)];
 
     private int IndexOf(string[] sets, string set, string condition) =>
@@ -370,7 +371,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private string NameOf(string set) =>
         SetBadge.Of(result, set) is { Tone: not Tone.Plain } badge ? $"{set} ({badge.Text})" : set;
 
-    private Series SeriesOf(string set) => new(set, IndexIn(result.Sets, set));
+    private Series SeriesOf(string set) => Series.OfSet(result, set, set);
 
     private Mark Repeating(string set, string condition, Mark mark) =>
         mark with { Set = set, Scenario = Same(condition, BaseCase) ? null : $"{result.Scenario}@{condition}" };

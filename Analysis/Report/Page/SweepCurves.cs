@@ -29,8 +29,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         };
         return new Curves(called,
             $"{called}{PeriodText.Over(result, metric)} by {factor} ({(amounts.IsOfWindow ? "95" : "90")}% CI)", factor,
-            [.. series.Select((name, i) => new Series((name is "" ? amounts.Called : name)
-                + (arms.First(arm => Same(arm.Series, name)).IsInFlowGo ? "" : ArmLabels.NotInFlowGo), i + 1))],
+            [.. series.Select((name, i) => SeriesOf(i, name is "" ? amounts.Called : name))],
             [
                 .. from condition in conditions
                    from panel in arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
@@ -40,6 +39,14 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
                        [.. panel.GroupBy(arm => arm.Factors[0].Text, StringComparer.Ordinal)
                            .Select(level => Level(metric, level, condition))]),
             ]);
+    }
+
+    /// <summary>Outside an upgrade study, each point of a line is a set with a marker of its own.</summary>
+    private Series SeriesOf(int line, string name)
+    {
+        StudyArm first = arms.First(arm => Same(arm.Series, series[line]));
+        if (!first.IsInFlowGo) name += ArmLabels.NotInFlowGo;
+        return result.Arms.Count > 0 ? Series.OfSet(result, first.Set, name) : Series.OfOther(result, name, line);
     }
 
     private ChartRow Level(string metric, IGrouping<string, StudyArm> level, string condition) => new(level.Key, "",

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The key numbers and charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
 internal static class VariantOverview
 {
-    public static Overview Of(SensitivityResult sensitivity)
+    public static Overview Of(ScenarioResult result, SensitivityResult sensitivity)
     {
         if (SensitivityStatement.InOrder(sensitivity) is not [var answer, ..]) return new Overview([], []);
         Digits amounts = SensitivityStatement.AmountsOf(answer);
@@ -16,7 +16,7 @@ internal static class VariantOverview
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
         return Overview.From(Numbers(), new Intervals("Variants",
             $"{what} under each model variant: {amounts.Summary}",
-            [new Series("assumed model", 0), new Series("model variant", 1)],
+            [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)],
             [
                 new Facet("", (isDifference ? "difference in " : "") + amounts.Axis,
                     [Row(answer.Assumed, 0) with { Label = "assumed model" }, .. variants.Select(one => Row(one, 1))])
@@ -70,7 +70,7 @@ internal static class VariantOverview
         ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(Numbers(), new Intervals("Cases",
             $"Each condition and model variant: {amounts.Summary} (lost cases first)",
-            [.. result.Sets.Select((set, i) => new Series(set, i))],
+            [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
             [new Facet("", amounts.Axis, rows)]));
 
         IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>

@@ -141,14 +141,30 @@ const yAxis = (y, left, right, label) => shape('g', { class: 'axis' },
   yLabel(y.to, y.from, label));
 
 /**
- * A series marker, distinguishable by shape without colour.
+ * The outline of a marker that no set has: a plus, a cross, a star, or three spokes that point down or up.
+ * @param {number} index
+ * @param {number} x
+ * @param {number} y
+ * @param {number} r
+ */
+const spokes = (index, x, y, r) => {
+  const [count, turn] = [[4, 0], [4, 0.5], [5, 0], [3, 0.5], [3, 0]][index % 5], half = 0.38 * r, length = 1.35 * r;
+  const spoke = [[-half, length], [half, length], [half, half / Math.tan(Math.PI / count)]];
+  const corners = Array.from({ length: count }, (_, i) => 2 * Math.PI * (i + turn) / count).flatMap(angle =>
+    spoke.map(([across, along]) => [x + across * Math.cos(angle) + along * Math.sin(angle),
+      y + across * Math.sin(angle) - along * Math.cos(angle)]));
+  return `M${corners.map(corner => corner.map(at => at.toFixed(1)).join(' ')).join('L')}z`;
+};
+
+/**
+ * A series marker, distinguishable by shape without colour. A negative number is for anything but a set.
  * @param {number} colour
  * @param {number} x
  * @param {number} y
  */
 const marker = (colour, x, y, isHollow = false, r = 5) => shape('path', {
-  class: isHollow ? 'dot hollow' : 'dot',
-  d: `M${x} ${y}` + [
+  class: `dot${isHollow ? ' hollow' : ''}${colour < 0 ? ' slim' : ''}`,
+  d: colour < 0 ? spokes(-colour - 1, x, y, r) : `M${x} ${y}` + [
     `m${-0.9 * r} ${-0.9 * r}h${1.8 * r}v${1.8 * r}h${-1.8 * r}z`,
     `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`,
     `m0 ${-1.3 * r}l${1.3 * r} ${1.3 * r}l${-1.3 * r} ${1.3 * r}l${-1.3 * r} ${-1.3 * r}z`,

@@ -72,8 +72,7 @@ const controllerTab = (panel, scenario, only) => {
   const drawColumn = (trace, { x, whole, top, rows, isFirst }) => {
     const name = trace.set + (trace.set === scenario.sets[0] && scenario.sets.length > 1 ? ' (baseline)' : '');
     const width = x.to - x.from, named = widthOf(name, 14, true) + 10, bottom = rows[2].bottom;
-    // With a slider, keep the colour fixed as the set changes.
-    const colour = only && trace.set !== scenario.sets[0] ? colourClass(1) : colourOf(scenario, trace.set);
+    const colour = colourOf(scenario, trace.set);
     const group = shape('g', { class: `column ${colour}` },
       clipped({ x: x.from, y: top + 13, class: 'name' }, name, width, 14, true),
       ...named + widthOf(trace.gains, 13) > width ? []

@@ -13,7 +13,7 @@ kinds.distribution = (panel, scenario) => {
   const left = 50, right = 12;
 
   /** @param {number} colour */
-  const dash = colour => ['6 4', 'none', '2 3', '10 3 2 3', '12 5'][colour % 5];
+  const dash = colour => ['6 4', 'none', '2 3', '10 3 2 3', '12 5'][Math.abs(colour) % 5];
 
   /** @param {HTMLElement} host */
   const draw = host => {

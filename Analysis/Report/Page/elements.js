@@ -63,8 +63,9 @@ const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min
 /** The class of a `Tone`. @param {number} tone @returns {ToneClass} */
 const toneOf = tone => tone === 1 ? 'good' : tone === 2 ? 'bad' : '';
 
-/** @param {number} colour */
-const colourClass = colour => `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
+/** Anything but a set has a negative number, and the colours that sets get last. @param {number} colour */
+const colourClass = colour => colour < 0 ? ['base-case', 'set-5', 'set-4', 'set-6', 'set-7', 'set-3'][(-colour - 1) % 6]
+  : `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
 
 /**
  * The class that gives a set the same colour in every chart.

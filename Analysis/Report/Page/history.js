@@ -17,19 +17,23 @@ kinds.history = ({ charts }, scenario) => {
   /** @param {number} x @param {number} y */
   const cross = (x, y) => shape('path', { class: 'wrong', d: `M${x - 3} ${y - 3}l6 6m0 -6l-6 6` });
 
+  /** A set's marker. Those that only earlier checks had come last. @param {string} name @param {string[]} sets */
+  const markerOf = (name, sets) => [...new Set([...scenario.sets, ...sets])].indexOf(name);
+
   /** @param {MetricHistory} shown @returns {Key[]} */
   const keysOf = ({ centre, sets, nights }) => {
-    const marks = nights.flatMap(night => night.marks), colour = sets.length > 1 ? 0 : 1;
+    const marks = nights.flatMap(night => night.marks), colour = sets.length > 1 ? -1 : markerOf(sets[0], sets);
     /** @type {[boolean, string, Key['symbol']][]} */
     const keys = [
       [marks.some(mark => mark.range), `new seeds: ${centre}, range`, (x, y) => shape('g', {},
-        shape('path', { class: 'whisker light', d: `M${x} ${y - 9}v18` }), marker(1, x, y, false, 4))],
+        shape('path', { class: 'whisker light', d: `M${x} ${y - 9}v18` }), marker(colour, x, y, false, 4))],
       [marks.some(mark => !mark.range), `file's seeds: ${centre}`,
         (x, y) => shape('path', { ...dash, d: `M${x - 7} ${y}h14` })],
-      [marks.some(mark => mark.isCensored), 'censored', (x, y) => marker(1, x, y, true, 4)],
+      [marks.some(mark => mark.isCensored), 'censored', (x, y) => marker(colour, x, y, true, 4)],
       [marks.some(mark => mark.hasFinding), 'halt, divergence or miss', cross],
     ];
-    return [...(sets.length > 1 ? sets : []).map((name, i) => seriesKey(scenario, { name, colour: i + 1 }, 0)),
+    return [...(sets.length > 1 ? sets : []).map(name =>
+      seriesKey(scenario, { name, colour: markerOf(name, sets) }, 0)),
     ...keys.filter(([isUsed]) => isUsed).map(([, text, symbol]) => /** @type {Key} */ ({ text,
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, symbol(x, y)) }))];
   };
@@ -85,7 +89,7 @@ kinds.history = ({ charts }, scenario) => {
     sets.forEach((name, set) => {
       const points = nights.flatMap((night, i) => night.marks.filter(mark => mark.set === set).map(mark =>
         ({ mark, i, x: left + (i + 0.5) * step + (set - (sets.length - 1) / 2) * aside })));
-      const own = points.filter(({ mark }) => !mark.range), colour = colourClass(set + 1);
+      const own = points.filter(({ mark }) => !mark.range), index = markerOf(name, sets), colour = colourClass(index);
       chart.append(shape('g', { class: colour }, shape('path', { ...dash, d: own.map(({ mark, i }, k) =>
         (own[k - 1]?.i === i - 1 && own[k - 1].mark.value === mark.value ? ''
           : `M${left + i * step} ${y.at(mark.value)}`) + `H${left + (i + 1) * step}`).join('') })));
@@ -97,7 +101,7 @@ kinds.history = ({ charts }, scenario) => {
           shape('rect', { x: here[0].x - aside / 2, y: top, width: aside, height: bottom - top, class: 'field' }),
           ...here.flatMap(({ mark, x }) => [
             ...mark.range ? whiskerOf(mark.range, x, y) : [],
-            ...mark.range || mark.isCensored ? [marker(set + 1, x, y.at(mark.value), mark.isCensored, r)] : [],
+            ...mark.range || mark.isCensored ? [marker(index, x, y.at(mark.value), mark.isCensored, r)] : [],
             ...mark.hasFinding ? [cross(x, top - 6)] : []])));
       });
     });

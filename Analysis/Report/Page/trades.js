@@ -67,7 +67,7 @@ kinds.trades = (panel, scenario) => {
         shape('path', { class: 'ring',
           d: `M${x.at(across[1])} ${cy}H${x.at(across[2])}M${cx} ${y.at(up[1])}V${y.at(up[2])}` }),
         ...(point.isTaken ? [shape('circle', { cx, cy, r: 11, class: 'ring' })] : []),
-        marker(1, cx, cy, point.isBeaten, 6),
+        marker(Math.max(0, scenario.sets.indexOf(point.set)), cx, cy, point.isBeaten, 6),
         ...(place ? [shape('text', { x: place.from, y: place.y + 5, class: 'name halo' }, name)] : [])),
       chart.querySelector('.mark'));
     }

@@ -152,6 +152,7 @@ internal static class DrawbackText
             // Rare harm in a primary metric always gets a sentence, since medians hide it.
             Drawback[] told = [.. set.Where((one, i) => !isShort
                 || (i < MostTold && one.Kind is not DrawbackKind.LargeChange)
+                || one.Kind is DrawbackKind.MoreBlocks
                 || (one.Kind is DrawbackKind.RareHarm
                     && result.PrimaryMetrics.Contains(one.Contrast.Metric, StringComparer.Ordinal)))];
             foreach (Drawback drawback in told) yield return Line(result, drawback);
@@ -169,6 +170,10 @@ internal static class DrawbackText
             yield return $"The Markdown report also has drawbacks of {DivergenceText.Joined(untold, "and")}.";
     }
 
+    /// <summary>The work that a higher block rate adds.</summary>
+    public static string MoreBlocks(Contrast rate) =>
+        $"{Digits.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
+
     private static string Line(ScenarioResult result, Drawback drawback)
     {
         Contrast contrast = drawback.Contrast;
@@ -176,6 +181,8 @@ internal static class DrawbackText
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {contrast.Set}: ";
         string where = Digits.Under(contrast, result);
+        if (drawback.Kind is DrawbackKind.MoreBlocks)
+            return $"{start}{MoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;

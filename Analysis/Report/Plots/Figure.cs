@@ -170,14 +170,14 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
         new([24, 7, 4, 7], 0, "DashDot"), new([10, 5], 0, "ShortDash"),
     ];
 
+    /// <summary>The HTML report's markers of sets.</summary>
     private static readonly MarkerShape[] Markers =
     [
-        MarkerShape.FilledCircle, MarkerShape.FilledSquare, MarkerShape.FilledTriangleUp,
-        MarkerShape.FilledDiamond, MarkerShape.OpenCircle, MarkerShape.OpenSquare, MarkerShape.Cross,
-        MarkerShape.OpenTriangleDown,
+        MarkerShape.FilledSquare, MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp,
+        MarkerShape.FilledTriangleDown,
     ];
 
-    /// <summary>The style of the i-th set; combinations repeat only after 280 sets.</summary>
+    /// <summary>The style of the i-th set; combinations repeat only after 35 sets.</summary>
     public static SetStyle Of(int index) => new(Colors[index == 0 ? 0 : 1 + (index - 1) % (Colors.Length - 1)],
         Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
 

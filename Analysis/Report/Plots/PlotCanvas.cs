@@ -12,13 +12,6 @@ internal sealed class PlotCanvas(Plot plot)
     /// <summary>ScottPlot sets this font higher than its alignment says.</summary>
     private const double Drop = 5;
 
-    /// <summary>The HTML report's marks, by series.</summary>
-    private static readonly MarkerShape[] Shapes =
-    [
-        MarkerShape.FilledSquare, MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp,
-        MarkerShape.FilledTriangleDown,
-    ];
-
     public static double WidthOf(string text) => EmbeddedFont.WidthOf(text, TextSize);
 
     /// <summary>Breaks text into lines, after a space or inside a key's path where possible.</summary>
@@ -88,7 +81,7 @@ internal sealed class PlotCanvas(Plot plot)
 
     public void Mark(double x, double y, int series, bool isHollow = false)
     {
-        MarkerShape shape = Shapes[series % Shapes.Length];
+        MarkerShape shape = SetStyle.Of(series).Marker;
         float size = shape is MarkerShape.FilledSquare or MarkerShape.FilledCircle ? 17 : 22;
         plot.Add.Marker(x, -y, shape, size, SetStyle.Of(series).Color);
         if (isHollow) plot.Add.Marker(x, -y, shape, 0.6f * size, Colors.White);

@@ -20,11 +20,12 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string[] expected = [.. result.Expectations.Select(one => one.Metric)
             .Except([.. asked, HealthObserver.Symptoms.Name], StringComparer.Ordinal)];
         // Without a primary metric, the conclusion may name the metric that differs most.
-        string[] metrics = [.. asked.Concat(expected).Concat(asked.Length > 0 ? [] : result.DifferingMetrics().Take(1))
+        string[] differing = asked.Length > 0 ? [] : [.. result.DifferingMetrics().Take(1)];
+        string[] metrics = [.. asked.Concat(expected).Concat(differing)
             .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
             .Concat([ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name])
             .Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
-            .Take(Math.Max(MostUnasked, asked.Length + expected.Length))];
+            .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
         string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
         return rows.Table(Caption(), set => new KeyRow(set, descriptions.Of(set) ?? Proposal(set)), [],
             [.. metrics.SelectMany((metric, i) => (KeyColumn[])

@@ -111,7 +111,8 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (Sweep is not null) return Sweep.Details();
         if (Today is not null) return downtime.Changes();
-        List<string> lines = [.. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
+        List<string> lines =
+            [.. CloseLeadersText.Of(result), .. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
         if (Decided is null) lines.Add(AsksForRates ? Inconclusive(decision) : Advice());
         return [.. lines, .. InFlowGo()];
     }

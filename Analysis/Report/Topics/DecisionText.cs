@@ -35,8 +35,8 @@ internal static class DecisionText
             Conclusion = asked ?? Answer(marked, marked.Decision!),
             Favoured = asked is null ? Favoured(result, decision)
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Details = [asked is null ? null : Answer(result, decision), .. Second(result, decision),
-                DefaultMetric(result), .. GainsAndCosts(result, decision)],
+            Details = [asked is null ? null : Answer(result, decision), .. CloseLeadersText.Of(result),
+                .. Second(result, decision), DefaultMetric(result), .. GainsAndCosts(result, decision)],
         }, result, Contention(result, decision), isShort);
     }
 
@@ -119,9 +119,11 @@ internal static class DecisionText
             string[] leads = Compared(result, $"{gain.Set} leads", "it", gain, $" vs {baseline}");
             if (!better.All(result.MayBeBest)) return leads;
             string[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
-            if (decision.Outcome is DecisionOutcome.TradeOff && better.Length > 1)
+            string[] peers = decision.Outcome is DecisionOutcome.TradeOff ? better
+                : [.. better.Intersect(CloseLeaders.Of(result)?.Sets ?? [], StringComparer.Ordinal)];
+            if (peers is [var first, _, ..] && Same(first, gain.Set))
             {
-                return [.. Compared(result, $"{Capped(better, "and")} are better than {baseline}", gain.Set, gain),
+                return [.. Compared(result, $"{Capped(peers, "and")} are better than {baseline}", gain.Set, gain),
                     .. one];
             }
 

@@ -16,7 +16,10 @@ internal static class InconclusiveText
         if (decision.Open.FirstOrDefault(one => one.IsOpenOffZero) is not { } open)
         {
             Contrast largest = decision.Open[0];
-            return [$"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}"
+            bool isClose = CloseLeaders.LeaveNoRival(result) && largest is { Margin: > 0, Size: <= 1 };
+            string differ = isClose ? $"so far differ by less than the {MarginOf(largest)} margin"
+                : "do not differ significantly";
+            return [$"{largest.Set} and {largest.Reference} {differ} in {Called(largest)}"
                 + $"{Digits.Under(largest, result)}; "
                 + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds)];
         }

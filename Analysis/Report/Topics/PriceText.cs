@@ -22,6 +22,7 @@ internal static class PriceText
     {
         Conclusion = DivergenceAnswer.Conclusion(result.Divergence!),
         Details = [$"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."],
+        Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Key = null,
     };
 }

@@ -10,16 +10,31 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenChoice? Of, YamlMapping Keys)
 {
     /// <summary>The conditions in words, to follow "of chunks"; empty for none.</summary>
-    public string Text => Spec switch
-    {
-        { When: ProcessAge.Cold } => $" for {Blocks} after a start",
-        { When: ProcessAge.Warm } => $" once a process has run for {Blocks}",
-        _ => "",
-    }
-        + (Of is null ? "" : $" on the nodes {FlowText.Inner(Keys.Find(BugConditionFormat.Of.Key)!)}")
-        + (Spec?.SharePerMillion is { } share ? $", with a {Scalars.Percent.TextOf(share)} chance at each node" : "");
+    public string Text => TextOf([this]);
 
-    private string Blocks => FormattableString.Invariant($"{Spec!.Memory} block{(Spec.Memory == 1 ? "" : "s")}");
+    /// <summary>The selector as written; null for all nodes.</summary>
+    public string? Nodes => Of is null ? null : FlowText.Inner(Keys.Find(BugConditionFormat.Of.Key)!);
+
+    /// <summary>The conditions of several bugs in one phrase, which has each key once.</summary>
+    public static string TextOf(IReadOnlyList<WrittenBugConditions> all)
+    {
+        string ages = Alternatives.Of(all.GroupBy(one => one.Spec?.When ?? ProcessAge.Any, AgeText));
+        string nodes = Alternatives.Of(all.Select(one => one.Nodes ?? "of all roles"));
+        string chances = Alternatives.Of(
+            all.Select(one => one.Spec?.SharePerMillion ?? StudyFormat.Everything), Scalars.Percent.TextOf);
+        return (all.Any(one => one.Spec?.When is ProcessAge.Cold or ProcessAge.Warm) ? $" {ages}" : "")
+            + (all.Any(one => one.Of is not null) ? $" on the nodes {nodes}" : "")
+            + (all.Any(one => one.Spec?.SharePerMillion is not null) ? $", with a {chances} chance at each node" : "");
+    }
+
+    private static string AgeText(ProcessAge age, IEnumerable<WrittenBugConditions> same)
+    {
+        if (age is ProcessAge.Any) return "at any time";
+        string count = Alternatives.Of(
+            same.Select(one => (long)one.Spec!.Memory), memory => FormattableString.Invariant($"{memory}"));
+        string blocks = count is "1" ? "1 block" : $"{count} blocks";
+        return age is ProcessAge.Cold ? $"for {blocks} after a start" : $"once a process has run for {blocks}";
+    }
 
     /// <summary>Says whether verifiers share the bug, which decides between a halt and an incorrect seal.</summary>
     public string Verifiers(IReadOnlyList<NodeSpec> nodes)

@@ -314,7 +314,13 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             MayHalt = text.MayHalt ?? format.MayHalt,
             Decides = text.Decides,
             Limits = text.Limits,
-            Criteria = text.Criteria with { Committees = committees },
+            Criteria = text.Criteria with
+            {
+                Committees = committees,
+                Timings = sets.DistinctBy(set => set.Name, StringComparer.Ordinal).ToDictionary(
+                    set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters),
+                    StringComparer.Ordinal),
+            },
             Tune = text.Tune,
             Unchecked = skipped,
         };

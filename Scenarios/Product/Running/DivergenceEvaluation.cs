@@ -85,12 +85,13 @@ internal static class DivergenceEvaluation
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
         if (images.SelectMany(image => image.Behaviours).Any(entry => entry.Behaviour.ChangesSystemChunk))
             rules += ", and every system chunk where 'system-chunk' is set";
-        string? bugs = Shares(
-            images.SelectMany(image => image.Bugs).Select(bug => (bug.ChancePerBillion, bug.Difference)));
-        return rules is null && bugs is null
+        string[] bugs = [.. images.SelectMany(image => image.Bugs)
+            .GroupBy(BugFormat.EffectText, bug => (bug.ChancePerBillion, bug.Difference), StringComparer.Ordinal)
+            .Select(effect => $"a bug that {effect.Key} on {Shares(effect)}")];
+        return rules is null && bugs is []
             ? ["No image has other rules or a bug."]
             : [(rules is null ? "Assumes unchanged rules" : $"Assumes rules that change {rules}")
-                + (bugs is null ? ", and no bug." : $", and bugs that affect {bugs}.") + string.Concat(conditions)];
+                + $", and {string.Join(", and ", bugs.DefaultIfEmpty("no bug"))}." + string.Concat(conditions)];
 
         static string? Shares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
             ? string.Join(" or ", all.GroupBy(one => one.Kind, one => one.PerBillion).OrderBy(kind => kind.Key)

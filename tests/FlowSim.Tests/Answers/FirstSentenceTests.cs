@@ -84,8 +84,9 @@ public sealed class FirstSentenceTests
     public void A_tie_among_better_sets_comes_second()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Answer, Does.StartWith("a leads in typical runs: it lowers"));
-        Assert.That(said.Details[0], Does.StartWith("Not yet ruled out: b."));
+        Assert.That(said.Answer, Does.StartWith("a and b are better than today in typical runs: a lowers"));
+        Assert.That(said.Details[0], Does.StartWith("b is close to a"));
+        Assert.That(said.Details[1], Does.StartWith("Not yet ruled out: b."));
     }
 
     [Test]

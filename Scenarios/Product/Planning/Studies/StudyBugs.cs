@@ -25,14 +25,14 @@ internal static class StudyBugs
         if ((ulong?)from > last)
             throw bug.From!.Value.At.Error(Invariant($"the study's window ends at height {last * (ulong)clock.Factor}")
                 + ", so the bug would never strike; write a lower height, or a longer 'divergence-window'");
-        return plan.WithBug("bug", bug.ChunksAffected / 1e6,
+        UpgradePlan faulty = plan.WithBug("bug", bug.ChunksAffected / 1e6,
         [
             ("effect", bug.Effect), DifferenceFormat.Entry(bug.Difference), ("from-height", from),
             ("below-height", last + 1),
             .. bug.Conditions.Keys.Entries.Select(one => (one.Key.Text, (object?)one.Value)),
-        ]) is var faulty && bug.IsInBoth
-            ? faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) }
-            : faulty;
+        ]);
+        if (!bug.IsInBoth) return faulty;
+        return faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) };
     }
 
     /// <summary>The largest compression factors that preserve a bug's rates, with what must stay true.</summary>
@@ -78,15 +78,7 @@ internal static class StudyBugs
             ? $" A canary finds a warm bug only if it runs for longer than its memory ({string.Join(" or ", times)})."
             : "";
 
-    /// <summary>The bug's conditions and whether verifiers share it, to follow "of chunks".</summary>
-    public static string Conditions(StudyVariant variant)
-    {
-        StudyBug bug = variant.Study.Change.Bug!;
-        return bug.Conditions.Text + (bug.From is var (height, _) ? Invariant($", from height {height}") : "")
-            + (bug.IsInBoth ? ", in both images" : "") + $" ({bug.Conditions.Verifiers(variant.World.Nodes)})";
-    }
-
-    public static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
+    private static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
 
     private static string? Premise(StudyVariant[] sets)
     {
@@ -96,9 +88,7 @@ internal static class StudyBugs
         bool isNamed = names is [not ""]
             && !sets.Except(faulty).Select(Where).Contains(names[0], StringComparer.Ordinal);
         string where = isNamed ? $"in {names[0]}, " : "in some sets, ";
-        return faulty is [] ? null : (faulty.Length == sets.Length ? "" : where) + "a bug affects " + string.Join(
-            ", or ", faulty.GroupBy(Conditions, one => Share(one.Study.Change.Bug!), StringComparer.Ordinal)
-                .Select(same => $"{string.Join(" or ", same.Distinct(StringComparer.Ordinal))} of chunks{same.Key}"));
+        return faulty is [] ? null : (faulty.Length == sets.Length ? "" : where) + $"a bug {BugText.Of(faulty)}";
     }
 
     /// <summary>The intervals with which a bug's memory competes.</summary>

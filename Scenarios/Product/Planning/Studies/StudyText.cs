@@ -132,7 +132,7 @@ internal static class StudyText
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
                 ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
                     + (real.Period.LastBugHeight is null ? "" : " in the window")
-                    + $"{DifferenceFormat.Text(bug.Difference)}{StudyBugs.Conditions(real.Variant.Real)}."
+                    + $"{DifferenceFormat.Text(bug.Difference)}{BugText.Conditions(real.Variant.Real)}."
                 : " and has no bug.");
         if (study.Change.Rules is { } rules) yield return $"Its consensus rules: {FlowText.Inner(rules)}.";
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;

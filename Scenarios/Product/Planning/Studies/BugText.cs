@@ -1,0 +1,57 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Describes a study's bug once, with all the values that its sets and sweeps give it.</summary>
+internal static class BugText
+{
+    /// <summary>Each key of a bug that the description has.</summary>
+    private static readonly Func<StudyBug, object?>[] Keys =
+    [
+        bug => bug.Effect, bug => bug.ChunksAffected, bug => bug.When, bug => bug.Memory, bug => bug.Conditions.Nodes,
+        bug => bug.Conditions.Spec?.SharePerMillion, bug => bug.From?.Height, bug => bug.IsInBoth,
+    ];
+
+    /// <summary>What the bugs do, to follow "a bug". Sets are described apart if one description would suggest
+    /// combinations that none has.</summary>
+    public static string Of(StudyVariant[] faulty)
+    {
+        if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
+        IEnumerable<string> bySet = faulty.GroupBy(one => StudyArms.SetOf(one.Set), StringComparer.Ordinal)
+            .Select(same => Merged([.. same]));
+        return string.Join(", or ", bySet.Distinct(StringComparer.Ordinal));
+    }
+
+    /// <summary>The bugs' conditions and whether verifiers share them, to follow "of chunks".</summary>
+    public static string Conditions(params StudyVariant[] faulty)
+    {
+        StudyBug[] bugs = BugsOf(faulty);
+        string heights = Alternatives.Of(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
+        string images = Alternatives.Of(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
+        string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(one.World.Nodes))
+            .Distinct(StringComparer.Ordinal)];
+        return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
+            + (bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "")
+            + (bugs.Any(bug => bug.IsInBoth) ? $", in {images}" : "")
+            + $" ({(verifiers is [var only] ? only : "verifiers may share it in some sets")})";
+    }
+
+    private static string Merged(StudyVariant[] faulty)
+    {
+        StudyBug[] bugs = BugsOf(faulty);
+        string effects = Alternatives.Of(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
+        string shares = Alternatives.Of(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
+        return $"{effects} on {shares} of chunks{Conditions(faulty)}";
+    }
+
+    private static bool HasEveryCombination(StudyBug[] bugs)
+    {
+        int distinct = bugs.DistinctBy(bug => string.Join('\n', Keys.Select(key => key(bug))), StringComparer.Ordinal)
+            .Count();
+        return distinct >= Keys.Aggregate(1.0, (product, key) => product * bugs.DistinctBy(key).Count());
+    }
+
+    private static StudyBug[] BugsOf(StudyVariant[] faulty) => [.. faulty.Select(one => one.Study.Change.Bug!)];
+}

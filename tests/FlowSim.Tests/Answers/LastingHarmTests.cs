@@ -1,0 +1,42 @@
+using static FlowSim.Tests.Divergence.MadeUpRuns;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>One harm of an upgrade does not hide another, and a rollback does not pass for a repair.</summary>
+public sealed class LastingHarmTests
+{
+    [Test]
+    public void The_answer_counts_the_nodes_that_a_rollback_left_diverged()
+    {
+        DivergenceCase[] repaired =
+            [Diverged(3) with { Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(310) } }, Back(3)];
+        Assert.That(ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired]))).At(ClaimRank.Detail),
+            Has.One.Contains("2 execution nodes in 1 run stayed diverged to the end, including 1 that went back"));
+        Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).All, Is.Empty);
+
+        static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
+
+        static DivergenceCase Back(int node) => Case(CaseKind.Upgrade, 300, node: node) with
+        {
+            Image = "old",
+            WasDiverged = true,
+            Group = new CaseGroup(IsImageNew: false, null),
+        };
+    }
+
+    [Test]
+    public void A_row_of_the_chart_names_halts_beside_an_incorrect_seal()
+    {
+        ScenarioResult result = ResultOf(
+            Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
+        Assert.That(new DivergenceOverview(result).Summary().Facets[0].Rows[0].Badge,
+            Is.EqualTo("incorrect seals 1/2, halts 1/2"));
+    }
+
+    private static ScenarioResult ResultOf(params Measurement[] runs) => ResultText.Frame(["a"]) with
+    {
+        Runs = runs.Length,
+        Divergence = Result(runs),
+        Samples = [.. ScopedRuns.Of(runs, condition: null)],
+    };
+}

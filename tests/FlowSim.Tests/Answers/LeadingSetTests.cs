@@ -1,0 +1,88 @@
+using static FlowSim.Tests.Answers.DecisionTests;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>What a comparison says of its leading sets: how little they differ, and what they cost.</summary>
+public sealed class LeadingSetTests
+{
+    private const string P50 = "wait-to-finality-p50", View = "mean-view-time", Rate = "block-rate";
+
+    [TestCase(0.02, 0.01, true, TestName = "Leaders_within_the_margin_are_close")]
+    [TestCase(0.07, 0.1, true, TestName = "Leaders_are_close_beside_a_large_gain")]
+    [TestCase(0.02, 0.9, false, TestName = "Leaders_with_a_wide_interval_are_not_close")]
+    [TestCase(0.6, 0.01, false, TestName = "A_beaten_set_is_not_close")]
+    public void Closeness(double gap, double noise, bool isClose)
+    {
+        ScenarioResult result = WithRival(seed => 2 + gap + (seed % 2 == 0 ? noise : -noise));
+        Assert.That(CloseLeaders.Of(result)?.Sets, isClose ? Is.EqualTo(["a", "b"]) : Is.Null);
+    }
+
+    [Test]
+    public void A_rare_loss_is_no_small_difference() =>
+        Assert.That(CloseLeaders.Of(WithRival(seed => seed == 0 ? 5 : 2.02)), Is.Null);
+
+    [TestCase(800, 0.5, "mean-view-time LargeChange")]
+    [TestCase(500, 0.5, "block-rate MoreBlocks")]
+    [TestCase(1200, 1.2, "")]
+    [TestCase(850, 1.2, "block-rate Worse, mean-view-time LargeChange")]
+    public void Only_what_a_set_did_not_ask_for_is_a_drawback(int targetMilliseconds, double view, string expected)
+    {
+        Criteria criteria = Criteria.Usual with
+        {
+            Decides = [P50],
+            Timings = new Dictionary<string, SetTiming>(StringComparer.Ordinal)
+            {
+                ["today"] = new(new SimDuration(800_000_000), Parameters.Shipped),
+                ["new"] = new(new SimDuration(targetMilliseconds * 1_000_000L), Parameters.Shipped),
+            },
+        };
+        Measurement[] today = Set("today", (P50, 3), (View, 0.8), (Rate, 1.25));
+        var judged = JudgedStudy.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
+        IEnumerable<string> found =
+            SetEvaluation.Of(judged).Drawbacks.Select(one => $"{one.Contrast.Metric} {one.Kind}");
+        Assert.That(string.Join(", ", found), Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void A_marker_means_one_thing_in_all_charts()
+    {
+        JudgedStudy calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
+        JudgedStudy judged = calm with { Conditions = [new JudgedThere("offline", calm)] };
+        Series[] all = [.. Overview.Of(SetEvaluation.Of(judged), judged, []).Charts.OfType<Intervals>()
+            .SelectMany(chart => chart.Series).Distinct()];
+        Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["a", "base case", "offline"]));
+        Assert.That(all.Select(one => one.Colour), Is.Unique);
+    }
+
+    [Test, Long]
+    public void Two_sets_with_shorter_views_share_the_gain_and_its_cost()
+    {
+        ScenarioResult result = Simulate.Yaml("""
+            format: 2
+            scenarios:
+              - name: cruise
+                question: Which parameter set should we adopt?
+                profile: mainnet-2026
+                nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 10000, target-view-time: 800ms }
+                seeds: 1..10
+                duration: { time: 200s }
+                decides: [wait-to-finality-p50]
+                sets:
+                  - name: today
+                  - { name: 600ms, epoch: { target-view-time: 600ms } }
+                  - name: low-timeout
+                    epoch: { target-view-time: 600ms }
+                    flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
+            """).Scenarios[0];
+        Statement statement = ResultText.Of(result);
+        Assert.That(statement.Conclusion, Does.Contain("are better than today"));
+        Assert.That(statement.Details[0], Does.Contain("is close to"));
+        Assert.That(statement.Details[1], Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
+        Assert.That(statement.Drawbacks, Has.Exactly(2).Contain("33% more blocks to execute"));
+        Assert.That(result.Drawbacks.Select(one => one.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
+    }
+
+    private static ScenarioResult WithRival(Func<int, double> latency) => SetEvaluation.Of(Judged([P50],
+        Set("today", (P50, 3)), Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])));
+}
