@@ -22,6 +22,9 @@ internal enum SymptomKind : byte
     UnverifiedSeals,
     UnsealedTransactions,
 
+    /// <summary>A node exits on the same error again after its restart.</summary>
+    CrashLoop,
+
     /// <summary>Operators gave the upgrade up.</summary>
     CalledOff,
 
@@ -37,7 +40,8 @@ internal enum SymptomKind : byte
 /// <summary>A sign that the network did not work in a run, whatever the cause.</summary>
 /// <param name="Size">
 /// Real seconds for a stall, a halt or epoch fallback mode; blocks for seals and for the largest lag; the share of
-/// transactions; the schedule's error as a share, positive if late. Null if the kind has none, or it is unknown.
+/// transactions; the number of crashes; the schedule's error as a share, positive if late. Null if the kind has none,
+/// or it is unknown.
 /// </param>
 internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
 {
@@ -47,7 +51,7 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Si
     /// <summary>What held the network up; null if nothing was identified or stored.</summary>
     public Obstacle? Cause { get; init; }
 
-    /// <summary>The nodes that are stuck or behind.</summary>
+    /// <summary>The nodes that crash, or are stuck or behind.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
     /// <summary>Whether a graver symptom of the run explains it, as a halt explains unsealed transactions.</summary>
@@ -62,6 +66,8 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Si
 /// <param name="OfRuns">The size of the sample.</param>
 internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom> Each, int OfRuns)
 {
+    public IEnumerable<Measurement> Runs => Each.Select(one => one.Run);
+
     /// <summary>The largest.</summary>
     public RunSymptom Worst => Each.MaxBy(one => Math.Abs(one.Size?.Value ?? 0))!;
 

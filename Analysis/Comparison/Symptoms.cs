@@ -61,6 +61,7 @@ internal static class Symptoms
         SymptomKind.EpochFallback => "epoch-fallback",
         SymptomKind.UnverifiedSeals => "unapproved-seals",
         SymptomKind.UnsealedTransactions => "unsealed-transactions",
+        SymptomKind.CrashLoop => "crash-loop",
         SymptomKind.CalledOff => Harm.CalledOff.Code,
         SymptomKind.StuckNodes => "stuck-nodes",
         SymptomKind.NodesBehind => "nodes-behind",
@@ -104,7 +105,8 @@ internal static class Symptoms
         SymptomKind.FinalizationStall or SymptomKind.ExecutionStall or SymptomKind.SealingStall => "stalls",
         SymptomKind.EpochFallback => "enters epoch fallback mode",
         SymptomKind.UnverifiedSeals => "seals without verification",
-        SymptomKind.UnsealedTransactions => "leaves transactions unsealed",
+        SymptomKind.UnsealedTransactions => "seals transactions late or never",
+        SymptomKind.CrashLoop => "has a crash loop",
         SymptomKind.StuckNodes => "has stuck nodes",
         SymptomKind.NodesBehind => "leaves nodes behind",
         { } kind => Harm.All.Single(harm => harm.Code.Equals(CodeOf(kind), StringComparison.Ordinal)).Verb,
@@ -134,6 +136,7 @@ internal static class Symptoms
         if (health.UnverifiedSeals > 0)
             found.Add(new RunSymptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
         if (health.UnsealedShare > mostUnsealed) found.Add(Unsealed(run, health, found));
+        if (CrashLoops.SymptomOf(run) is { } loop) found.Add(loop);
         if (Harm.CalledOff.IsIn(run)) found.Add(new RunSymptom(SymptomKind.CalledOff, run));
         if (health.Stuck.Count > 0) found.Add(new RunSymptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
         if (health.Behind.Count > 0) found.Add(Behind(run, health, found));

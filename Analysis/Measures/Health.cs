@@ -38,6 +38,17 @@ internal sealed record Health
     /// <summary>The share of transactions that were refused, or not sealed in time; null without any.</summary>
     public double? UnsealedShare { get; init; }
 
+    /// <summary>The share of transactions that were sealed, but not in time. It is a part of the unsealed share, and
+    /// null in records of releases before 0.7.0.</summary>
+    public double? LateShare { get; init; }
+
+    /// <summary>The nodes' exits on errors. Records of releases before 0.7.0 have none.</summary>
+    public IReadOnlyList<NodeCrashes> Crashes { get; init; } = [];
+
+    /// <summary>The successful DKG that left the largest share of nodes without a key; null if none left any, and in
+    /// records of releases before 0.7.0.</summary>
+    public KeylessNodes? Keyless { get; init; }
+
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
     public IReadOnlyList<string> Stuck { get; init; } = [];
 
@@ -115,6 +126,12 @@ internal readonly record struct OperatorWait(
         SimTime late = From + (Until - From).Times(9, 10);
         return (Of == stage || stage.Follows(Of)) && stall.From <= late && !(stall.Until < late);
     }
+}
+
+/// <summary>How many of a DKG's participants had no random beacon key when its epoch was committed.</summary>
+internal sealed record KeylessNodes(int Nodes, int Participants)
+{
+    public double Share => Nodes / (double)Participants;
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>

@@ -42,6 +42,16 @@ internal static class StallCauses
     /// <summary>The row of an obstacle's cause, with its block, chunk or epoch in the reason.</summary>
     public static CauseRow Row(this Obstacle found)
     {
+        CauseRow row = RowOfCause(found);
+        // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
+        bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
+            && found.Nodes.Any(node => node.How is Involvement.CrashedOnChunk);
+        if (!isFromCrashes) return row;
+        return row with { Name = $"{row.Name} after crashes", Reason = $"a bug crashed nodes and {row.Reason}" };
+    }
+
+    private static CauseRow RowOfCause(Obstacle found)
+    {
         string block = Invariant($"block {found.Height}");
         string chunk = Invariant($"chunk {found.Index} of {block}"), cluster = Invariant($"cluster {found.Index}");
         return found.Cause switch

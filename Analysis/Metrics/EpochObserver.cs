@@ -36,6 +36,9 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
     private int participants;
     private int holders;
 
+    /// <inheritdoc cref="Health.Keyless"/>
+    internal KeylessNodes? Keyless { get; private set; }
+
     public void On(in TraceEvent entry)
     {
         (int node, Notice notice, SimTime at) = (entry.Node.Index, entry.Notice, entry.At);
@@ -135,14 +138,19 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
     private void CountShares(ServiceEvent.EpochSetup setup, ulong key, SimTime now)
     {
         keys++;
+        (int members, int keyed) = (0, 0);
         foreach (Participant member in setup.Participants)
         {
             if (member is not { Role: Role.Consensus, InitialWeight: > 0 }) continue;
-            participants++;
+            members++;
             if (ends.TryGetValue((setup.Counter, member.Id.Index), out (Notice.DkgEnded What, SimTime At) end)
                 && end.What.HasShare && end.What.GroupKey == key
-                && !LosesKeys(member.Id.Index, end.At, now)) holders++;
+                && !LosesKeys(member.Id.Index, end.At, now)) keyed++;
         }
+
+        (participants, holders) = (participants + members, holders + keyed);
+        KeylessNodes keyless = new(members - keyed, members);
+        if (keyless.Share > (Keyless?.Share ?? 0)) Keyless = keyless;
     }
 
     private bool LosesKeys(int node, SimTime after, SimTime until) => spec.NodeFaults.Any(

@@ -29,6 +29,7 @@ internal sealed class HealthObserver : IMeter
     private readonly PlannedPauses pauses;
     private readonly LagWatch lags;
     private readonly LateGovernance governance;
+    private readonly CrashWatch crashes;
     private PipelineObserver? pipeline;
 
     private HealthObserver(RunSpec spec)
@@ -43,6 +44,7 @@ internal sealed class HealthObserver : IMeter
         pauses = new PlannedPauses(spec, offline);
         lags = new LagWatch(spec, offline);
         governance = new LateGovernance(spec);
+        crashes = new CrashWatch(spec);
     }
 
     /// <summary>Connects the run's other meters.</summary>
@@ -74,6 +76,7 @@ internal sealed class HealthObserver : IMeter
             default:
                 if (entry.Notice is Notice.Sporked spork) execution.Height = new Height(spork.FirstExecuted.Value - 1);
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
+                crashes.On(entry.Node.Index, entry.Notice);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
@@ -84,8 +87,8 @@ internal sealed class HealthObserver : IMeter
     }
 
     /// <summary>Adds the health to the finished run's other measurements.</summary>
-    /// <param name="repairs">The stalls of sealing in which operators made a repair.</param>
-    public Measurement Added(Measurement run, SimTime end, RunResult? result, Outage[] repairs)
+    /// <param name="meters">All meters of the run.</param>
+    public Measurement Added(Measurement run, SimTime end, RunResult? result, IReadOnlyList<IMeter> meters)
     {
         Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
         OperatorWait[] waits =
@@ -103,10 +106,17 @@ internal sealed class HealthObserver : IMeter
             {
                 End = end,
                 Stalls = kept,
-                Repairs = repairs,
+                Repairs =
+                [
+                    .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
+                    .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.Repairs(end)),
+                ],
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
                 UnsealedShare = pipeline?.Transactions.UnsealedShare,
+                LateShare = pipeline?.Transactions.LateShare,
+                Crashes = [.. crashes.All],
+                Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,
                 Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name, StringComparer.Ordinal)],
                 ScheduleError = lags.ScheduleError(end),

@@ -154,12 +154,7 @@ public sealed class RunObserver : IProbe
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
-        Outage[] repairs =
-        [
-            .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
-            .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.Repairs(end)),
-        ];
-        return health.Added(run, end, result, repairs);
+        return health.Added(run, end, result, meters);
     }
 }
 

@@ -31,6 +31,12 @@ public sealed class TransactionTimes(StageLoads loads)
     private readonly Waits toldExecuted = new(new DurationHistogram());
     private readonly Waits toldSealed = new(new DurationHistogram());
     private readonly Waits gap = new(new DurationHistogram());
+
+    /// <summary>The transactions that were overdue when they were dropped. A long stall may end in their seal.
+    /// </summary>
+    private readonly HashSet<TransactionId> dropped = [];
+
+    private long sealedLate;
     private long unfinished;
     private long refused;
     private long counted;
@@ -48,6 +54,9 @@ public sealed class TransactionTimes(StageLoads loads)
     /// </summary>
     internal double? UnsealedShare => decided == 0 ? null : unsealed / (double)decided;
 
+    /// <summary>The part of <see cref="UnsealedShare"/> that was sealed by the end of the run.</summary>
+    internal double? LateShare => decided == 0 ? null : sealedLate / (double)decided;
+
     /// <summary>
     /// Records a measured transaction's first submission. The client retries if the access node was offline.
     /// </summary>
@@ -60,6 +69,7 @@ public sealed class TransactionTimes(StageLoads loads)
 
     public void Changed(Notice.StatusChanged changed, SimTime at)
     {
+        if (changed.Status is TransactionStatus.Sealed && dropped.Remove(changed.TransactionId)) sealedLate++;
         if (!lives.TryGetValue(changed.TransactionId, out Life? life)) return;
         switch (changed.Status)
         {
@@ -125,7 +135,7 @@ public sealed class TransactionTimes(StageLoads loads)
         if (life.IsRefused) refused++;
         if (life.Seal is null || life.Seal > Limit) unfinished++;
         bool hasFailed = life.IsRefused || IsOverdue(life, age);
-        if (hasFailed) unsealed++;
+        if (hasFailed) CountFailure(life);
         if (hasFailed || life.Seal is not null) decided++;
         Count(submission, life.Submission, age);
         Count(finality, life.Finality, age);
@@ -135,6 +145,14 @@ public sealed class TransactionTimes(StageLoads loads)
         Count(toldExecuted, Told(life, life.SoftFinality), age);
         Count(toldSealed, Told(life, life.Seal), age);
         if (life.SoftFinality is { } executed) Count(gap, life.Seal - executed, age - executed);
+    }
+
+    private void CountFailure(Life life)
+    {
+        unsealed++;
+        if (life.IsRefused) return;
+        if (life.Seal is null) dropped.Add(life.Id);
+        else sealedLate++;
     }
 
     private bool IsOverdue(Life life, SimDuration age)

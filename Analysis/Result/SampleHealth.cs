@@ -32,11 +32,11 @@ internal sealed record StallResult(ulong Seed, Progression Stage, double? StartS
     string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
 {
     public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,
-        stall.Length.Seconds.Value, stall.Length.Seconds.Bound, NameOf(stall.Cause), stall.Ending, stall.IsHalt,
-        stall.IsSymptom);
+        stall.Length.Seconds.Value, stall.Length.Seconds.Bound, NameOf(stall.Cause?.Cause), stall.Ending,
+        stall.IsHalt, stall.IsSymptom);
 
-    public static string? NameOf(Obstacle? cause) =>
-        cause is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(cause.Cause.ToString());
+    public static string? NameOf(Enum? cause) =>
+        cause is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString());
 }
 
 /// <summary>A symptom of some runs. Its size, cause and nodes are those of the example, the worst run.</summary>
@@ -47,8 +47,9 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
     public static SymptomResult Of(SharedSymptom symptom)
     {
         RunSymptom worst = symptom.Worst;
+        Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
         return new SymptomResult(symptom.Kind, Symptoms.CodeOf(symptom.Kind), symptom.Each.Count, worst.Size?.Value,
-            worst.Size?.Bound ?? Bound.None, StallResult.NameOf(worst.Cause),
+            worst.Size?.Bound ?? Bound.None, StallResult.NameOf(cause),
             worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
     }
 }

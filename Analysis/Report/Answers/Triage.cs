@@ -61,7 +61,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
         HashSet<string> told =
             [.. result.Samples.SelectMany(one => one.Symptoms, (_, one) => Symptoms.CodeOf(one.Kind))];
         IEnumerable<TriageLabel> labels = symptoms
-            .Select(kind => new TriageLabel(SymptomLabel.InFull(kind.Key) + Extent(labelled,
+            .Select(kind => new TriageLabel(SymptomLabel.InFull(kind) + Extent(labelled,
                 [.. kind.Select(one => new Occurrence(one.Scope, new(one.Symptom.Each.Count, one.Symptom.OfRuns)))]),
                 Concern.Halt))
             .Concat(from one in found

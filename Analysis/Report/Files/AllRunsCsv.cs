@@ -120,6 +120,8 @@ internal static class AllRunsCsv
         new($"{ExposureMetrics.Risk.Cases}-censored", "Those that still might have.", row => Exposed(row)?.Censored),
     ];
 
+    private static readonly SymptomKind[] SymptomsAfter060 = [SymptomKind.CrashLoop];
+
     private const string Assumed = "assumed";
 
     public static void Write(TextWriter text, IReadOnlyList<RunRow> rows)
@@ -129,15 +131,17 @@ internal static class AllRunsCsv
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
         Column<RunRow>[] rest =
         [
-            .. OfRun.Where(IsUsed).Concat(Counts(rows, swept)).Concat(SymptomsOf(rows)).Concat(Metrics(rows))
-                .Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
+            .. OfRun.Where(IsUsed).Concat(Counts(rows, swept))
+                .Concat(SymptomsOf(rows, Enum.GetValues<SymptomKind>().Except(SymptomsAfter060)))
+                .Concat(Metrics(rows)).Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
         ];
         Column<RunRow>[] released =
         [
             .. first, .. FactorColumns.Of(rows, row => row.Factors, [.. first.Concat(rest).Select(one => one.Name)]),
             .. rest,
         ];
-        CsvFormat.Write(text, [.. released, .. OfExposure.Where(IsUsed)], released.Length, released.Length, rows);
+        Column<RunRow>[] added = [.. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060)];
+        CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 
         bool IsUsed(Column<RunRow> column) => rows.Any(row => column.Text(row).Length > 0);
     }
@@ -177,12 +181,12 @@ internal static class AllRunsCsv
         static int? Nodes(RunRow row, Role role) => row.Spec?.Nodes.Count(node => node.Role == role);
     }
 
-    private static IEnumerable<Column<RunRow>> SymptomsOf(IReadOnlyList<RunRow> rows)
+    private static IEnumerable<Column<RunRow>> SymptomsOf(IReadOnlyList<RunRow> rows, IEnumerable<SymptomKind> kinds)
     {
         Dictionary<RunRow, SymptomKind[]> found = new(ReferenceEqualityComparer.Instance);
         foreach (RunRow row in rows.Where(row => row.Run is not null))
             found[row] = [.. Symptoms.InSet(row.Run!).Select(one => one.Kind)];
-        return from kind in Enum.GetValues<SymptomKind>()
+        return from kind in kinds
                where found.Any(one => one.Value.Contains(kind) || one.Key.Spec is not { } spec
                    || NeedOf(kind)?.IsMet(spec) != false)
                select new Column<RunRow>($"symptom-{NameOf(kind)}", "", row => Flag(Has(row, kind)));
@@ -199,7 +203,7 @@ internal static class AllRunsCsv
             or SymptomKind.CollectionStall or SymptomKind.UnverifiedSeals => Requirement.Pipeline,
         SymptomKind.UnsealedTransactions => Requirement.Transactions,
         SymptomKind.EpochFallback => Requirement.Protocol,
-        SymptomKind.CalledOff or SymptomKind.StuckNodes => Requirement.Upgrade,
+        SymptomKind.CrashLoop or SymptomKind.CalledOff or SymptomKind.StuckNodes => Requirement.Upgrade,
         _ => null,
     };
 

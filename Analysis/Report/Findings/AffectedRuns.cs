@@ -34,16 +34,17 @@ internal static class AffectedRuns
 
     /// <summary>A sentence that counts the causes of stalls, after a space; empty for other findings.</summary>
     public static string CauseSentence(string code, IReadOnlyList<Occurrence> all) =>
-        all.SelectMany(one => Obstacles(code, one)).DistinctBy(found => (found.Run, found.Obstacle.Cause))
-            .CountBy(found => found.Obstacle.Cause).OrderByDescending(count => count.Value).ToArray() switch
+        all.SelectMany(one => Obstacles(code, one))
+            .Select(found => (found.Run, found.Obstacle.Cause, found.Obstacle.Row().Name)).Distinct()
+            .CountBy(found => (found.Cause, found.Name)).OrderByDescending(count => count.Value).ToArray() switch
         {
             [] => Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null))
                 ? " The build that simulated these runs stored no causes."
                 : "",
-            [{ Key: StallCause.NotIdentified }] => " Cause not identified.",
-            [var only] => $" Cause: {CauseText.Name(only.Key)}.",
+            [{ Key.Cause: StallCause.NotIdentified }] => " Cause not identified.",
+            [var only] => $" Cause: {only.Key.Name}.",
             var several => " Causes: " + string.Join(", ",
-                several.Select(count => $"{CauseText.Name(count.Key)} ({Count(count.Value, "run")})")) + ".",
+                several.Select(count => $"{count.Key.Name} ({Count(count.Value, "run")})")) + ".",
         };
 
     /// <summary>Lines with the command that explains each warning.</summary>

@@ -69,6 +69,10 @@ public static class FindingCatalogue
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
+        new("crash-loop", Critical, SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
+            "A node [exited on the same error](../read-results.md#symptoms) again after its restart. In the worst run, "
+            + "`value` is the number of crashes, and `cause` is `bug`, `no-beacon-key`, `not-in-snapshot` or "
+            + "`other-error`."),
         new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
             text => text.InRuns("The target view time was not held"),
             "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), "
@@ -156,6 +160,9 @@ public static class FindingCatalogue
         new("nodes-behind", Warning, SymptomFindings.Of(SymptomKind.NodesBehind),
             text => text.InRuns("Nodes fell behind and did not catch up"),
             "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag."),
+        new(BeaconKeyFindings.Code, Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
+            "A DKG succeeded, but left consensus nodes without a random beacon key. With flow-go's default flags, they "
+            + "cannot restart in the epoch that follows. `value` is their largest share."),
         new("unplanned-change", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The rules changed at an unplanned height"),
             "The sealed chain adopted the new rules at an unplanned height."),

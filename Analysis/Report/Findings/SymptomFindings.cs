@@ -23,7 +23,11 @@ internal static class SymptomFindings
     public static string SayUnsealed(FindingText text) =>
         text.Of(text.All.Select(one => text.All.All(other => Same(other.Detail, one.Detail))
             ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
-            + $"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions were not sealed");
+            + $"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
+            + UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
+
+    public static string SayCrashLoops(FindingText text) =>
+        text.InRuns(Digits.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
         from sample in result.Samples
@@ -48,14 +52,19 @@ internal static class SymptomFindings
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions => With(null, largest, upTo + Digits.Percent(largest)),
+            SymptomKind.CrashLoop =>
+                With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
             SymptomKind.StuckNodes => With(nodes, null, who),
             SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
             SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(one => (int)one.Size!.Value.Value)]),
             _ => found,
         };
 
-        Occurrence With(int? count, double? value, string detail) =>
-            found with { Evidence = found.Evidence with { Count = count, Value = value }, Detail = detail };
+        Occurrence With(int? count, double? value, string detail, string? cause = null) => found with
+        {
+            Evidence = found.Evidence with { Count = count, Value = value, Cause = cause },
+            Detail = detail,
+        };
 
         Occurrence Unverified(int[] blocks) => With(blocks.Sum(), blocks.Average(),
             Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")

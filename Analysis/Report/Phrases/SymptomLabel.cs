@@ -10,7 +10,7 @@ internal static class SymptomLabel
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15, EFM 2/15 under outage</c>.</summary>
     public static string Of(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", Primary(symptoms)
         .DistinctBy(one => one.Symptom.Kind).Select(one =>
-            Invariant($"{SymptomText.Noun(one.Symptom.Kind)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
+            Invariant($"{SymptomText.Noun(one.Symptom)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
             + (one.Scope.Condition is { } condition ? $" under {condition}" : "")));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
@@ -19,6 +19,13 @@ internal static class SymptomLabel
     /// <summary>A symptom's name where nothing else explains an abbreviation.</summary>
     public static string InFull(SymptomKind kind) =>
         kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(kind);
+
+    /// <summary>The same for some samples of one kind.</summary>
+    public static string InFull(IEnumerable<ScopedSymptom> same)
+    {
+        SharedSymptom[] all = [.. same.Select(one => one.Symptom)];
+        return all[0].Kind is SymptomKind.EpochFallback ? InFull(all[0].Kind) : SymptomText.Noun(all);
+    }
 
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
     public static IEnumerable<ScopedSymptom> Behind(ScenarioResult result, string metric, string set, string condition)

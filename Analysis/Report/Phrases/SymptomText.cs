@@ -24,7 +24,8 @@ internal static class SymptomText
         SymptomKind.CollectionStall => "collection stalls",
         SymptomKind.EpochFallback => "EFM",
         SymptomKind.UnverifiedSeals => "unverified seals",
-        SymptomKind.UnsealedTransactions => "unsealed transactions",
+        SymptomKind.UnsealedTransactions => "late or unsealed transactions",
+        SymptomKind.CrashLoop => "crash loops",
         SymptomKind.CalledOff => "called off",
         SymptomKind.StuckNodes => "stuck nodes",
         SymptomKind.NodesBehind => "nodes behind",
@@ -32,19 +33,25 @@ internal static class SymptomText
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
+    /// <summary>The name of one kind of symptom, as exact as some samples of it allow.</summary>
+    public static string Noun(params IReadOnlyList<SharedSymptom> same) =>
+        same[0].Kind is SymptomKind.UnsealedTransactions
+            ? UnsealedText.Noun(same.SelectMany(one => one.Runs))
+            : Noun(same[0].Kind);
+
     /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>. It leaves out mere consequences.</summary>
     public static string Cell(ScopedRuns sample)
     {
         if (sample.Symptoms.Count == 0) return WithoutSymptoms(sample.Runs);
         return string.Join(", ", sample.Symptoms.Where(one => !one.IsImplied)
-            .Select(one => Invariant($"{Noun(one.Kind)} {one.Each.Count}/{one.OfRuns}")));
+            .Select(one => Invariant($"{Noun(one)} {one.Each.Count}/{one.OfRuns}")));
     }
 
     /// <summary>A set's avoidable symptoms for a sentence that speaks well of it, as in <c> (symptoms: EFM)</c>.
     /// </summary>
     public static string Beside(ScenarioResult result, string set) => result.MayBeBest(set) ? "" : $" ({Heading}: "
         + string.Join(", ", result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied)
-            .Select(one => one.Symptom.Kind).Distinct().Select(Noun)) + ")";
+            .GroupBy(one => one.Symptom.Kind, one => one.Symptom).Select(same => Noun([.. same]))) + ")";
 
     /// <summary>The predicate of a set that ranks first.</summary>
     public static string IsBest(ScenarioResult result, string set) => result.MayBeBest(set) ? "is best" : "leads";
@@ -65,7 +72,9 @@ internal static class SymptomText
             SymptomKind.CollectionStall => Stalled("collection"),
             SymptomKind.EpochFallback => "the network entered epoch fallback mode (EFM)",
             SymptomKind.UnverifiedSeals => "blocks were sealed without verification",
-            SymptomKind.UnsealedTransactions => $"{upTo}{Digits.Percent(size.Value)} of transactions were not sealed",
+            SymptomKind.UnsealedTransactions =>
+                $"{upTo}{Digits.Percent(size.Value)} of transactions {UnsealedText.Predicate(symptom.Runs)}",
+            SymptomKind.CrashLoop => CrashText.Clause(symptom.Runs),
             SymptomKind.CalledOff => "the upgrade was called off",
             SymptomKind.StuckNodes => "nodes were stuck for good",
             SymptomKind.NodesBehind => $"nodes fell {upTo}{Count((int)size.Value, "block")} behind",

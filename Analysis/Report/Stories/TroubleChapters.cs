@@ -133,6 +133,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) => $"{clause}: {CauseText.Name(default)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
+            (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(one, words.Nodes(one.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>

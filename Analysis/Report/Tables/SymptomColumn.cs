@@ -38,9 +38,9 @@ internal static class SymptomColumn
         string[] items =
         [
             .. from kind in known.SelectMany(one => one.Symptoms).Where(one => !one.IsImplied)
-                   .Select(one => one.Kind).Distinct().Order()
-               select $"{SymptomText.Noun(kind)} " + Counts([.. row.Select(sample => (
-                   sample?.Symptoms.FirstOrDefault(one => one.Kind == kind)?.Each.Count ?? 0,
+                   .GroupBy(one => one.Kind).OrderBy(same => same.Key)
+               select $"{SymptomText.Noun([.. kind])} " + Counts([.. row.Select(sample => (
+                   sample?.Symptoms.FirstOrDefault(one => one.Kind == kind.Key)?.Each.Count ?? 0,
                    sample?.Runs.Count ?? 0))]),
         ];
         if (items.Length == 0)

@@ -168,8 +168,18 @@ public static class BaselineText
         text.Write("\n");
         Write(text, [[FigureHeading, .. runs.Select(run => run.Key.Seed.ToString(CultureInfo.InvariantCulture))],
             .. others.Select(metric => (string[])[metric, .. runs.Select(run => Figure(run, metric))]),
+            .. HaltRow(runs),
             .. others.Where(RateMetrics.Has).Select(metric =>
                 (string[])[metric + CountWord.Suffix, .. runs.Select(run => CountWord.Of(run.CountOf(metric)))])]);
+    }
+
+    /// <summary>The row of <see cref="RunLine.EndsHalted"/>; none if no run has it.</summary>
+    private static IEnumerable<string[]> HaltRow(RunLine[] runs)
+    {
+        if (runs.All(run => run.EndsHalted is null)) return [];
+        IEnumerable<string> words =
+            runs.Select(run => run.EndsHalted switch { true => "1", false => "0", null => FigureWord.None });
+        return [[SafetyMeasure.HaltedAtEnd.Name, .. words]];
     }
 
     private static string Figure(RunLine run, string metric) =>
@@ -192,6 +202,7 @@ public static class BaselineText
         private readonly List<RunLine> runs = [];
         private readonly Dictionary<RunKey, Dictionary<string, Bounded>> figures = [];
         private readonly Dictionary<RunKey, Dictionary<string, RateCount>> counts = [];
+        private readonly Dictionary<RunKey, bool?> halts = [];
         private string[] header = [];
         private List<string> plan = [];
 
@@ -207,7 +218,8 @@ public static class BaselineText
             }
         } = "";
 
-        public IReadOnlyList<RunLine> Runs => runs;
+        public IReadOnlyList<RunLine> Runs =>
+            [.. runs.Select(run => run with { EndsHalted = halts.GetValueOrDefault(run.Key) })];
 
         public void Add(string line) => plan.Add(line);
 
@@ -231,7 +243,9 @@ public static class BaselineText
             for (int i = 1; i < words.Length; i++)
             {
                 RunKey key = KeyOf(header[i]);
-                if (CountWord.RateOf(words[0]) is not { } rate) Add(figures[key], words[0], words[i]);
+                if (words[0].Equals(SafetyMeasure.HaltedAtEnd.Name, StringComparison.Ordinal))
+                    halts.Add(key, FigureWord.Parse(words[i]) is { } flag ? flag.Value > 0 : null);
+                else if (CountWord.RateOf(words[0]) is not { } rate) Add(figures[key], words[0], words[i]);
                 else if (CountWord.Parse(words[i]) is { } count) counts[key].Add(rate, count);
             }
         }
@@ -290,6 +304,9 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>The counts behind the rates that the scenario names.</summary>
     internal IReadOnlyDictionary<string, RateCount>? Counts { get; init; }
 
+    /// <summary>Whether a halt lasted to the end of the run; null in baselines of releases before 0.7.0.</summary>
+    internal bool? EndsHalted { get; init; }
+
     internal RateCount? CountOf(string rate) =>
         Figures.ContainsKey(rate) && Counts is not null && Counts.TryGetValue(rate, out RateCount count) ? count : null;
 
@@ -320,6 +337,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     {
         Planned = run,
         Counts = record.Measurement.Counts,
+        EndsHalted = RunStalls.Of(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
         Unexpected = WrongRun.OfSymptoms(run, record) is null ? [] : Symptoms.InSet(record.Measurement),
     };
 

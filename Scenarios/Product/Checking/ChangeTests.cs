@@ -91,7 +91,7 @@ internal sealed class ChangeTests
 
         // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
         SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
-            SafetyMeasure.WithHalt(line(run)).As(name) with { Key = run.Key with { Set = name } })]);
+            SafetyMeasure.WithHalt(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>

@@ -144,7 +144,10 @@ internal sealed record RunEvent(string Name, string Verb)
     public static readonly RunEvent Outage = new(RunFindings.Outage, "had an outage that ended");
     public static readonly RunEvent UnapprovedSeals = new(RunFindings.UnapprovedSeals, "had seals without approvals");
     public static readonly RunEvent Fallback = Of(SymptomKind.EpochFallback, "entered epoch fallback mode");
-    public static readonly RunEvent Unsealed = Of(SymptomKind.UnsealedTransactions, "left transactions unsealed");
+    public static readonly RunEvent Unsealed =
+        Of(SymptomKind.UnsealedTransactions, "sealed transactions late or never");
+    public static readonly RunEvent CrashLoop = Of(SymptomKind.CrashLoop, "had a crash loop");
+    public static readonly RunEvent Keyless = new(BeaconKeyFindings.Code, "left nodes without a beacon key");
     public static readonly RunEvent Stuck = Of(SymptomKind.StuckNodes, "had stuck nodes");
     public static readonly RunEvent Behind = Of(SymptomKind.NodesBehind, "left nodes behind");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
@@ -156,7 +159,7 @@ internal sealed record RunEvent(string Name, string Verb)
     [
         Violation, Fork, Halt, IncorrectSeal, Outage, CollectionOutage, CalledOff, OffSchedule, Divergence,
         UnapprovedSeals, Miss, EarlyEnd,
-        Fallback, Unsealed, Stuck, Behind,
+        Fallback, Unsealed, CrashLoop, Stuck, Behind, Keyless,
     ];
 
     private static RunEvent Of(SymptomKind kind, string verb) => new(Symptoms.CodeOf(kind), verb);

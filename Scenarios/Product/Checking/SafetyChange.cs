@@ -12,8 +12,7 @@ namespace FlowSim.Scenarios.Checking;
 internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
 {
     /// <summary>
-    /// A metric that is 1 if finalization or sealing was stalled at the end of a run. It is inferred from whether other
-    /// metrics are censored, so it also exists for baselines without divergence-window metrics.
+    /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
     /// </summary>
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
@@ -44,22 +43,26 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         ([], [new(ScheduleDrift.OffSchedule, "runs off schedule", _ => 1)]),
     ];
 
-    /// <summary>Adds <see cref="HaltedAtEnd"/> to a run, if it can be derived from the run's metrics.</summary>
-    /// <remarks>
-    /// A censored value implies a halt: only a finalization halt censors the counts of timeouts and restarts, and only
-    /// an unresolved stall censors the sealing downtime.
-    /// </remarks>
-    public static RunLine WithHalt(RunLine run)
+    /// <summary>Adds <see cref="HaltedAtEnd"/> to one side of a comparison, measured in the same way on both.</summary>
+    public static RunLine WithHalt(RunLine run, ComparedRun pair)
     {
-        Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
-            DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
-        return telling.Length == 0 ? run : run with
+        bool? isHalted = pair.Before?.EndsHalted is null ? HasCensoredCounts(run) : run.EndsHalted;
+        return isHalted is null ? run : run with
         {
             Figures = new Dictionary<string, Bounded>(run.Figures, StringComparer.Ordinal)
             {
-                [HaltedAtEnd.Name] = telling.Any(value => value.Bound != Bound.None) ? 1 : 0,
+                [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
             },
         };
+    }
+
+    /// <summary>What stands for a halt in a baseline of a release before 0.7.0: only a halt of finalization censors the
+    /// counts of timeouts and restarts, and only an open stall censors the sealing downtime.</summary>
+    private static bool? HasCensoredCounts(RunLine run)
+    {
+        Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
+            DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
+        return telling is [] ? null : telling.Any(value => value.Bound != Bound.None);
     }
 
     /// <summary>The count in one run; null if the run lacks the metric.</summary>
@@ -144,7 +147,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
             && set.Any(run => run.Now!.Is(WrongRun.ChainStopped) || run.Before!.Is(WrongRun.ChainStopped))) yield break;
         (RunLine Before, RunLine Now)[] pairs =
-            [.. set.Select(run => (SafetyMeasure.WithHalt(run.Before!), SafetyMeasure.WithHalt(run.Now!)))];
+            [.. set.Select(run => (SafetyMeasure.WithHalt(run.Before!, run), SafetyMeasure.WithHalt(run.Now!, run)))];
         foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
         {
             SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];

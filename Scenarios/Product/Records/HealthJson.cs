@@ -11,7 +11,8 @@ internal static class HealthJson
     private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
-        Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns";
+        Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
+        Keyless = "keyless";
 
     public static JsonObject? Of(Health? health)
     {
@@ -26,6 +27,9 @@ internal static class HealthJson
                 one.Effect.ToString(), one.From.Nanoseconds, one.Until.Nanoseconds))),
             (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Bound.ToString()) : null),
             (Unsealed, health.UnsealedShare),
+            (Late, health.LateShare),
+            (Crashes, Rows(health.Crashes, one => new JsonArray(one.Node, one.Cause.ToString(), one.Count))),
+            (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Drift, health.Drift),
@@ -58,6 +62,10 @@ internal static class HealthJson
                 Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
             Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
+            LateShare = Member(Late)?.GetDouble(),
+            Crashes = List(Crashes, row =>
+                new NodeCrashes(string.Intern(row[0].GetString()!), Named<CrashCause>(row[1]), row[2].GetInt32())),
+            Keyless = Member(Keyless) is { } keyless ? new(keyless[0].GetInt32(), keyless[1].GetInt32()) : null,
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),

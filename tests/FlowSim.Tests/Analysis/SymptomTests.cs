@@ -177,6 +177,11 @@ public sealed class SymptomTests
             Waits = [new(Progression.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
             Fallback = new Bounded(5, Bound.AtLeast),
             UnsealedShare = 0.25,
+            LateShare = 0.125,
+            Repairs = [new(At(6), At(7)), new(At(8), null)],
+            RealTimeBlocks = new(At(9), At(10), At(11)),
+            Crashes = [new("execution-002", CrashCause.Bug, 3)],
+            Keyless = new(2, 10),
             Stuck = ["access-001"],
             Behind = [new("execution-001", 120, true)],
             Drift = -0.1,
@@ -189,12 +194,14 @@ public sealed class SymptomTests
         {
             Health own = read.Measurement.Health!;
             Assert.That(Lists(own), Is.EqualTo(Lists(health)));
+            own = own with { Repairs = health.Repairs, Crashes = health.Crashes };
             Assert.That(
                 own with { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
                 Is.EqualTo(health));
         }
 
-        static object[] Lists(Health of) => [.. of.Stalls, .. of.Waits, .. of.Stuck, .. of.Behind];
+        static object[] Lists(Health of) =>
+            [.. of.Stalls, .. of.Waits, .. of.Stuck, .. of.Behind, .. of.Repairs, .. of.Crashes];
     }
 
     private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);

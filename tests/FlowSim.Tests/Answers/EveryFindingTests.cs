@@ -43,6 +43,9 @@ public sealed partial class EveryFindingTests
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
         ["unsealed-transactions"] = () => Plain(run => run with { Health = new() { UnsealedShare = 0.3 } }),
+        ["crash-loop"] = () =>
+            Plain(run => run with { Health = new() { Crashes = [new("execution-001", CrashCause.Bug, 5)] } }),
+        ["missing-beacon-keys"] = () => Plain(run => run with { Health = new() { Keyless = new(2, 10) } }),
         ["nodes-behind"] = () => Plain(run => run with { Health = new() { Behind = [new("access-001", 200, false)] } }),
         ["overload"] = () => With(ProblemKind.Overload),
         ["leader-only-finality"] = () => Plain() with { SetsWithLeaderOnlyFinality = ["a"] },

@@ -72,6 +72,12 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
     /// <summary>When each node last exited, or stopped executing, on its own.</summary>
     public Dictionary<int, double> Failures { get; } = [];
 
+    /// <summary>The node of each exit on an error.</summary>
+    public List<int> ErrorExits { get; } = [];
+
+    /// <summary>The node of each crash on a bug.</summary>
+    public List<int> BugCrashes { get; } = [];
+
     /// <summary>When the first node of each role stopped at the height of an upgrade.</summary>
     public Dictionary<Role, double> PausedAt { get; } = [];
 
@@ -141,6 +147,8 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
             or Notice.Ending { Cause: StopCause.Failure or StopCause.Outdated }) Failures[node] = at;
         if (notice is Notice.StoppedAtBoundary or Notice.Draining { Step: DrainStep.Stopped })
             PausedAt.TryAdd(spec.Nodes[node].Role, at);
+        if (notice is Notice.Ending { Cause: StopCause.Failure }) ErrorExits.Add(node);
+        if (notice is Notice.ChunkCrashed) BugCrashes.Add(node);
         if (notice is Notice.Ending ending) causes[node] = ending.Cause;
         if (notice is Notice.Stopped) stoppedAt.TryAdd(node, at);
         if (notice is Notice.Started && stoppedAt.Remove(node, out double since))

@@ -193,6 +193,7 @@ internal sealed class TraceJudge
 
     private void JudgeNode(int node)
     {
+        Rate(SymptomKind.CrashLoop, trace.ErrorExits.Count(node.Equals) > 1, trace.BugCrashes.Count(node.Equals) > 2);
         Climb own = trace.Nodes[node];
         double lag = LagAt(trace.End);
         bool hasFailed = trace.Failures.TryGetValue(node, out double failedAt) && own.Last.At <= failedAt + 1;

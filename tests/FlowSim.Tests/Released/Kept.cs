@@ -71,7 +71,8 @@ internal static class Kept
 
         static bool IsOf060(JsonNode? one) => CodeOf(one) is "unsealed-transactions" or "nodes-behind";
 
-        static bool IsOf070(JsonNode? one) => CodeOf(one) is "no-effect" or "plan-caveat" or "large-operator";
+        static bool IsOf070(JsonNode? one) =>
+            CodeOf(one) is "no-effect" or "plan-caveat" or "large-operator" or "crash-loop" or "missing-beacon-keys";
 
         static string? CodeOf(JsonNode? one) => (one as JsonObject)?["code"]?.ToString();
     }

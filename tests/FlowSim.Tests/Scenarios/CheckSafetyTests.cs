@@ -64,6 +64,16 @@ public sealed class CheckSafetyTests
         CheckText.Answer(Of(2, _ => [(Share, 0.5), ("diverged-nodes", 3)], _ => [(Share, 0), ("diverged-nodes", 4)])),
         Does.Match(@"^diverged nodes of any role in whole runs rose from 6 to 8 \(.*fell from 6 of 12 to 0 of 12"));
 
+    [TestCase(false, 1)]
+    [TestCase(null, 0)]
+    public void A_halt_that_censors_no_count_shows_if_the_baseline_stored_its_halts(bool? before, int halted)
+    {
+        ComparedRun pair = Of(1, _ => [("local-timeouts", 3)], _ => [("local-timeouts", 3)]).Runs[0];
+        pair = pair with { Before = pair.Before! with { EndsHalted = before } };
+        RunLine now = SafetyMeasure.WithHalt(pair.Now! with { EndsHalted = true }, pair);
+        Assert.That(now.Figures[SafetyMeasure.HaltedAtEnd.Name].Value, Is.EqualTo(halted));
+    }
+
     [Test]
     public void An_old_baseline_is_compared_by_the_metrics_that_it_has()
     {

@@ -1,0 +1,39 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Finds the errors on which a run's nodes exited again after a restart.</summary>
+internal static class CrashLoops
+{
+    /// <summary>The crashes of all nodes on the errors that came back at any node.</summary>
+    public static NodeCrashes[] Of(Measurement run) => [.. Recorded(run).GroupBy(one => one.Cause)
+        .Where(cause => cause.Any(one => one.IsLoop)).SelectMany(cause => cause)];
+
+    /// <summary>The most frequent cause in a run that has a crash loop.</summary>
+    public static CrashCause MainCause(Measurement run) =>
+        Of(run).GroupBy(one => one.Cause, one => one.Count).MaxBy(counts => counts.Sum())!.Key;
+
+    /// <summary>A run's symptom; null without a crash loop.</summary>
+    public static RunSymptom? SymptomOf(Measurement run)
+    {
+        NodeCrashes[] crashes = Of(run);
+        if (crashes is []) return null;
+        return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(one => one.Count))
+        {
+            Nodes = [.. crashes.Select(one => one.Node).Distinct(StringComparer.Ordinal)],
+        };
+    }
+
+    /// <summary>Releases before 0.7.0 stored which processes failed, and whether a bug crashed any.</summary>
+    private static IEnumerable<NodeCrashes> Recorded(Measurement run)
+    {
+        if (run.Health is { Crashes: [_, ..] stored }) return stored;
+        if (run[ChunkCrash.Kind.Name] is not > 1) return [];
+        return
+            from start in run.Starts
+            where start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification }
+            group start by start.Node into node
+            select new NodeCrashes(node.Key, CrashCause.Bug, node.Count());
+    }
+}

@@ -1,0 +1,35 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The wording of crash loops.</summary>
+internal static class CrashText
+{
+    /// <summary>For instance <c>nodes crashed repeatedly on a bug</c>.</summary>
+    public static string Clause(IEnumerable<Measurement> runs)
+    {
+        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.Of).Select(one => one.Cause).Distinct().Order();
+        return $"nodes crashed repeatedly {Joined(causes.Select(Reason), "or")}";
+    }
+
+    /// <summary>For instance <c>20 crashes of 4 nodes in the worst run</c>.</summary>
+    public static string Extent(SharedSymptom loop)
+    {
+        IReadOnlyList<string> nodes = loop.Worst.Nodes;
+        string who = nodes is [var only] ? only : Count(nodes.Count, "node");
+        return Crashes(loop.Worst, who) + (loop.Each.Count > 1 ? " in the worst run" : "");
+    }
+
+    public static string Crashes(RunSymptom loop, string nodes) =>
+        FormattableString.Invariant($"{loop.Size!.Value.Value:N0} crashes of {nodes}");
+
+    private static string Reason(CrashCause cause) => cause switch
+    {
+        CrashCause.Bug => "on a bug",
+        CrashCause.NoBeaconKey => "for lack of a beacon key",
+        CrashCause.NotInSnapshot => "on a snapshot without their identity",
+        _ => "on an unrecoverable error",
+    };
+}

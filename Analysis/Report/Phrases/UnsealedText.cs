@@ -1,0 +1,24 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells transactions that were sealed late from those that were not sealed.</summary>
+internal static class UnsealedText
+{
+    /// <summary>A smaller share of a run's transactions does not show in a whole percentage.</summary>
+    private const double Negligible = 0.005;
+
+    /// <summary>What follows <c>39% of transactions</c>.</summary>
+    public static string Predicate(IEnumerable<Measurement> runs) => Words([.. runs]).Predicate;
+
+    public static string Noun(IEnumerable<Measurement> runs) => Words([.. runs]).Noun;
+
+    private static (string Predicate, string Noun) Words(Measurement[] runs)
+    {
+        if (runs.Any(run => run.Health?.LateShare is null)) return ("were not sealed in time", "unsealed transactions");
+        if (runs.All(run => run.Health!.LateShare < Negligible)) return ("were not sealed", "unsealed transactions");
+        if (runs.All(run => run.Health!.UnsealedShare - run.Health.LateShare < Negligible))
+            return ("were sealed late (after over 2 min)", "late transactions");
+        return ("were sealed late or not at all", "late or unsealed transactions");
+    }
+}

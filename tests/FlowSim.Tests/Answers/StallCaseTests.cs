@@ -1,0 +1,97 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>What answers say of stalls, crashes, missing keys and late transactions.</summary>
+[Long]
+public sealed class StallCaseTests
+{
+    [Test]
+    public void A_halt_around_the_height_has_one_time_after_its_cause()
+    {
+        using Tiny tiny = new(Text("one-halt-two-times"));
+        string said = tiny.AsTyped("run", "--workers", "1").Output;
+        double halted = Seconds("Sealing halted at TIME"), restarted = Seconds("TIME +verification-001.* restart");
+        Assert.That(halted - restarted, Is.InRange(0, 600));
+
+        JsonElement result = tiny.Result("clocks");
+        JsonElement stall = result.All("health")[0].All("stalls").Single(one => one.GetProperty("isHalt").GetBoolean());
+        JsonElement finding = result.All("findings").First(one => one.Text("code") is "halt").GetProperty("evidence");
+        Assert.That((stall.Text("stage"), stall.Text("cause"), stall.Text("ending")),
+            Is.EqualTo(("sealing", "refused-chunk", "open")));
+        JsonElement[] times =
+        [
+            stall.GetProperty("startSeconds"), finding.GetProperty("firstSeconds"),
+            result.All("problems")[0].GetProperty("firstSeconds"),
+        ];
+        Assert.That(times.Select(time => time.GetDouble()), Is.All.EqualTo(halted).Within(0.5));
+
+        string cases = File.ReadAllText(Path.Combine(tiny.Results, "s", "clocks", "divergence-cases.csv"));
+        Assert.That(Released.Kept.Cells(cases, "began-at [s]").Select(Number), Has.Some.EqualTo(restarted).Within(0.5));
+
+        double Seconds(string pattern)
+        {
+            Match time = Regex.Match(said, pattern.Replace("TIME", @"(\d+):(\d+):(\d+) h", StringComparison.Ordinal));
+            Assert.That(time.Success, said);
+            return time.Groups.Values.Skip(1).Aggregate(0.0, (sum, part) => (60 * sum) + Number(part.Value));
+        }
+    }
+
+    [Test]
+    public void A_stall_that_counts_as_halted_has_its_length_cause_and_ending()
+    {
+        ScenarioResult result = Case("halted-without-symptom");
+        Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((1, 0)));
+        Assert.That(Printed(result), Does.Match(@"ended by itself after 4\d s").And.Contain("Cause: a lost quorum")
+            .And.Contain("none (the chain resumed)"));
+    }
+
+    [Test]
+    public void A_crash_loop_opens_the_answer_and_misses_the_expectation()
+    {
+        ScenarioResult result = Case("crash-loop-is-healthy");
+        Assert.That(result.Claims[0].Code, Is.EqualTo("crash-loop"));
+        Assert.That(Printed(result), Does.Contain("crashed repeatedly on a bug").And.Contain("crash loops 2/2"));
+        Assert.That(result.Problems.Single(one => one.Kind is ProblemKind.ExpectationMissed).Status,
+            Is.EqualTo(ResultStatus.CheckFailed));
+        foreach (Measurement run in result.Samples[0].Runs)
+        {
+            Measurement older = run with { Health = run.Health! with { Crashes = [] } };
+            Assert.That(Symptoms.Of(run).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Assert.That(Symptoms.Of(older).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+        }
+    }
+
+    [Test]
+    public void The_cause_of_a_halt_names_the_crashes() => Assert.That(Printed(Case("crash-untold")),
+        Does.Contain("too few execution nodes after crashes. [halt]").And.Contain("crashed repeatedly on a bug"));
+
+    [Test]
+    public void Restarts_in_the_dkg_leave_nodes_without_a_key()
+    {
+        ScenarioResult result = Case("keyless-after-dkg");
+        Assert.That(result.Findings.Single(one => one.Code is "missing-beacon-keys").Scope.Set, Does.Contain("dkg"));
+        Assert.That(Printed(result), Does.Contain("no beacon key").And.Contain("2 of 10 nodes"));
+    }
+
+    [Test]
+    public void Transactions_that_are_sealed_late_are_called_late() => Assert.That(Printed(Case("sealed-late")),
+        Does.Contain("39% of transactions were sealed late (").And.Contain("late transactions 1/1")
+            .And.Not.Contain("not sealed"));
+
+    private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+
+    private static string Text(string name) => Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
+
+    private static ScenarioResult Case(string name) => Simulate.Yaml(Text(name)).Scenarios[0];
+
+    private static string Printed(ScenarioResult result)
+    {
+        using StringWriter text = new();
+        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
+        return Regex.Replace(text.ToString(), @"\s+", " ");
+    }
+}
