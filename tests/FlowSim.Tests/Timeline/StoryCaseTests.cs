@@ -118,7 +118,7 @@ public sealed class StoryCaseTests
         Disruption slow = told.Run.Disruptions!.Single();
 
         Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((Progression.Execution, StallCause.SlowExecution)));
-        Assert.That(told.Story.Headline, Does.Match("transactions were not sealed, because blocks were executed"));
+        Assert.That(told.Story.Headline, Does.Match("sealed late or not at all, because blocks were executed"));
         Assert.That(slow.During.From.TotalSeconds, Is.InRange(70, 80));
     }
 
