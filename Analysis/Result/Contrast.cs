@@ -57,6 +57,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal WorstCaseLead AtWorst { get; init; }
 
+    /// <inheritdoc cref="Judged.AreTwins"/>
+    internal bool AreTwins { get; init; }
+
     /// <inheritdoc cref="Judged.CannotDiffer"/>
     internal bool CannotDiffer { get; init; }
 
@@ -77,7 +80,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// Whether the sets count as equal. Runs can be identical merely because a rare event never occurred, so for
     /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
-    internal bool IsEqual => CannotDiffer || Verdict is Claim.Equivalent
+    internal bool IsEqual => AreTwins || Verdict is Claim.Equivalent
         || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
@@ -180,6 +183,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
+            AreTwins = judged.AreTwins,
             CannotDiffer = judged.CannotDiffer,
             AtWorst = judged.AtWorst,
             IsBetterAtWorst = judged.AtWorst.IsSignificant ? judged.AtWorst.Sign > 0 : null,

@@ -43,7 +43,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     [
         .. worlds.SelectMany(there => Under(there, set, reference))
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
-            .ThenByDescending(one => one.Contrast.Size)
+            // More blocks follow from the set and not from a condition, so the base case tells them.
+            .ThenByDescending(one => one.Kind is DrawbackKind.MoreBlocks ? 0 : one.Contrast.Size)
             .DistinctBy(one => one.Contrast.Metric, StringComparer.Ordinal),
     ];
 

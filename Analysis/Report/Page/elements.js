@@ -64,7 +64,7 @@ const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min
 const toneOf = tone => tone === 1 ? 'good' : tone === 2 ? 'bad' : '';
 
 /** Anything but a set has a negative number, and the colours that sets get last. @param {number} colour */
-const colourClass = colour => colour < 0 ? ['base-case', 'set-5', 'set-4', 'set-6', 'set-7', 'set-3'][(-colour - 1) % 6]
+const colourClass = colour => colour < 0 ? ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'][(-colour - 1) % 6]
   : `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
 
 /**

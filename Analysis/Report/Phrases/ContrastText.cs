@@ -18,7 +18,7 @@ internal static class ContrastText
     /// <inheritdoc cref="Verdict(Contrast)"/>
     public static string Verdict(Judged judged) => judged.IsUnpaired ? CompareTable.Name(judged)
         : judged.IsUntested ? OverrideText.NotTested
-        : Verdict(Shown(judged.Claim, judged.CannotDiffer), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
+        : Verdict(Shown(judged.Claim, judged.AreTwins), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
             judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 
     public static Tone ToneOf(Claim verdict) =>
@@ -106,11 +106,11 @@ internal static class ContrastText
         return hasShare ? $"{step} ({Digits.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
     }
 
-    private static Claim Shown(Contrast contrast) => Shown(contrast.Verdict, contrast.CannotDiffer);
+    private static Claim Shown(Contrast contrast) => Shown(contrast.Verdict, contrast.AreTwins);
 
-    /// <summary>Sets that cannot differ are identical, however few seeds the test has.</summary>
-    private static Claim Shown(Claim claim, bool cannotDiffer) =>
-        cannotDiffer && claim is Claim.Undecided ? Claim.Identical : claim;
+    /// <summary>Sets with the same runs are identical, however few seeds the test has.</summary>
+    private static Claim Shown(Claim claim, bool areTwins) =>
+        areTwins && claim is Claim.Undecided ? Claim.Identical : claim;
 
     private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs) =>
         Verdict(claim, typical, mean, Invariant($" in {(mean > 0 ? higher : lower)}/{pairs}"));

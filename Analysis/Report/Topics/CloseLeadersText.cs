@@ -10,12 +10,12 @@ internal static class CloseLeadersText
     /// <summary>A longer value, such as a list of images, is left to the table of the sets' values.</summary>
     private const int LongestValue = 30;
 
-    /// <summary>The sentences; none if no set is close to the first. With two sets, the conclusion says it.</summary>
+    /// <summary>One claim; none if no set is close to the first. With two sets, the conclusion says it.</summary>
     public static IEnumerable<string> Of(ScenarioResult result)
     {
         if (result.Sets.Count <= 2 || CloseLeaders.Of(result) is not { } close) yield break;
-        if (Gap(result, close) is { } gap) yield return gap;
-        if (Values(result, close) is { } values) yield return values;
+        string?[] sentences = [Gap(result, close), Values(result, close)];
+        yield return string.Join(' ', sentences.OfType<string>());
     }
 
     private static string? Gap(ScenarioResult result, CloseLeaders close)
@@ -28,7 +28,7 @@ internal static class CloseLeadersText
         string why = close.AreWithinMargins ? $"within the equivalence margin{(largest.Length > 1 ? "s" : "")}"
             : $"small beside their gain over {result.Sets[0]}";
         return $"{Capped(close.Others, "and")} {(close.Others.Count == 1 ? "is" : "are")} close to {close.First}: the "
-            + $"paired difference is estimated at up to {Joined(amounts, "and")}, which is {why}.";
+            + $"estimated paired difference is at most {Joined(amounts, "and")}, which is {why}.";
 
         static double Size(Contrast gap) => Math.Abs(gap.Difference?.Value ?? 0);
     }

@@ -40,12 +40,10 @@ internal static class Evaluation
     public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
         AnswerSubject? subject = on.Scenario.Subject?.Value;
+        string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
-        ScenarioResult sets = SetEvaluation.Of(judged,
-            [
-                .. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on),
-                .. comparesLatencies ? PriceText.Latencies : [],
-            ]);
+        string[] added = comparesLatencies ? [.. PriceText.Latencies.Except(named, StringComparer.Ordinal)] : [];
+        ScenarioResult sets = SetEvaluation.Of(judged, [.. named, .. added]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
         ResultProblem[] reversals = [.. Reversals(on, judged)];
@@ -53,6 +51,8 @@ internal static class Evaluation
         {
             Question = frame.Question,
             PlannedSubject = subject,
+            // Released estimates keep their places in result.json.
+            Estimates = [.. sets.Estimates.OrderBy(one => added.Contains(one.Metric, StringComparer.Ordinal))],
             Descriptions = frame.Descriptions,
             SetValues = frame.SetValues,
             LargeOperators = frame.LargeOperators,

@@ -78,7 +78,7 @@ public sealed class LeadingSetTests
         Statement statement = ResultText.Of(result);
         Assert.That(statement.Conclusion, Does.Contain("are better than today"));
         Assert.That(statement.Details[0], Does.Contain("is close to"));
-        Assert.That(statement.Details[1], Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
+        Assert.That(statement.Details[0], Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
         Assert.That(statement.Drawbacks, Has.Exactly(2).Contain("33% more blocks to execute"));
         Assert.That(result.Drawbacks.Select(one => one.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
     }

@@ -307,7 +307,9 @@ public sealed class StoredStudyTests
                 "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
             AssertSame(released, now, table, table is "arms.csv" ? corrected : []);
-        Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Where(change =>
+        // 0.6.0 answered this study of late operators with its halts, and not with its stalls.
+        string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
+        Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
             !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
             Is.Empty, scenario);
         Assert.That(Scenario(now)["notStored"]?.ToJsonString(),
