@@ -68,6 +68,16 @@ internal static class BriefVerb
             Description = "With hcu: prescribe this procedure (spread, together, at-height or drain), and estimate "
                 + "only its risk. That skips most of the comparison, the slowest part.",
         };
+        Option<string?> loading = new("--load-state")
+        {
+            Description = "How long an execution node loads its state at each start, as in 20m (default: a ledger "
+                + "service keeps the state). Not with hcu, whose runbook gives both cases.",
+        };
+        Option<string?> bugShare = new("--find-share")
+        {
+            Description = "With rolling: the share of chunks in which each node's soak should find a bug, as in 0.1% "
+                + "(default: the smallest that the window allows).",
+        };
         Option<string?> emergency = new("--emergency-sealing")
         {
             Description = "Whether a consensus node has emergency sealing: on or off (default: off, and with hcu "
@@ -109,7 +119,8 @@ internal static class BriefVerb
             """)
         {
             nodes, to, from, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt,
-            placement, affected, replay, procedure, emergency, seeds, making.Results, making.Workers,
+            placement, affected, replay, procedure, loading, bugShare, emergency, seeds, making.Results,
+            making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -144,6 +155,8 @@ internal static class BriefVerb
             }
 
             if (parsed.GetValue(procedure) is { } name) order = order with { Chosen = TimingOf(order, name) };
+            if (parsed.GetValue(loading) is { } time) order = order with { LoadState = LoadingOf(order, time) };
+            if (parsed.GetValue(bugShare) is { } rarest) order = order with { BugShare = BugShareOf(order, rarest) };
             order = order.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
             if (order.At?.AddSeconds(order.Playbook.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
@@ -220,21 +233,36 @@ internal static class BriefVerb
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration WindowOf(string text)
+    private static SimDuration LoadingOf(BriefOrder order, string text) => order.Playbook is ByHeight
+        ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
+            + "with and without a ledger service; remove it")
+        : DurationOf("--load-state", text, "1s", "4h");
+
+    private static long BugShareOf(BriefOrder order, string text)
     {
-        (SimDuration least, SimDuration most) = (SimDuration.FromSeconds(60), SimDuration.FromSeconds(60 * 86_400));
+        if (NodeByNode.TimesOf(order) is null)
+            throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "
+                + "rolling and an execution node to upgrade");
+        long share = order.Affecting("--find-share", text).ChunksAffected;
+        return share > 0 ? share : throw new ScenarioException("--find-share: write at least 0.0001%");
+    }
+
+    private static SimDuration WindowOf(string text) => DurationOf("--window", text, "1m", "60 days");
+
+    private static SimDuration DurationOf(string option, string text, string least, string most)
+    {
         if (text.Length > 0 && text.All(char.IsAsciiDigit))
-            throw new ScenarioException($"--window: '{text}' has no unit; write {text}m or {text}h");
+            throw new ScenarioException($"{option}: '{text}' has no unit; write {text}m or {text}h");
         try
         {
-            SimDuration window = TypedDuration.Parse(text);
-            return window >= least && window <= most
-                ? window
-                : throw new FormatException($"{text} is out of range; allowed: 1m to 60 days");
+            SimDuration time = TypedDuration.Parse(text);
+            return time >= TypedDuration.Parse(least) && time <= TypedDuration.Parse(most)
+                ? time
+                : throw new FormatException($"{text} is out of range; allowed: {least} to {most}");
         }
         catch (FormatException wrong)
         {
-            throw new ScenarioException($"--window: {wrong.Message}");
+            throw new ScenarioException($"{option}: {wrong.Message}");
         }
     }
 }

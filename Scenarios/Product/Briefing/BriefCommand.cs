@@ -47,9 +47,10 @@ public sealed class BriefCommand(
 
         bool compares = order is { Playbook: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        if (order.Playbook is ByHeight)
-            folder.Attach(file, PrecautionText.Script, InputFile.BuiltIn("Briefing", PrecautionText.Script).Bytes);
+        string? script = ScriptOf(order);
+        if (script is not null) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
         WriteFirst(order with { IsTimingOpen = compares }, file, folder, unfinished);
+        WriteStudy(order, file, command);
         Made? compared = null;
         if (order.Playbook is ByHeight)
         {
@@ -85,6 +86,7 @@ public sealed class BriefCommand(
         foreach (SheetPart part in sheet.Parts.Where(part => part.IsSimulated
             || part.Question.Equals(BriefSheet.MayHalt, StringComparison.Ordinal)))
             output.Write($"{part.Question} {part.Answer}\n");
+        if (runbook.UnderBugs is { Length: > 0 } bugs) output.Write($"{bugs}\n");
         // After a comparison, the reason for the choice has said this.
         if (order.Drains && !compares) output.Write($"{Headlines.Bug}: {Headlines.DrainTrade}\n");
         string[] blanks = [.. ((string?[])
@@ -96,7 +98,7 @@ public sealed class BriefCommand(
         string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
         if (page is Page) made.Folder.Remove(file, DraftPage);
         output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
-            + (order.Playbook is ByHeight ? $"; send {PrecautionText.Script} with it\n" : "\n")
+            + (script is null ? "\n" : $"; send {script} with it\n")
             + $"Simulation report: {made.Page}\nScenarios: {file}\n"
             + (compared is null ? "" : $"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n"));
         return made.Code;
@@ -118,11 +120,36 @@ public sealed class BriefCommand(
         }
 
         foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
+        if (order.Plan.InTurns is { } step)
+        {
+            IEnumerable<string> turns = step.Turns!.Of(step.Nodes)
+                .Select(nodes => string.Join(" with ", nodes.Select(node => $"{node.Name} ({node.Operator})")));
+            output.Write($"\nOrder, with {RollingText.Exact(step.Turns.Length)} per turn: "
+                + $"{string.Join(", ", turns)}.\n{BriefSheet.AssumedLoading(order)}\n");
+        }
+
+        foreach ((string name, string text) in BriefSheet.Reach(order)) output.Write($"{name}: {text}\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
             StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");
         output.Write($"\nRunbook: {folder.Write(file, sheet, page)} "
             + (page is Page ? "(simulation results will be added)" : $"(will replace {Page}.html when finished)")
             + "\n\n");
+    }
+
+    /// <summary>The script that operators need with the runbook; null for none.</summary>
+    private static string? ScriptOf(BriefOrder order)
+    {
+        if (order.Playbook is ByHeight) return PrecautionText.Script;
+        return order.Plan is { InTurns: not null } or { IsDowngrade: true } ? RollingText.Script : null;
+    }
+
+    /// <summary>Saves a rolling upgrade's plan as a study, without running it.</summary>
+    private void WriteStudy(BriefOrder order, string file, string command)
+    {
+        if (NodeByNode.TimesOf(order) is not { } times) return;
+        string study = $"{file[..^".yaml".Length]}-study.yaml", text = RollingStudy.FileOf(order, times, command);
+        NewFile.Replace(study, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+        output.Write($"The execution nodes' plan as a study, to vary with 'flowsim run': {study}\n\n");
     }
 
     private static bool HasFinishedPage(ResultsFolder folder, string file) =>

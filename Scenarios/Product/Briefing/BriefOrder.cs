@@ -1,6 +1,8 @@
+using FlowSim.Network;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -58,6 +60,13 @@ public sealed partial record BriefOrder(
     /// <summary>Whether a consensus node has emergency sealing; null if unknown.</summary>
     internal bool? EmergencySealing { get; init; }
 
+    /// <summary>How long an execution node loads its state at each start; null if a ledger service keeps it.</summary>
+    internal SimDuration? LoadState { get; init; }
+
+    /// <summary>The share of chunks in which a rolling upgrade should find a bug, in millionths; null for the smallest
+    /// that the window allows.</summary>
+    internal long? BugShare { get; init; }
+
     /// <summary>The runs of the HCU procedures, or of the chosen one; null until then, and under other strategies.
     /// </summary>
     internal ProcedureComparison? Comparison { get; init; }
@@ -73,12 +82,15 @@ public sealed partial record BriefOrder(
     /// <summary>When verification nodes restart in an HCU.</summary>
     internal VerifierTiming Timing
     {
-        get => field ?? Chosen ?? Comparison?.Best ?? VerifierTiming.Spread(Window);
+        get => field ?? Chosen ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.Period(this));
         init;
     }
 
     /// <summary>Whether the plan is an HCU by a drain.</summary>
     internal bool Drains => Playbook is ByHeight && Timing.Drains;
+
+    /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
+    internal bool IsRollingDowngrade => Playbook is NodeByNode && Inventory.IsDowngrade;
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);
@@ -146,6 +158,13 @@ public sealed partial record BriefOrder(
     /// <summary>The profile's transactions per second, verbatim.</summary>
     internal string TransactionRate => ((YamlScalar)((YamlMapping)Pipeline.Find("workload")!).Find("rate")!).Text;
 
+    /// <summary>The profile's pipeline, with this network's clusters.</summary>
+    internal PipelineSpec PipelineSpec => PipelineFormat.Section.Read(Pipeline.With("clusters", Clusters)).Spec;
+
+    /// <summary>The profile's processing times.</summary>
+    internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
+        [World.World.Find(WorldFormat.Processing.Key), .. World.Calibrations.Select(one => one.Layer)]);
+
     private YamlMapping Pipeline => (YamlMapping)World.World.Find(WorldFormat.Pipeline.Key)!;
 
     private Profile World => Format.Profile.Named(Profile);
@@ -164,15 +183,16 @@ public sealed partial record BriefOrder(
     public bool HasUsualKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
         (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
 
-    /// <summary>These inputs as simulated: a restart window over 4 h is compressed to 30 min.</summary>
-    public BriefOrder Rehearsed => IsShort ? this : this with { Window = SimDuration.FromSeconds(1800) };
+    /// <summary>These inputs as a playbook simulates them. The built-in ones compress their own schedule. A user's
+    /// playbook cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
+    public BriefOrder Rehearsed =>
+        IsShort || Playbook.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
-    /// <summary>The part of a spork's wait for the root snapshot that is not simulated. Every delay includes it.
-    /// </summary>
-    internal SimDuration Skipped => Playbook is BySpork ? Window - Rehearsed.Window : SimDuration.Zero;
+    /// <summary>Real seconds of the schedule per simulated second.</summary>
+    internal int Factor => Playbook.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / Rehearsed.Window.Nanoseconds);
 
-    /// <summary>Whether the restart window is simulated at its real length.</summary>
-    public bool IsShort => Window <= SimDuration.FromSeconds(4 * 3600);
+    /// <summary>Whether the restart window is at most 4 h, and so is never compressed.</summary>
+    public bool IsShort => Window <= BriefClock.LongestReal;
 
     /// <summary>Formats the runbook's times.</summary>
     public Clock Clock => new(Playbook.Moment, At);
@@ -209,5 +229,5 @@ public sealed record Clock(string Moment, DateTime? At)
             : time.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : after == SimDuration.Zero ? moment
         : after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
-        : $"{Words.Time(after)} after {moment}";
+        : $"{RollingText.Exact(after)} after {moment}";
 }

@@ -1,8 +1,4 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Divergence;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report.Page;
-using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -17,7 +13,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     public const string MayHalt = "Will the network halt?";
 
     /// <summary>A blank to fill in by hand.</summary>
-    private const string Blank = "________________";
+    public const string Blank = "________________";
 
     /// <summary>How much text the operators' rows may have for an HCU's steps to fit on the same page.</summary>
     private const int MostRows = 8, MostPerRow = 120;
@@ -32,18 +28,13 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
         (outcomes.Count == 0 ? Draft : Warning) + order.Playbook.Told(order),
-        [.. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
+        [.. First(), .. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
             outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
                     + $"{Words.Count(Planned.Runs.Count, "run")} of the plan, and {order.FewerSeeds} of each variant. "
                     + $"Node list: {Path.GetFileName(inventory.File)}.",
-            .. order.IsShort ? (string[])[] :
-            [
-                $"The window of {Words.Time(order.Window)} is simulated as {Words.Time(order.Rehearsed.Window)}, "
-                    + (order.Playbook is BySpork ? "and the rest is added to every delay."
-                        : "so more nodes are offline at a time than in reality."),
-            ],
+            .. TimeNotes(),
             .. order.Epoch?.Notes ?? [],
             .. order.HasUsualKeys ? (string[])[] :
             [
@@ -119,19 +110,62 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             string advice = order.Playbook is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
             string halts = Planned.Stuck == 0 ? ""
                 : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
-            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms, order);
+            if (plan.InTurns is not null && Planned.Stopped > 0)
+                halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
+            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms);
             return others.Length == 0 ? halts : $"{halts}{others} ";
         }
     }
 
+    /// <inheritdoc cref="RunSections.UnderBugs"/>
+    public string UnderBugs => new RunSections(order, outcomes).UnderBugs;
+
     private Outcome Planned => outcomes[0];
+
+    /// <summary>What the plan's own runs assume.</summary>
+    private string Condition => order.IsRollingDowngrade ? $"if no bug of {plan.Previous} strikes during the downgrade"
+        : FirstAnswer.AsPlanned;
+
+    /// <summary>Which bugs a rolling upgrade finds in its window; empty for other plans.</summary>
+    public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order) =>
+        NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : [];
+
+    /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
+    private IEnumerable<string> TimeNotes()
+    {
+        if (order.Factor > 1)
+        {
+            yield return FormattableString.Invariant($"Time is compressed {order.Factor} times, so restarts overlap ")
+                + "more often than in reality, and no DKG is simulated.";
+        }
+
+        if (order.Playbook is ByHeight)
+        {
+            if (order.IsShort) yield break;
+            yield return $"The plan uses {Words.Time(ByHeight.Period(order))} of the window of "
+                + $"{Words.Time(order.Window)}, because an HCU's restarts belong near the height.";
+            yield break;
+        }
+
+        yield return AssumedLoading(order);
+        if (NodeByNode.TimesOf(order) is not { } times) yield break;
+        yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
+            + $"{order.TransactionRate} transactions per second. A block has one chunk per collection, and one more. "
+            + "With half as many chunks, soak twice as long.";
+    }
+
+    public static string AssumedLoading(BriefOrder order) => order.LoadState is { } time
+        ? $"Assumed: an execution node loads its state for {Words.Time(time)} at each start."
+        : "Assumed: a ledger service keeps each execution node's state. If nodes load it, use --load-state.";
 
     private IEnumerable<(string, string)> Summary()
     {
+        foreach ((string, string) line in Reach(order)) yield return line;
         if (outcomes.Count > 0)
         {
             yield return (Headlines.Risk, Risk?.Summary ?? $"{MayHalt} {HaltAnswer}");
             yield return (Headlines.Downtime, Headlines.DowntimeOf(order, outcomes, Risk?.Chance ?? 0));
+            if (UnderBugs.Length > 0) yield return ("With a bug", UnderBugs);
         }
 
         if (order.Drains) yield return (Headlines.Bug, Headlines.DrainTrade);
@@ -141,7 +175,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private SheetPart[] Simulated() => outcomes.Count > 0
         ? [
-            Halt(), .. order.IsShort ? (SheetPart[])[Pause(), Wrong(), Hangs()] : [Packed()],
+            Halt(), .. new RunSections(order, outcomes).All,
             .. EmergencyCases.Part(order, trials),
             .. order is { Comparison: { } compared, Chosen: null } ? [compared.Part] : (SheetPart[])[],
         ]
@@ -150,11 +184,15 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private SheetPart[] Ready() => order.Playbook.Needed.Count == 0 ? [] : [new LateNodes(order, order.Clusters).Part];
 
+    private SheetPart[] First() =>
+        plan.IsDowngrade ? [RollingText.BeforeDowngrade(plan, order.Playbook is BySpork)] : [];
+
     private SheetPart[] Day()
     {
         IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order), own = [.. table.Skip(Duties.Heads)];
         SheetPart first = new("Who does what?", "")
         { Table = table, Heads = Duties.Heads, Points = order.Playbook.Precautions(order) };
+        if (plan.InTurns is { } turns) return [RollingText.Turns(order, plan, turns), first];
         if (order.Playbook is not ByHeight) return [first];
         SheetPart[] rest = PrecautionText.Later(order, plan);
         if (own.Count > MostRows || own.Sum(row => row.Sum(cell => cell.Length)) > MostRows * MostPerRow)
@@ -182,8 +220,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private IEnumerable<IReadOnlyList<string>> Rows() =>
     [
-        ["Symptom", "Steps, in order", order.IsShort ? "Seen in the simulation"
-            : $"Seen in runs of {Words.Time(order.Rehearsed.Window)}"],
+        ["Symptom", "Steps, in order", "Seen in the simulation"],
         .. Briefing.Trouble.Of(order, outcomes)
             .Select(trouble => trouble.Row(order, trials.GetValueOrDefault(trouble.Cause.Name))),
         [
@@ -199,175 +236,15 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
             order.Comparison?.Covers(order.ChunkShare) == true ? order.Comparison : null);
 
-    private string HaltAnswer => Risk?.Text ?? (order.IsShort
-        ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
+    private string HaltAnswer => Risk?.Text ?? (order.Factor == 1
+        ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal) { Condition = Condition }.Text
         : new LongAnswer(order, Planned, checks).Text);
 
     private SheetPart Halt() => new(MayHalt,
-        $"{HaltAnswer} {SymptomSentences.Under("With this plan", Planned.OtherSymptoms, order)}".TrimEnd())
+        $"{HaltAnswer} {SymptomSentences.Under("With this plan", Planned.OtherSymptoms)}".TrimEnd())
     {
-        IsSimulated = order.IsShort || order.Playbook is BySpork or ByHeight || Planned.Stuck > 0,
+        IsSimulated = order.Factor == 1 || Planned.Stuck > 0,
     };
-
-    private SheetPart Pause()
-    {
-        Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
-        int n = Planned.Runs.Count;
-        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
-            + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
-                ? " These are medians; a halt lasts far longer." : ""))
-        {
-            Table =
-            [
-                ["As planned, delayed for", .. n == 1 ? (string[])["In the one run"] :
-                [
-                    FormattableString.Invariant($"Median of {n} runs"), n < 10 ? "Maximum" : "90th percentile",
-                ]],
-                .. ((ReadOnlySpan<(string, MetricDefinition)>)
-                [
-                    ("Finalization", DivergenceMetrics.FinalityNormalAfter),
-                    ("Execution", DivergenceMetrics.ExecutionNormalAfter),
-                    ("Sealing", DivergenceMetrics.SealingNormalAfter),
-                ]).ToArray().Select(IReadOnlyList<string> (layer) => n == 1
-                    ? [layer.Item1, Planned.HalfText(layer.Item2)]
-                    : [layer.Item1, Planned.HalfText(layer.Item2), Planned.MostText(layer.Item2)]),
-            ],
-            IsSimulated = true,
-        };
-    }
-
-    /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
-    private static string Back(Outcome outcome)
-    {
-        string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
-        return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
-            + (Normal(outcome).IsOver
-                ? $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}."
-                : "network is not back to normal when the runs end.");
-    }
-
-    /// <summary>
-    /// The runbook's section on diverged nodes. It describes the planned upgrade or, if no node diverged there, the
-    /// first variant in which one did.
-    /// </summary>
-    private SheetPart Wrong()
-    {
-        Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
-        string runs = Words.Count(Planned.Runs.Count, "run");
-        string answer = where == Planned
-            ? "Yes, even if all goes as planned: execution nodes diverged in "
-                + FormattableString.Invariant($"{Planned.Runs.Count(run => Outcome.WrongOf(run).Any())} of {runs}.")
-            : Planned.Misjudged == 0 ? "No, if all goes as planned."
-            : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
-                + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
-                + "result. Sealing halts if that happens to all three verifiers of a chunk.";
-        return new SheetPart("Does a node diverge?", answer)
-        {
-            Points = where is null ? [] : [(where == Planned ? "As planned" : where.Rehearsal.If, Story(where))],
-            IsSimulated = true,
-        };
-    }
-
-    /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
-    private static string Story(Outcome outcome)
-    {
-        string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)];
-        // A diverged node that restarts with its diverged state counts only once.
-        ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => Outcome.WrongOf(run)
-            .GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => node.ToArray()))];
-        double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
-            .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
-        string story = nodes.Length == 1
-            ? FormattableString.Invariant($"{nodes[0]} executes {blocks:0} blocks incorrectly. ")
-            : Words.Nodes(nodes)
-                + FormattableString.Invariant($" each execute {blocks:0} blocks incorrectly (median). ");
-        ProcessStart[] found = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
-        if (found.Length == 0) return story + "It is not detected.";
-        string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct(StringComparer.Ordinal));
-        double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
-            starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
-                - starts.Min(start => start.ManifestAtSeconds))];
-        return $"{story}First detected after {Words.Time(Median.Of(delays, "s")!.Value)}, by {who}.";
-    }
-
-    private static string NameOf(Detector by) => by switch
-    {
-        Detector.Nobody => "nobody",
-        Detector.Checker or Detector.StateMismatch => "the node itself (it exits)",
-        Detector.ChunkFault => "verification nodes (in their logs only)",
-        Detector.Suppressor => "consensus nodes (they exit)",
-        _ => throw new InvalidOperationException($"{by} has no words"),
-    };
-
-    /// <summary>
-    /// The runbook's section for runs that compress days into minutes. Such runs serve only to compare variants of the
-    /// plan.
-    /// </summary>
-    /// <remarks>A spork's delays are converted to real time instead, since one wait ends them.</remarks>
-    private SheetPart Packed() => order.Playbook is BySpork ? Hangs() : Hangs() with
-    {
-        Question = $"What do runs of {Words.Time(order.Rehearsed.Window)} show?",
-        Answer = string.Join(' ', VariantSymptoms().Prepend(
-            $"They compress {Words.Time(order.Window)} into {Words.Time(order.Rehearsed.Window)}. Use them only to "
-            + "compare the rows: they predict neither the real delays nor rare events.")),
-    };
-
-    /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
-    private SheetPart Hangs()
-    {
-        Outcome[] others = [.. outcomes.Skip(1)];
-        Outcome[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
-        Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [.. stuck.Select(one => $"{one.Rehearsal.If}, "
-            + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
-                ? "the network still waits for stopped nodes at the end of "
-                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
-        turns.AddRange(VariantSymptoms());
-        if (!stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
-            turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
-                ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
-                : "the network is not back to normal when the runs end."));
-        return new SheetPart("What would change these answers?",
-            turns.Count == 0 ? "None of the simulated variants." : string.Join(" ", turns))
-        {
-            Table =
-            [
-                ["Variant", "Runs that halted", "Execution delayed for (median)", "Back to normal after (median)",
-                    "Execution nodes that diverged in any run", "Runs with an incorrect seal"],
-                .. outcomes.Select(IReadOnlyList<string> (outcome) =>
-                [
-                    outcome == Planned ? "As planned" : outcome.Rehearsal.If,
-                    FormattableString.Invariant($"{outcome.Runs.Count(HasHalted)} of {outcome.Runs.Count}"),
-                    outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter, order.Skipped), BackAfter(outcome),
-                    FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
-                        .Distinct(StringComparer.Ordinal).Count()}"),
-                    FormattableString.Invariant(
-                        $"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
-                ]),
-            ],
-            IsSimulated = true,
-        };
-    }
-
-    /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>
-    private IEnumerable<string> VariantSymptoms() => outcomes
-        .Where(variant =>
-            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
-        .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms, order));
-
-    private string BackAfter(Outcome outcome) => outcome.HalfText(DivergenceMetrics.NormalAfter, order.Skipped);
-
-    private static bool HasHalted(Measurement run) => Outcome.IsStuck(run) || Harm.Halt.IsIn(run);
-
-    private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
-
-    /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
-    private static (bool IsOver, double Seconds) Normal(Outcome outcome) =>
-        outcome.Half(DivergenceMetrics.NormalAfter) is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
-
-    private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
-        one.IsOver == other.IsOver ? one.Seconds > other.Seconds + Layer.Tolerance.TotalSeconds : other.IsOver;
 
     private SheetPart Check() => new("What to check beforehand?", "") { Points = checks.All };
 

@@ -350,5 +350,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 : SimDuration.Zero);
     }
 
-    private static SimDuration Half(BriefOrder order) => new(order.Window.Nanoseconds / 2);
+    /// <summary>The part of the window that an HCU uses. Its restarts belong near the height, however much time
+    /// operators have.</summary>
+    internal static SimDuration Period(BriefOrder order) =>
+        order.IsShort ? order.Window : SimDuration.FromSeconds(1_800);
+
+    internal override BriefClock ClockFor(BriefOrder order) => BriefClock.RealTime;
+
+    private static SimDuration Half(BriefOrder order) => new(Period(order).Nanoseconds / 2);
 }

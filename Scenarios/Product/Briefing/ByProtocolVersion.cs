@@ -96,12 +96,18 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
             + "for a fixed release. Also wait, and continue the rollout, if sealing goes on and the activation may "
             + "come before the fix is installed.";
 
+    internal override BriefClock ClockFor(BriefOrder order) =>
+        BriefClock.Of(order.Window, First(order).Soak, new RestartTimes(order));
+
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        FleetSchedule plan = PlanFor(order);
-        PlannedChange change = ChangeOf(order, Activation(order), order.ChunkShare);
-        UpgradePlan upgrade = StrategySetup.ProtocolVersion.PlanFor(change) with { Rollouts = plan.Rollouts(Start) };
-        var planned = Rehearsal.AsPlanned(upgrade, Activation(order) + plan.Overrun + Rest);
+        BriefClock clock = ClockFor(order);
+        FleetSchedule plan = PlanFor(order).Compressed(clock);
+        SimDuration activation = Activation(order, clock);
+        UpgradePlan upgrade = StrategySetup.ProtocolVersion.PlanFor(ChangeOf(order, activation, order.ChunkShare));
+        Rehearsal planned = clock.WithDowntime(Rehearsal.AsPlanned(upgrade with { Rollouts = plan.Rollouts(Start) },
+            activation + plan.Overrun + Loading(order) + Rest), RestartTimes.UsualDowntime);
+        upgrade = planned.Upgrade;
         Rehearsal today = planned.Variant("today",
             "If governance sets the view today, and no further node is upgraded before it",
             upgrade with { Rollouts = [] });
@@ -119,6 +125,6 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     }
 
     /// <summary>The activation time, measured from the start of the run.</summary>
-    private SimDuration Activation(BriefOrder order) =>
-        SimDuration.Max(Start + Duties(order)[0].Until + Spare, Soonest);
+    private SimDuration Activation(BriefOrder order, BriefClock? clock = null) =>
+        SimDuration.Max(Start + (clock ?? BriefClock.RealTime).Simulated(Duties(order)[0].Until) + Spare, Soonest);
 }

@@ -16,6 +16,9 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
     /// <summary>None: a spork stops sealing on purpose, and every node starts with a new database.</summary>
     internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
 
+    /// <summary>No node runs during the wait, so it needs no compression.</summary>
+    internal override BriefClock ClockFor(BriefOrder order) => BriefClock.RealTime;
+
     public override string WithManyExecutionNodes =>
         "Check the version and root snapshot of each before you start the first.";
 
@@ -56,7 +59,7 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
             Options = Yaml.Mapping(("image", Rehearsal.ImageOf(step.Version)),
                 ("at", Rehearsal.Text(Start + step.From)), ("preparation", Rehearsal.Text(step.Until - step.From))),
         };
-        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Rest.Times(3));
+        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Loading(order) + Rest.Times(3));
         return
         [
             planned,

@@ -9,6 +9,8 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="certain">A failure predicted without simulation, which leads the answer; null if there is none.</param>
 public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
 {
+    internal const string AsPlanned = "if all goes as planned";
+
     private readonly int n = planned.Runs.Count;
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
@@ -16,15 +18,21 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
     public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
         .Where(sentence => sentence.Length > 0));
 
+    /// <summary>The condition under which the answer is no.</summary>
+    internal string Condition { get; init; } = AsPlanned;
+
+    /// <summary>The runs whose stall is long enough to be a symptom.</summary>
+    private int Outages => pauses.Count(seconds => seconds >= Analysis.Comparison.RunStall.Minute);
+
     private string Gist() =>
         isStop ? pauses.Length > 0
             ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
             : "Yes, as planned."
         : planned.Halted > 0 ? "Possibly, and without recovering."
         : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
-        : pauses.Length == n ? "Yes, temporarily."
-        : pauses.Length > 0 ? "Possibly, but only temporarily."
-        : "No, if all goes as planned.";
+        : Outages == n ? "Yes, temporarily."
+        : Outages > 0 ? "Possibly, but only temporarily."
+        : $"No, {Condition}.";
 
     private string Paused() => pauses.Length == 0 || isStop ? ""
         : pauses.Length == n

@@ -42,10 +42,24 @@ internal sealed record PlanStep(
     /// null without canaries. Their own restart window begins at the upgrade's reference time.
     /// </summary>
     public SimDuration? Soak { get; init; }
+
+    /// <summary>How the nodes follow each other; null if they restart at random times.</summary>
+    public ExecutionTurns? Turns { get; init; }
+
+    /// <summary>Whether the step waits until the last execution node has passed its comparison.</summary>
+    public bool AwaitsTurns { get; init; }
 }
 
-/// <summary>Nodes of one operator and role, of which only some may be offline at a time.</summary>
-internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline);
+/// <summary>Nodes of one role, of which only some may be offline at a time.</summary>
+internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline)
+{
+    /// <summary>Whether the nodes belong to several operators.</summary>
+    public bool IsNetworkWide => Nodes.DistinctBy(node => node.Operator, StringComparer.Ordinal).Count() > 1;
+
+    /// <summary>The time for all batches. Each gets a little more than the mean downtime.</summary>
+    public SimDuration LengthWith(SimDuration medianDowntime) =>
+        medianDowntime.Times(5, 4).Times((Nodes.Count + MostOffline - 1) / MostOffline);
+}
 
 /// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
 /// schedule.</summary>
@@ -56,9 +70,6 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 {
     private const long Million = 1_000_000;
 
-    /// <summary>The time for one batch of restarts: a little more than a restart's mean downtime.</summary>
-    private static readonly SimDuration Batch = SimDuration.FromSeconds(150);
-
     /// <summary>Whether nodes move back from a newer version.</summary>
     public bool IsDowngrade { get; init; }
 
@@ -68,11 +79,34 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>
     /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
     /// </summary>
-    public SimDuration Overrun => Steps
-        .SelectMany(step => step.Limits, (step, limit) =>
-            Batch.Times((limit.Nodes.Count + limit.MostOffline - 1) / limit.MostOffline, 1)
-                - (step.Until - step.From).Times(1, 2))
-        .Aggregate(SimDuration.Zero, SimDuration.Max);
+    public SimDuration Overrun => OverrunWith(RestartTimes.UsualDowntime);
+
+    /// <summary>When the last step ends.</summary>
+    public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
+
+    /// <summary>The step in which execution nodes take turns; null for none.</summary>
+    public PlanStep? InTurns => Steps.FirstOrDefault(step => step.Turns is not null);
+
+    /// <summary>The schedule in simulated time.</summary>
+    public FleetSchedule Compressed(BriefClock clock) => this with
+    {
+        Steps = [.. Steps.Select(step => step with
+        {
+            From = clock.Simulated(step.From),
+            Until = clock.Simulated(step.Until),
+            Soak = step.Soak is { } soak ? clock.Simulated(soak) : null,
+            Turns = step.Turns?.Compressed(clock),
+        })],
+    };
+
+    /// <summary>The time until all nodes are back, if restarts have this median downtime.</summary>
+    public SimDuration LengthWith(SimDuration downtime, RestartTimes restarts)
+    {
+        SimDuration length = End + OverrunWith(downtime) + downtime.Times(2);
+        if (InTurns is not { Turns: { } turns } step) return length;
+        SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(downtime) - turns.Restart);
+        return length + delayPerTurn.Times(turns.Of(step.Nodes).Length);
+    }
 
     /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
     public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
@@ -102,8 +136,18 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
     ];
 
+    private SimDuration OverrunWith(SimDuration downtime) => Steps
+        .SelectMany(step => step.Limits,
+            (step, limit) => limit.LengthWith(downtime) - (step.Until - step.From).Times(1, 2))
+        .Aggregate(SimDuration.Zero, SimDuration.Max);
+
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
+        if (step.Turns is { } turns) return turns.Rollouts(Rehearsal.ImageOf(step.Version), nodes, moment + step.From);
+
+        // A failed comparison stops all roles.
+        bool sharesGate = InTurns?.Turns!.Plan is not null;
+
         // The canaries' window is as long as the other nodes' window. WaveTime delays the other nodes until this step's
         // window begins.
         if (step.Soak is { } soak)
@@ -124,7 +168,12 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit));
 
         PlannedRollout Rollout(NodeSpec[] some, long? limit) =>
-            new(Rehearsal.ImageOf(step.Version), Choice(some), moment + step.From, step.Until - step.From, limit);
+            new(Rehearsal.ImageOf(step.Version), Choice(some), moment + step.From, step.Until - step.From, limit)
+            {
+                AwaitsPrevious = step.AwaitsTurns,
+                Waves = sharesGate ? [new Wave.Rest(SimDuration.Zero)] : [],
+                Gate = sharesGate ? RolloutGate.Exit : null,
+            };
     }
 
     private YamlMapping Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)

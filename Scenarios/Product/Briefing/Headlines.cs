@@ -19,12 +19,7 @@ internal static class Headlines
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
     public static string DowntimeOf(BriefOrder order, IReadOnlyList<Outcome> outcomes, double halts)
     {
-        if (order is { IsShort: false, Playbook: not BySpork })
-        {
-            return $"Unknown: the runs compress {Words.Time(order.Window)} into "
-                + $"{Words.Time(order.Rehearsed.Window)}, so their delays are not the real ones.";
-        }
-
+        if (order.Factor > 1) return $"Longest stall of sealing in any run: {outcomes[0].LongestSealingStall}.";
         string[] delays = [.. outcomes.Where((one, i) => i == 0 || one.Rehearsal.Choice.Length > 0).Select(Delay)];
         double added = halts * ProcedureStudy.Outage.TotalSeconds;
         return $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")})."
@@ -32,7 +27,7 @@ internal static class Headlines
             + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
                 + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
 
-        string Delay(Outcome outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter, order.Skipped)}"
+        string Delay(Outcome outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter)}"
             + (outcome.Rehearsal.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
     }
 

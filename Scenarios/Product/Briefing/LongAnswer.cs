@@ -3,32 +3,28 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>Answers whether the network halts in a window too long to simulate. It uses closed-form estimates, because
-/// simulations compress the window into minutes.</summary>
+/// <summary>Answers whether the network halts in a compressed window. It adds closed-form estimates, because
+/// restarts overlap more often in compressed runs.</summary>
 /// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
 /// <param name="checks">The closed-form estimates.</param>
 public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
 {
     private const double Rare = 0.01;
 
-    private readonly string window = Words.Time(order.Window), minutes = Words.Time(order.Rehearsed.Window);
+    private readonly string window = Words.Time(order.Window);
 
     /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])
         [checks.Fatal ?? "", .. order.Playbook is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
         .Where(sentence => sentence.Length > 0));
 
-    /// <summary>
-    /// A sentence on a spork's downtime: the user's window for preparing the root snapshot, plus the simulated restart
-    /// time. The restart time does not depend on the window's length.
-    /// </summary>
+    /// <summary>A sentence on a spork's downtime.</summary>
     private string Stop() => Median.Of([.. planned.Pauses], "s") is { } pause
-        ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value + order.Skipped.TotalSeconds)}."
+        ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value)}."
         : $"Yes, as planned: no new blocks for more than {window}.";
 
     private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
-        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")} with ")
-        + $"{window} compressed into {minutes}.";
+        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
 
@@ -41,9 +37,9 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
 
     private string Final() => checks.Unfinal < Rare
         ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
-            + $"if the restarts are spread over {window}."
+            + "if the restarts are spread as planned."
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
-            + $"probability in {window} is {Preparations.Percent(checks.Unfinal)}.";
+            + $"probability is {Preparations.Percent(checks.Unfinal)}.";
 
     /// <summary>
     /// The opening sentence of <c>Text</c>, which calls a halt unlikely; empty if a DKG failure is expected or a run

@@ -3,70 +3,234 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>A rolling upgrade or downgrade: the versions are compatible, so each node restarts at its own time.
-/// </summary>
+/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns, in an upgrade by the
+/// <see cref="RollingPlan"/>.</summary>
 internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 {
+    /// <summary>The name of the scenario in which a bug changes the state.</summary>
+    public const string Bug = "bug";
+
+    /// <summary>The share of chunks that a simulated bug affects, unless a soak is meant to find another.</summary>
+    public const double UsualBugShare = 0.002;
+
+    /// <summary>Without a soak, time compression counts the window as this many waves.</summary>
+    private const int Waves = 4;
+
+    private static readonly SimDuration SlowDowntime = SimDuration.FromSeconds(600);
+
+    /// <summary>The other roles get this much of the window, even if the execution nodes need less.</summary>
+    private static readonly SimDuration LeastForOthers = SimDuration.FromSeconds(3_600);
+
     public override IReadOnlyList<string> Assumed => [DefaultDowntime];
 
-    public override string WithManyExecutionNodes => "Restart one, check it, and only then restart the next.";
+    public override string WithManyExecutionNodes => "Restart each only in its turn.";
 
-    public override string Told(BriefOrder order) =>
-        $"{order.Inventory.To} must be compatible with the current versions. Operators restart their nodes "
-            + "independently, spread over the window.";
+    public override string Told(BriefOrder order)
+    {
+        FleetSchedule plan = PlanFor(order);
+        if (plan.IsDowngrade)
+            return $"This runbook assumes that {plan.Previous} is faulty. First compare each execution node's result "
+                + $"with the seal, because reinstalling {order.Inventory.To} repairs no diverged node.";
+        string compatible = $"{order.Inventory.To} must be compatible with the current versions, and must not be meant "
+            + "to change any execution result.";
+        if (plan.InTurns?.Turns!.Plan is not { } rolling) return $"{compatible} No execution node has to restart.";
+        return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
+            + $"{RollingText.Exact(rolling.Soak)} (the soak). The next follows only if its own result then matches "
+            + "the seal.";
+    }
 
-    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(SimDuration.Zero, order.Window);
+    public override IReadOnlyList<Duty> Duties(BriefOrder order)
+    {
+        IReadOnlyList<PlanStep> steps = PlanFor(order).Steps;
+        return [.. Everybody(SimDuration.Zero, order.Window).Select(duty =>
+            steps.FirstOrDefault(step => step.Roles.Contains(duty.Role)) is { } own
+                ? new Duty(duty.Role, own.From, own.Until)
+                : duty)];
+    }
 
-    public override SimDuration OpenFor(BriefOrder order) => order.Window;
+    public override SimDuration OpenFor(BriefOrder order) => SimDuration.Max(order.Window, PlanFor(order).End);
 
     public override bool IsOldSound => true;
 
     public override IReadOnlyList<Role> Needed => [];
 
+    /// <summary>The times of the rolling plan; null unless execution nodes upgrade in turns.</summary>
+    internal static RollingTimes? TimesOf(BriefOrder order)
+    {
+        if (order.Playbook is not NodeByNode || order.Inventory.IsDowngrade) return null;
+        int executors = Changing(order.Inventory).Count(TakesTurn);
+        return executors == 0 ? null : new RollingTimes(order, executors, Verifiers(order)?.Until ?? SimDuration.Zero);
+    }
+
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
-        IEnumerable<NodeSpec> nodes = inventory.IsDowngrade
-            ? inventory.Nodes.Where(node => inventory.Current(node).CompareTo(inventory.To) != 0)
-            : inventory.Older;
+        PlanStep[] ordered = [.. Ordered(order)];
+        SimDuration others = order.Window;
+        if (ordered.Length > 0)
+            others = SimDuration.Min(others, SimDuration.Max(LeastForOthers, ordered.Max(step => step.Until)));
+        IEnumerable<NodeSpec> rest = Changing(inventory).Except(ordered.SelectMany(step => step.Nodes));
         return new FleetSchedule(inventory, inventory.Replaced,
-            [.. Restarts(order, nodes, SimDuration.Zero, order.Window)])
+            [.. ordered, .. Restarts(order, rest, SimDuration.Zero, others).Select(step => Limited(step, order))])
         {
             IsDowngrade = inventory.IsDowngrade,
         };
     }
 
-    private protected override int? MostOffline(Role role, Spares spares) =>
-        role == Role.Execution ? 1 : spares.Of(role);
+    internal override BriefClock ClockFor(BriefOrder order)
+    {
+        FleetSchedule plan = PlanFor(order);
+        if (plan.InTurns is { Turns.Plan: null }) return BriefClock.RealTime;
+        SimDuration interval = plan.InTurns?.Turns!.Plan!.Soak ?? plan.End.Times(1, Waves);
+        return BriefClock.Of(plan.End, interval, new RestartTimes(order));
+    }
 
-    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
-    [
-        .. PlanFor(order).Steps.Select(step => Chore.Of(step, Heading(step, order.Inventory),
-            $"Restart with {step.Version}, each node at a different time.",
-            Sentence(order.Clock.Text(step.From, step.Until)), "The node follows new blocks")),
-    ];
+    /// <remarks>A downgrade cannot wait a day for backups, which might hold a diverged state anyway.</remarks>
+    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
+        [PlanFor(order).IsDowngrade ? PrecautionText.KeepBackups : PrecautionText.BackUpForAdmin,
+            PrecautionText.WatchSealing];
 
-    public override string CallOff(BriefOrder order) =>
-        "At any time, if a restarted node crashes or sealing stops. Restarted nodes then return to "
-            + $"{PlanFor(order).Previous}.";
+    public override IReadOnlyList<Chore> Day(BriefOrder order)
+    {
+        FleetSchedule plan = PlanFor(order);
+        return [.. plan.Steps.Select(step => Describe(step, plan, order.Clock))];
+    }
 
-    public override string InsteadOfFaulty(BriefOrder order) =>
-        $"Call the upgrade off, and reinstall {PlanFor(order).Previous}. If no node with that version matches the "
+    public override string CallOff(BriefOrder order)
+    {
+        FleetSchedule plan = PlanFor(order);
+        if (plan.IsDowngrade)
+            return $"The coordinator pauses the downgrade if {order.Inventory.To} does not start, or if sealing stops. "
+                + $"Nodes that work do not return to {plan.Previous}.";
+        return "The coordinator stops the rollout if a result differs from the seal, an upgraded node exits, or "
+            + $"sealing stops. To return to {plan.Previous}, write a runbook for that downgrade.";
+    }
+
+    public override string InsteadOfFaulty(BriefOrder order)
+    {
+        FleetSchedule plan = PlanFor(order);
+        if (plan.IsDowngrade)
+            return $"Continue with {order.Inventory.To}. If no node with that version matches the seals, it is too "
+                + $"late: all nodes need {plan.Previous} until there is a fix.";
+        return $"Call the upgrade off, and reinstall {plan.Previous}. If no node with that version matches the "
             + "seals, it is too late: upgrade all nodes.";
+    }
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        FleetSchedule plan = PlanFor(order);
+        BriefClock clock = ClockFor(order);
+        FleetSchedule plan = PlanFor(order).Compressed(clock);
         UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
-        var planned = Rehearsal.AsPlanned(upgrade, Start + order.Window + plan.Overrun + Rest);
+        Rehearsal planned = With(RestartTimes.UsualDowntime);
         return
         [
-            planned,
-            planned.Variant("bug", $"If {order.Inventory.To} executes 1 chunk in 500 differently",
-                upgrade.WithBug("slip", 0.002)),
-            planned.Variant("slow-starts", "If a restart takes 10 min instead of 2",
-                upgrade.With("operators", Slow("downtime", "10m", 0.5)), plan.Overrun.Times(4, 1) + Rest.Times(3)),
+            planned, .. plan.IsDowngrade ? RollingDowngrade.Variants(planned, plan, Start) : Bugs(order, planned, plan),
+            With(SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
         ];
+
+        Rehearsal With(SimDuration downtime) => clock.WithDowntime(Rehearsal.AsPlanned(upgrade,
+            Start + plan.LengthWith(clock.Downtime(downtime), new RestartTimes(order)) + Rest), downtime);
+    }
+
+    /// <summary>The variants with the rarest bug that the soak should find. They end with the third turn, by when the
+    /// rollout has stopped, or the bug has met two nodes.</summary>
+    private static IEnumerable<Rehearsal> Bugs(BriefOrder order, Rehearsal planned, FleetSchedule plan)
+    {
+        if (TimesOf(order) is not { } times)
+        {
+            return [planned.Variant(Bug, $"If {order.Inventory.To} executes 1 chunk in 500 differently",
+                planned.Upgrade.WithBug("slip", UsualBugShare))];
+        }
+
+        double share = times.Plan.ShareFound(times.ChunksPerSecond);
+        SimDuration end = SimDuration.Min(planned.Length, Start + plan.InTurns!.Turns!.Length.Times(3));
+        UpgradePlan begun = planned.Upgrade with { Rollouts = [.. planned.Upgrade.Rollouts.Where(HasBegun)] };
+        Rehearsal Changes(string name, string what, string? difference) => (planned with { Length = end }).Variant(name,
+            $"If a bug of {order.Inventory.To} changes {what} of {RollingText.Share(share)} of chunks",
+            begun.WithBug("slip", share, ("difference", difference)));
+        return [Changes(Bug, "the state", null), Changes("events-bug", "only the events", "events")];
+
+        bool HasBegun(PlannedRollout rollout) => rollout.From + Start < end;
+    }
+
+    /// <summary>Applies the limits of the roles that need a quorum to the whole network, since operators who each keep
+    /// to their own can still lose it.</summary>
+    private static PlanStep Limited(PlanStep step, BriefOrder order)
+    {
+        Spares spares = new(order.Inventory, order.Clusters);
+        foreach (Role role in (Role[])[Role.Collection, Role.Consensus])
+        {
+            NodeSpec[] nodes = [.. step.Nodes.Where(node => node.Role == role)];
+            int most = spares.Of(role)!.Value;
+            if (most == 0 || nodes.Length <= most) continue;
+            IEnumerable<BatchLimit> others = step.Limits.Where(limit => limit.Nodes[0].Role != role);
+            step = step with { Limits = [.. others, new BatchLimit(nodes, most)] };
+        }
+
+        return step;
+    }
+
+    private static IEnumerable<NodeSpec> Changing(Inventory inventory) => inventory.IsDowngrade
+        ? inventory.Nodes.Where(node => inventory.Current(node).CompareTo(inventory.To) != 0)
+        : inventory.Older;
+
+    private static bool TakesTurn(NodeSpec node) => node is { Role: Role.Execution, Weight: > 0 };
+
+    /// <summary>The steps of execution and verification nodes; empty if no execution node restarts.</summary>
+    /// <remarks>Verifiers keep the trusted version for as long as possible: they upgrade last, and downgrade at once.
+    /// </remarks>
+    private static IEnumerable<PlanStep> Ordered(BriefOrder order)
+    {
+        NodeSpec[] executors = ExecutionTurns.InOrder(Changing(order.Inventory).Where(TakesTurn));
+        if (executors.Length == 0) yield break;
+        RollingTimes? times = TimesOf(order);
+        ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(order, executors);
+        SimDuration end = turns.Length.Times(turns.Of(executors).Length);
+        yield return new(StepKind.Restart, executors, order.Inventory.To, SimDuration.Zero, end) { Turns = turns };
+        if (Verifiers(order) is not { } verifiers) yield break;
+        yield return times is null ? verifiers
+            : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsTurns = true };
+    }
+
+    /// <summary>The verification nodes' step at its shortest; null if none restarts.</summary>
+    private static PlanStep? Verifiers(BriefOrder order)
+    {
+        NodeSpec[] nodes = [.. Changing(order.Inventory).Where(node => node.Role == Role.Verification)];
+        if (nodes.Length == 0) return null;
+        BatchLimit limit = new(nodes, new Spares(order.Inventory, order.Clusters).Of(Role.Verification)!.Value);
+        SimDuration length = RollingTimes.Minutes(limit.LengthWith(RestartTimes.UsualDowntime));
+        return new PlanStep(StepKind.Restart, nodes, order.Inventory.To, SimDuration.Zero, length)
+        {
+            Limits = nodes.Length > limit.MostOffline ? [limit] : [],
+        };
+    }
+
+    private static Chore Describe(PlanStep step, FleetSchedule plan, Clock clock)
+    {
+        string period = Sentence(clock.Text(step.From, step.Until));
+        if (step.Turns is not null)
+        {
+            return Chore.Of(step, "Execution nodes", $"Restart with {step.Version}, each node only in its turn.",
+                period, $"{RollingText.Script} prints MATCH at the end of the turn");
+        }
+
+        string action = $"Restart with {step.Version} on the coordinator's word.{LimitsOf(step)}";
+        if (step.Roles is not [Role.Verification])
+        {
+            return Chore.Of(step, plan.InTurns is null ? Heading(step, plan.Inventory) : "Other nodes", action, period,
+                "The node follows new blocks");
+        }
+
+        return Chore.Of(step, "Verification nodes", action,
+            period + (step.AwaitsTurns ? ", once the last execution node has passed" : ""),
+            "The node's verification_verifier_result_approvals_total rises");
+    }
+
+    private static string LimitsOf(PlanStep step)
+    {
+        string[] limits = [.. step.Limits.Where(limit => limit.IsNetworkWide)
+            .Select(limit => Words.Count(limit.MostOffline, $"{NodesFormat.NameOf(limit.Nodes[0].Role)} node"))];
+        return limits.Length == 0 ? "" : $" In the whole network, at most {Words.List(limits)} may be offline.";
     }
 }
 

@@ -112,13 +112,14 @@ public abstract partial class Playbook(string name, string moment)
             Restarts(order, order.Inventory.Older.Where(node => node.Role == duty.Role), duty.From, duty.Until)),
     ]);
 
-    /// <summary>How many nodes of a role one operator may have offline at a time; null or 0 for no limit.</summary>
-    private protected virtual int? MostOffline(Role role, Spares spares) => spares.Of(role);
+    /// <summary>How the playbook compresses its scenarios; null for a user's playbook, which gets
+    /// <see cref="BriefOrder.Rehearsed"/> instead.</summary>
+    internal virtual BriefClock? ClockFor(BriefOrder order) => null;
 
     /// <summary>
     /// The plan step in which the given nodes restart with the target version; empty if there are no nodes.
     /// </summary>
-    private protected IEnumerable<PlanStep> Restarts(
+    private protected static IEnumerable<PlanStep> Restarts(
         BriefOrder order, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
     {
         if (nodes.ToArray() is not { Length: > 0 } all) yield break;
@@ -128,7 +129,7 @@ public abstract partial class Playbook(string name, string moment)
             Limits =
             [
                 .. from ofRole in all.GroupBy(node => node.Role)
-                   let most = MostOffline(ofRole.Key, spares) ?? 0
+                   let most = spares.Of(ofRole.Key) ?? 0
                    from own in ofRole.GroupBy(node => node.Operator, StringComparer.Ordinal)
                    where most > 0 && own.Count() > most
                    select new BatchLimit([.. own], most),
@@ -150,6 +151,10 @@ public abstract partial class Playbook(string name, string moment)
         {
             ChangesSystemChunk = order.ChangesSystemChunk,
         };
+
+    /// <summary>The time that a run needs in addition if execution nodes load their state.</summary>
+    private protected static SimDuration Loading(BriefOrder order) =>
+        order.LoadState is null ? SimDuration.Zero : new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime);
 
     /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
     private protected static Rehearsal SlowBlocks(Rehearsal planned) =>

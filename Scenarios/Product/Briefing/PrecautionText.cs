@@ -29,6 +29,11 @@ internal static class PrecautionText
 
     public static (string Name, string Text) BackUp => BackUpWith("");
 
+    public static (string Name, string Text) BackUpForAdmin => BackUpWith(" (an execution node with --admin-addr)");
+
+    public static (string Name, string Text) KeepBackups => ("Keep your backups", "A recovery needs a backup of each "
+        + "execution and verification node from before the faulty version. Do not overwrite those.");
+
     public static (string Name, string Text) WatchSealing => ("Watch sealing",
         $"Call if {SealedHeight} does not rise for 2 min. Say which of your nodes are restarting.");
 
@@ -41,7 +46,7 @@ internal static class PrecautionText
         yield return ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it "
             + $"before the time in the table. {(drains ? "Turn automatic upgrades off. " : "")}Confirm which version "
             + "each node runs.");
-        yield return BackUpWith(" (an execution node with --admin-addr)");
+        yield return BackUpForAdmin;
         if (drains)
         {
             yield return (Stop, $"By {order.Clock.Time(StopsSet)}, send this to each execution node's --admin-addr "
@@ -174,8 +179,8 @@ internal static class PrecautionText
 
     private static (string Name, string Text) BackUpWith(string flags) => ("Back up", "A recovery needs a backup of "
         + "each execution and verification node. Take it the day before, on the coordinator's word: several nodes "
-        + "offline at a time can stall sealing. Stop the node, copy its data, restart it with the same "
-        + $"version{flags}, and report once it has caught up.");
+        + "offline at a time can stall sealing. Stop the node, copy its data (with a ledger service, also stop that "
+        + $"and copy its --triedir), restart it with the same version{flags}, and report once it has caught up.");
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
     private static string Height(BriefOrder order, long lead) => (order.Height, lead) switch
@@ -187,6 +192,6 @@ internal static class PrecautionText
 
     private static string Watch(string arguments) => $"sh {Script} http://localhost:8080/metrics {arguments}";
 
-    private static string Admin(string command, string data) => "curl localhost:9002/admin/run_command -H "
+    public static string Admin(string command, string data) => "curl localhost:9002/admin/run_command -H "
         + $$"""'Content-Type: application/json' -d '{"commandName": "{{command}}", "data": {{data}}}'""";
 }

@@ -71,7 +71,9 @@ public sealed class Preparations(BriefOrder order, int clusters)
         (clusters + 1) / order.Lengths.ViewTime.TotalSeconds;
 
     /// <summary>How long after the start a repair may restart consensus nodes.</summary>
-    private TimeSpan AtRisk => TimeSpan.FromSeconds((order.Window + ProcedureStudy.RecordedOutage).TotalSeconds);
+    private TimeSpan AtRisk =>
+        TimeSpan.FromSeconds((SimDuration.Max(order.Window, plan.InTurns?.Until ?? default)
+            + ProcedureStudy.RecordedOutage).TotalSeconds);
 
     private string[] DkgsInLongWindow => order is { At: { } from, Epoch: { IsFallback: false } epoch, IsShort: false }
         ? [.. epoch.Until(from.AddSeconds(order.Window.TotalSeconds), order.Lengths)
@@ -116,6 +118,9 @@ public sealed class Preparations(BriefOrder order, int clusters)
         if (needed.Length > 0)
             yield return ("No spare consensus node",
                 $"Each restart of {Words.Nodes(needed)} stalls finalization until the node is back.");
+        if (plan.InTurns is not null && inventory.Of(Role.Execution).Count(node => node.Weight > 0) == 2)
+            yield return ("No spare execution node", "A seal needs both, so each restart stalls sealing. If one "
+                + "diverges, sealing halts, and there is no new seal to compare with.");
         if (spares.Of(Role.Collection) == 0 && plan.Restarting(Role.Collection).Count > 0)
             yield return ("Small clusters", "Each restart of a collection node stalls its cluster.");
     }
@@ -198,7 +203,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     {
         int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
         double off = restarting * RestartSeconds / order.Window.TotalSeconds;
-        if (off >= restarting || order.Playbook is ByHeight) yield break;
+        if (off >= restarting || order.Playbook is ByHeight || plan.InTurns is not null) yield break;
         double waits = chunksPerSecond * order.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (waits < 1) yield break;
         yield return ("Short window", FormattableString.Invariant(

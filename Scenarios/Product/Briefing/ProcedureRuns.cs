@@ -12,7 +12,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
     /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
 
-    public Frequency Halts => Frequency.OfRuns(Runs.Select(HasHalted));
+    public Frequency Halts => Frequency.OfRuns(Runs.Select(Outcome.HasHalted));
 
     public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Of(Runs);
 
@@ -21,7 +21,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
 
     /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
     public int Failures =>
-        Runs.Count(run => HasHalted(run) || Outcome.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
+        Runs.Count(run => Outcome.HasHalted(run) || Outcome.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
 
     /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
     public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
@@ -39,9 +39,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
             OutageSeconds = outage.TotalSeconds,
         }).Of(WindowMetrics.Downtime)!.Value)]
         : [.. Runs.Select(run =>
-            HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
-
-    private static bool HasHalted(Measurement run) => Outcome.IsStuck(run) || RecoveryMetrics.HasRecovered(run);
+            Outcome.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
 
     private SetOfRuns At(double share) => HaltEstimator.At(new SetOfRuns(Timing.Name, Runs), share);
 }

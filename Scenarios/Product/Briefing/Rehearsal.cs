@@ -44,6 +44,9 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <summary>Whether execution nodes keep their state in a ledger service. If not, each start loads it.</summary>
     internal bool HasLedgerService { get; init; } = true;
 
+    /// <summary>How its times are compressed; null if they are real.</summary>
+    internal TimeCompression? Compression { get; init; }
+
     /// <summary>The only seed to run; null to run the requested number of seeds.</summary>
     public ulong? Seed { get; init; }
 
@@ -74,14 +77,17 @@ public sealed partial record Rehearsal(string Name, string If)
             $"What is the impact of the change to {order.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
         ("profile", order.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", order.OwnNetwork),
         ("pipeline", Mapping(("clusters", order.Clusters == 1 ? 1 : null), ("switches", Mapping(
-            ("ledger", HasLedgerService ? "service" : "in-process"),
+            ("ledger", HasLedgerService && order.LoadState is null ? "service" : "in-process"),
             ("emergency-sealing", order.EmergencySealing ?? HasEmergencySealing ? EmergencyCases.OneNode : null))))),
-        ("processing", Costs), ("faults", Faults), ("state", order.FirstState(Length)),
+        ("processing", order.LoadState is { } time ? (Costs as YamlMapping ?? Mapping()).With("load-state", time)
+            : Costs),
+        ("faults", Faults), ("state", Compression is null ? order.FirstState(Length) : null),
+        (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
         ("protocol", Mapping(("staking-views", Word($"{order.Lengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
         }), ("governance", Upgrade.Governance))),
-        ("upgrade", UpgradeOf(order.Plan)),
+        ("upgrade", UpgradeOf(order.Plan, order.IsRollingDowngrade)),
         ("seeds", Seed is { } one ? List(one)
             : FormattableString.Invariant($"1..{(If.Length == 0 ? order.Seeds : order.FewerSeeds)}")),
         ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
@@ -92,25 +98,29 @@ public sealed partial record Rehearsal(string Name, string If)
     /// </summary>
     /// <remarks>Nodes that revert start on a separate image without the new rules. Whether they diverge before the
     /// revert depends on how long they have run, which the node list does not say.</remarks>
-    private YamlMapping UpgradeOf(FleetSchedule plan)
+    private YamlMapping UpgradeOf(FleetSchedule plan, bool isPreviousFaulty)
     {
         Inventory inventory = plan.Inventory;
         NodeSpec[] early = [.. plan.Nodes(StepKind.Revert)];
+        SemanticVersion trusted = isPreviousFaulty ? inventory.To : plan.Previous;
         YamlNode[] images =
         [
             // The first image is the default, and the one that executes correctly before the change.
             .. inventory.Nodes.Except(early).Select(FirstVersion).Append(inventory.To).Order()
-                .Prepend(plan.Previous).DistinctBy(ImageOf, StringComparer.Ordinal)
-                .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), plan.IsLikeTarget(version))),
+                .Prepend(trusted).DistinctBy(ImageOf, StringComparer.Ordinal)
+                .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), IsNew(version))),
             .. early.DistinctBy(FirstImage, StringComparer.Ordinal).Select(node =>
                 Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
                     with { Comment = "    # assumed not to diverge before the revert" }),
         ];
         return Mapping(("images", images), ("initial", inventory.Nodes
                 .GroupBy(FirstImage, node => node.Name, StringComparer.Ordinal)
-                .Where(same => !same.Key.Equals(ImageOf(plan.Previous), StringComparison.Ordinal))
+                .Where(same => !same.Key.Equals(ImageOf(trusted), StringComparison.Ordinal))
                 .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
             .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
+
+        bool IsNew(SemanticVersion version) =>
+            isPreviousFaulty ? version.CompareTo(plan.Previous) != 0 : plan.IsLikeTarget(version);
 
         // A drain leaves out nodes below the first image. The runbook includes them, and they execute as it does.
         SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
@@ -129,7 +139,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     public int Halted => Runs.Count(IsHalted);
 
     /// <summary>The number of runs that ended with finalization live but sealing halted.</summary>
-    public int Unsealed => Runs.Count(run => !IsHalted(run) && run.UnsealedSince is not null);
+    public int Unsealed => Runs.Count(run => IsStuck(run) && !IsHalted(run));
 
     /// <summary>The number of runs that did not recover.</summary>
     public int Stuck => Halted + Unsealed;
@@ -142,11 +152,8 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     /// <summary>The rate of runs that did not recover.</summary>
     internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
 
-    /// <summary>The seconds for which finalization stalled, in each run where it stalled and resumed.</summary>
-    /// <remarks>The metric excludes the first 10 s of each gap, so 10 s are added back.</remarks>
-    public IReadOnlyList<double> Pauses =>
-        [.. Runs.Where(run => !IsHalted(run)).Select(run => run[DivergenceMetrics.FinalityLost.Name] ?? 0)
-            .Where(lost => lost > 0).Select(lost => lost + Layer.Tolerance.TotalSeconds)];
+    /// <summary>The seconds of finalization's longest stall, in each run where it stalled and did not halt.</summary>
+    public IReadOnlyList<double> Pauses => [.. Runs.Where(run => !IsHalted(run)).Select(PauseOf).OfType<double>()];
 
     /// <summary>The execution node processes whose state diverged.</summary>
     public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(WrongOf)];
@@ -163,23 +170,49 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
         RunQuantile.Of(Of(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Bound) : "";
 
     /// <summary>A metric's median over runs, as text.</summary>
-    public string HalfText(MetricDefinition metric) => HalfText(metric, SimDuration.Zero);
+    public string HalfText(MetricDefinition metric) =>
+        Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
 
-    /// <summary>A delay's median over runs, as text, with the part of a wait that was not simulated.</summary>
-    internal string HalfText(MetricDefinition metric, SimDuration skipped) =>
-        Half(metric) is { } half ? Words.Pause(half.Value + skipped.TotalSeconds, half.Bound) : "";
+    /// <summary>The number of runs in which a gate stopped the rollout.</summary>
+    internal int Stopped => Runs.Count(run =>
+        RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true);
+
+    /// <summary>The number of runs that end with a diverged execution node.</summary>
+    internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node, StringComparer.Ordinal)
+        .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
+
+    /// <summary>The longest stall of sealing in any run, in real time.</summary>
+    internal string LongestSealingStall => Longest(Runs, Progression.Sealing) is { } longest
+        ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Bound)
+        : "none";
 
     /// <summary>The diverged execution node processes of one run.</summary>
     public static IEnumerable<ProcessStart> WrongOf(Measurement run) =>
         run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
-    public static bool IsStuck(Measurement run) => run.ForkedSince is not null || Harm.EndsHalted(run);
+    public static bool IsStuck(Measurement run) =>
+        run.ForkedSince is not null || RunStalls.Of(run).Any(RunStalls.EndsRun);
+
+    /// <summary>Whether a run is stuck, or had a halt that operators repaired.</summary>
+    internal static bool HasHalted(Measurement run) => IsStuck(run) || RunStalls.HasHalt(run);
 
     /// <summary>Whether a run sealed a block without approvals.</summary>
     internal static bool IsUnverified(Measurement run) => RecordedHealth.Of(run).UnverifiedSeals > 0;
 
-    private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
+    private static bool IsHalted(Measurement run) => run.ForkedSince is not null
+        || RunStalls.Of(run).Any(stall => stall.Stage is Progression.Finalization && RunStalls.EndsRun(stall));
+
+    /// <remarks>A measurement that a user's program made has only the metric, which leaves out 10 s.</remarks>
+    private static double? PauseOf(Measurement run)
+    {
+        if (Longest([run], Progression.Finalization) is { } stall) return stall.Length.Seconds.Value;
+        double? lost = run[DivergenceMetrics.FinalityLost.Name];
+        return lost > 0 ? lost + Layer.Tolerance.TotalSeconds : null;
+    }
+
+    private static RunStall? Longest(IEnumerable<Measurement> runs, Progression stage) =>
+        runs.SelectMany(RunStalls.Of).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
 
     private static bool IsCountedAsStuck(RunSymptom symptom) =>
         symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);

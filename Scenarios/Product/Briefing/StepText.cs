@@ -47,10 +47,15 @@ internal static class StepText
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,
         RunbookStep.RollBack => ("roll back", "Stop each execution node that diverged or ran the wrong version, and "
-            + "copy its data. Run 'util rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR "
-            + "--chunk_data_pack_dir CHUNK_DIR'. LAST_GOOD is the last height at which its result matches the seal. "
-            + "If its ledger no longer has that state (it keeps 500 states), restore an earlier backup. Install the "
-            + "version for the next block."),
+            + "its ledger service, and copy their data. 'util find-inconsistent-result --datadir PROTOCOL_DIR' prints "
+            + "the first mismatch, and LAST_GOOD is the height before it. Without a mismatch, it is the upper end of "
+            + "the range that the tool checked. Run 'util rollback-executed-height --height LAST_GOOD --datadir "
+            + "PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR'. The ledger keeps the states of only 500 chunks, or a few "
+            + "minutes, so also run 'util find-trie-root --execution-state-dir TRIE_DIR --root-hash STATE "
+            + "--trim-as-latest-wal --backup-dir EMPTY_DIR'. TRIE_DIR is the --triedir of the node or its ledger "
+            + "service. STATE is the last EndState that the admin command 'read-results' gives for LAST_GOOD on "
+            + "another execution node. If the state is not found, restore an earlier backup. Install the version for "
+            + "the next block."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
             + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "

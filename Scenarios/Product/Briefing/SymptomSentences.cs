@@ -17,28 +17,11 @@ internal static class SymptomSentences
 
     /// <summary>One sentence on the symptoms under a condition; empty for none.</summary>
     /// <param name="condition">The sentence's opening, such as <c>If operators are slow</c>.</param>
-    /// <remarks>A stall in a compressed restart window gets no length, since no rule converts it.</remarks>
-    public static string Under(string condition, IEnumerable<SharedSymptom> symptoms, BriefOrder order)
+    public static string Under(string condition, IEnumerable<SharedSymptom> symptoms)
     {
-        SharedSymptom[] all = [.. symptoms.Select(one => order.Playbook is BySpork ? WithRealWait(one, order) : one)];
-        bool isCompressed = order is { IsShort: false, Playbook: not BySpork };
-        string[] clauses = [.. all.Select(one =>
-            isCompressed && IsStall(one.Kind) ? $"{SymptomText.Noun(one.Kind)} occurred {Runs(one)}" : Clause(one))];
-        return clauses.Length == 0 ? "" : $"{condition}, {Words.List(clauses)}" + (!isCompressed ? "."
-            : $", with {Words.Time(order.Window)} compressed into {Words.Time(order.Rehearsed.Window)}.");
+        string[] clauses = [.. symptoms.Select(Clause)];
+        return clauses.Length == 0 ? "" : $"{condition}, {Words.List(clauses)}.";
     }
-
-    /// <summary>Adds the skipped part of a spork's wait to each stall that spans that wait.</summary>
-    private static SharedSymptom WithRealWait(SharedSymptom shared, BriefOrder order) => shared with
-    {
-        Each = [.. shared.Each.Select(one =>
-            IsStall(one.Kind) && one.Size is { } size && size.Value >= order.Rehearsed.Window.TotalSeconds
-                ? one with { Size = size with { Value = size.Value + order.Skipped.TotalSeconds } }
-                : one)],
-    };
-
-    private static bool IsStall(SymptomKind kind) => kind is SymptomKind.FinalizationStall
-        or SymptomKind.ExecutionStall or SymptomKind.SealingStall or SymptomKind.CollectionStall;
 
     private static string Runs(SharedSymptom symptom) =>
         Invariant($"in {symptom.Each.Count} of {Words.Count(symptom.OfRuns, "run")}");

@@ -68,6 +68,10 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 
+    private static string Down(Outcome trial) => trial.Rehearsal.Compression is null
+        ? trial.HalfText(DivergenceMetrics.SealingLost)
+        : trial.LongestSealingStall;
+
     private string Tried(Outcome? trial) => trial is not { Runs: [var tried] } ? ""
         : !Outcome.IsStuck(tried)
             && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
@@ -80,7 +84,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
                 var run when Outcome.IsStuck(run) => "the network did not recover.",
                 var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
                 var run when run[RecoveryMetrics.Outages.Name] > 0 =>
-                    $"sealing was down for {trial.HalfText(DivergenceMetrics.SealingLost)}"
+                    $"sealing was down for {Down(trial)}"
                         + (EmergencyCases.Unverified(trial) is > 0 and var blocks
                             ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
                 var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",

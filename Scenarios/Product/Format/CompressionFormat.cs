@@ -39,20 +39,27 @@ internal static class CompressionFormat
     private static readonly Field<bool> BeyondRule = new("beyond-rule", Applies.Always, Scalars.Truth,
         "Whether the factor is larger than the study's rule allows; reports then warn. Default false.");
 
+    private static readonly Field<SimDuration> RealDowntime = new("real-downtime", Applies.Always,
+        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(86_400)),
+        "The real median of the operators' downtime, if that has been shortened and the swap delay has not. Stalls "
+            + "then get their real length. Default none.");
+
     public static readonly Field<TimeCompression> Key = new("compressed", Applies.Always,
-        new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule],
+        new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule, RealDowntime],
             at => new TimeCompression((int)at.Get(By))
             {
                 ShortensDowntimes = at.Or(Downtimes, false),
                 ExceedsRule = at.Or(BeyondRule, false),
+                RealDowntime = at.Node(RealDowntime) is null ? null : at.Get(RealDowntime),
             }),
-        "Written by 'flowsim plan --expand' for a compressed 'upgrade-study'. It declares that the scenario's times "
-            + "are already compressed: FlowSim raises the images' shares of chunks to match, and reports divergence "
-            + "in real time.");
+        "Written by 'flowsim plan --expand' for a compressed 'upgrade-study', and by 'flowsim brief'. It declares that "
+            + "the scenario's times are already compressed: FlowSim raises the images' shares of chunks to match, and "
+            + "reports divergence in real time.");
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
     public static YamlMapping Written(TimeCompression compression) => Yaml.Mapping((By.Key, compression.Factor),
-        (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule));
+        (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule),
+        (RealDowntime.Key, compression.RealDowntime));
 
     /// <summary>
     /// Raises the images' shares of affected chunks, since a time-compressed chunk stands for several real ones.

@@ -79,6 +79,7 @@ internal static class RunbookFormat
         int[] planned = [.. text.Releases.Select(one => one.Image).Concat(text.Rollouts.Select(one => one.Image))
             .Select(name => ImageName.IndexOf(name, text.Images)).Append(text.Strategy.Spork?.Image ?? 0)
             .Where(image => image > 0).Distinct()];
+        if (planned.Length == 0 && text.Strategy is RollingUpgrade) planned = Abandoned(text);
         if (planned is not [var release])
             throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
                 + (planned.Length == 0 ? "no release, rollout or spork names one; add one"
@@ -98,6 +99,13 @@ internal static class RunbookFormat
 
         return text with { Runbook = runbook with { Spec = spec } };
     }
+
+    /// <summary>The faulty images that nodes have at the start of a downgrade to the first image.</summary>
+    private static int[] Abandoned(WrittenUpgrade text) =>
+    [
+        .. text.Initial.Select(one => ImageName.IndexOf(one.Image, text.Images)).Distinct()
+            .Where(image => image > 0 && text.ImageTexts[image].Bugs.Count > 0),
+    ];
 
     /// <summary>A study's value of <c>recovery</c> in its expansion.</summary>
     /// <param name="isInBoth">Whether the old image has the release's bug too.</param>

@@ -47,6 +47,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             {
                 ShortensDowntimes = shortens,
                 ShortensLateness = scenario.Compression?.ShortensLateness is true,
+                RealDowntime = scenario.Compression?.RealDowntime,
                 ExceedsRule = exceeds,
             }
             : null,

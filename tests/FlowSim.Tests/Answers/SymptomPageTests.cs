@@ -87,7 +87,7 @@ public sealed class SymptomPageTests
     }
 
     [Test]
-    public void A_runbook_names_the_symptoms_of_its_plan_and_no_length_from_a_compressed_window()
+    public void A_runbook_names_the_symptoms_of_its_plan()
     {
         Measurement run = Sick("base", 3, Fallback)[0];
         SharedSymptom stall = new(SymptomKind.SealingStall, [new(SymptomKind.SealingStall, run, 240)], 1);
@@ -97,12 +97,7 @@ public sealed class SymptomPageTests
         Outcome[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
         Assert.That(new BriefSheet(order, planned, new Dictionary<string, Outcome>(StringComparer.Ordinal)).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
-        Assert.That(SymptomSentences.Under("If", [stall], order), Does.Contain("4 min"));
-        Assert.That(SymptomSentences.Under("If", [stall], order with { Window = SimDuration.FromSeconds(86_400) }),
-            Does.Contain("compressed").And.Not.Contain("4 min"));
-        SharedSymptom spanning = stall with { Each = [stall.Worst with { Size = 1800 }] };
-        BriefOrder spork = order with { Playbook = new BySpork(), Window = SimDuration.FromSeconds(12 * 3600) };
-        Assert.That(SymptomSentences.Under("If", [stall, spanning], spork), Does.Match("4 min.* 12 h"));
+        Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
     }
 
     [Test]

@@ -51,7 +51,7 @@ public sealed class BriefOfDaysTests
         using Written files = new Written().With("nodes.csv",
             ListOf("100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0", "0.49.0"));
         BriefOrder order = OrderOf(files, strategy);
-        Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(DivergenceMetrics.FinalityLost.Name, 1900)],
+        Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(DivergenceMetrics.FinalityLost.Name, 1.21e6)],
             new DurationHistogram(), new ViewSeries(1, []));
         Outcome planned = new(new Rehearsal("as-planned", "") { Strategy = "", Length = SimDuration.Zero }, [run]);
         Preparations checks = new(order, order.Clusters);
@@ -59,7 +59,7 @@ public sealed class BriefOfDaysTests
         Outcome stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
         if (strategy is not "spork")
             Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith("Possibly, and without recovering: "
-                + "that happened in 1 of 1 run with 14 days compressed into 30 min.").And.Not.Contain("Unlikely"));
+                + "that happened in 1 of 1 run.").And.Not.Contain("Unlikely"));
     }
 
     [TestCase("500@0.50.0 100@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0", 0)]

@@ -55,8 +55,8 @@ public sealed class BriefPlanTests
         {
             Version = "0.49.0", Operator = node.Role == Role.Verification ? "one" : node.Operator,
         })];
-        Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Limits).Single().MostOffline,
-            Is.EqualTo(most));
+        Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Limits)
+            .Single(limit => limit.Nodes[0].Role == Role.Verification).MostOffline, Is.EqualTo(most));
     }
 
     [TestCase("hcu", 1), TestCase("protocol-version", 0), TestCase("rolling", 0)]
@@ -238,12 +238,21 @@ public sealed class BriefPlanTests
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)
         {
+            if (order.Plan.Steps[column - 1].Turns is { } turns)
+            {
+                // In a downgrade, each node waits only for the one before.
+                printed.AddRange(sheet.Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1)
+                    .Select(row => $"{row[1]} 0.50.0 {(turns.Plan is null ? "12:00" : row[3])} "));
+                continue;
+            }
+
             string version = Regex.Match(table[1][column], @"0\.\d+\.\d+(-rc\.1)?").Value;
             string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
                 .Distinct(StringComparer.Ordinal));
             foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
             {
-                string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value;
+                string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value
+                    + Regex.Match(table[1][column], $@"(\d+) {Regex.Match(part, "[a-z]+")} node").Groups[1].Value;
                 printed.AddRange(Regex.Matches(part, "[a-z]+[A-Z]")
                     .Select(node => $"{node} {version} {times} {limit}"));
             }
@@ -271,7 +280,7 @@ public sealed class BriefPlanTests
         {
             int[] members = rollout.Nodes.Members.ToArray();
             SimDuration window = rollout.Pace.Everybody!.Value;
-            SimTime[] starts = rollout.Waves.Count == 0 ? [rollout.From]
+            SimTime[] starts = rollout.Waves.Count < 2 ? [rollout.From]
                 : [rollout.From, rollout.From + rollout.WaveTime + rollout.Waves[0].Soak];
             long? most = rollout.MaxOfflinePerMillion
                 * spec.Nodes.Count(node => node.Role == spec.Nodes[members[0]].Role) / 1_000_000;

@@ -62,7 +62,7 @@ public sealed class BriefTests
         foreach (string text in (string[])[output, page, chat])
             Assert.That(text, Does.Contain("Will the network halt?"));
         Assert.That(output, Does.StartWith("Upgrade to 0.50.0\n")
-            .And.Contain("\nAll nodes (16 nodes): Restart with 0.50.0").And.Contain("blanks to fill in"));
+            .And.Contain("per turn: e1 (a), e3 (c), e2 (a).").And.Contain("blanks to fill in"));
         Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
             chat.IndexOf("What if finalization or sealing stalls?", StringComparison.Ordinal)));
         Assert.That(output.IndexOf("Runbook: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
@@ -73,7 +73,7 @@ public sealed class BriefTests
 
         (code, output, error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\n0 runs simulated, 3 cached; "));
+        Assert.That(output, Does.Contain("\n0 runs simulated, 4 cached; "));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")), Is.EqualTo(page));
     }
 
@@ -221,6 +221,8 @@ public sealed class BriefTests
     [TestCase("--chunks-affected", "101%", "--chunks-affected: ")]
     [TestCase("--replay-log", "none.log", "--replay-log: there is no file 'none.log'")]
     [TestCase("--emergency-sealing", "of", "--emergency-sealing: 'of' is neither on nor off")]
+    [TestCase("--load-state", "20m", "--load-state does not apply to --strategy hcu")]
+    [TestCase("--find-share", "1%", "--find-share sets the soak of execution nodes")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
     [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
     public void A_mistake_in_an_option_is_one_line(string option, string value, string message)

@@ -8,7 +8,8 @@ public sealed class BriefTimingTests
     {
         DateTime at = new(2027, 1, 13, 14, 0, 0);
         Preparations soon = Of(1_800, at.AddHours(8.75)), spanning = Of(14 * 86_400, at.AddDays(7));
-        DateTime latest = at.AddMinutes(45 - 30).AddSeconds(-ProcedureStudy.RecordedOutage.TotalSeconds);
+        // Seven turns of 14 min outlast the window.
+        DateTime latest = at.AddMinutes(45 - (7 * 14)).AddSeconds(-ProcedureStudy.RecordedOutage.TotalSeconds);
         Assert.That(soon.RepairInDkg, Does.Contain(FormattableString.Invariant(
             $"Reschedule the upgrade to start before {latest:yyyy-MM-dd HH:mm}, or once the epoch phase")));
         Assert.That(soon.RestartsInDkg, Is.Null);

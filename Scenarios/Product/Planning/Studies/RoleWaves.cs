@@ -46,7 +46,7 @@ internal sealed class RoleWaves
         (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
 
         SimDuration offline = world.Downtime + (role == Role.Execution ? world.LoadState : SimDuration.Zero);
-        SimDuration caughtUp = StudySchedule.Seconds(offline + Replay(offline, world) + Synchronization);
+        SimDuration caughtUp = CaughtUp(offline, Replay(offline, BusyPerView(world), world.TargetView));
         Turn = rollout.WaitsForCatchUp ? caughtUp : world.Downtime;
         if (role == Role.Execution && rollout.Gate == RolloutGate.OwnResult)
             Comparison = SimDuration.Max(SimDuration.Zero, caughtUp + Sealing - Turn - rollout.Soak);
@@ -98,15 +98,22 @@ internal sealed class RoleWaves
     /// <summary>The time allowed for the blocks that a node missed while it was offline or loading: a quarter of that
     /// time, or more if execution has little time to spare.</summary>
     /// <remarks>A node that is busy for a share u of the time needs u / (1 - u) of its time offline. That gets a margin
-    /// of 10%, and u counts as at most 80%. Waves without a soak time or a comparison keep the quarter, so that their
-    /// runs stay those of earlier releases.</remarks>
-    private SimDuration Replay(SimDuration offline, StudyWorld world)
+    /// of 10%, and u counts as at most 80%.</remarks>
+    public static SimDuration Replay(SimDuration offline, SimDuration busyPerView, SimDuration view)
     {
-        SimDuration quarter = offline.Times(5, 4) - offline;
+        SimDuration quarter = offline.Times(5, 4) - offline, busy = SimDuration.Min(busyPerView, view.Times(4, 5));
+        return SimDuration.Max(quarter, offline.Times(busy.Nanoseconds, (view - busy).Nanoseconds).Times(11, 10));
+    }
+
+    /// <summary>The time allowed from a node's stop until it has caught up.</summary>
+    public static SimDuration CaughtUp(SimDuration offline, SimDuration replay) =>
+        StudySchedule.Seconds(offline + replay + Synchronization);
+
+    /// <summary>The load that slows a node's catching up. Waves without a soak time or a comparison ignore it, so that
+    /// their runs stay those of earlier releases.</summary>
+    private SimDuration BusyPerView(StudyWorld world)
+    {
         bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult;
-        if (Role != Role.Execution || !isExact) return quarter;
-        SimDuration busy = SimDuration.Min(world.ExecutionPerView, world.TargetView.Times(4, 5));
-        return SimDuration.Max(quarter,
-            offline.Times(busy.Nanoseconds, (world.TargetView - busy).Nanoseconds).Times(11, 10));
+        return Role == Role.Execution && isExact ? world.ExecutionPerView : SimDuration.Zero;
     }
 }

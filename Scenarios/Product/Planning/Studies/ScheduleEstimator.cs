@@ -87,7 +87,7 @@ internal sealed class ScheduleEstimator
 
     /// <summary>Collections per second. Each non-empty cluster block yields one collection and thus one chunk.
     /// </summary>
-    private static double Collections(PipelineSpec pipeline)
+    public static double Collections(PipelineSpec pipeline)
     {
         double transactions = pipeline.Workload.CallsPerThousandSeconds / 1e3
             * (1 - pipeline.Workload.ScriptsPerMillion / 1e6);

@@ -187,6 +187,9 @@ internal sealed class StudyClock
     /// <param name="simulated">Its operators; null if they are unknown.</param>
     public static RealClock Inferred(TimeCompression compression, OperatorSpec? simulated)
     {
+        if (compression.RealDowntime is { } real && simulated is not null
+            && Median(simulated.Downtime) is { Nanoseconds: > 0 } shortened)
+            return new RealClock(compression.Factor, real.TotalSeconds / shortened.TotalSeconds, SwapDelay: 1);
         return new RealClock(
             compression.Factor, Ratio("downtime", simulated?.Downtime), Ratio("swap-delay", simulated?.SwapDelay));
 

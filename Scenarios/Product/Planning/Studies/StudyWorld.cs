@@ -47,7 +47,7 @@ internal sealed class StudyWorld
         ];
         LoadState = costs.Max(one =>
             Long(one.Pipeline.Execution.Ledger == LedgerPlace.InProcess ? one.Work.LoadState : one.Work.ReachLedger));
-        ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work));
+        ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work, TargetView));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
@@ -160,14 +160,15 @@ internal sealed class StudyWorld
         return [(spec, processing), (spec, study.Change.Costs.Processing?.Over(processing) ?? processing)];
     }
 
-    private SimDuration ExecutionTime(Access.Workload load, ProcessingSpec work)
+    /// <summary>The mean time for which an execution node works per view.</summary>
+    public static SimDuration ExecutionTime(Access.Workload load, ProcessingSpec work, SimDuration view)
     {
         const int Points = 100;
         static SimDuration Mean(Quantiles time) => new(Enumerable.Range(0, Points)
             .Sum(point => time.Value(ulong.MaxValue / (2 * Points) * (ulong)(2 * point + 1)) / Points));
         SimDuration perThousandSeconds = Mean(work.ExecuteTransaction).Times(load.CallsPerThousandSeconds);
         return Mean(work.ExecuteBlock)
-            + perThousandSeconds.Times(TargetView.Nanoseconds, SimDuration.FromSeconds(1_000).Nanoseconds);
+            + perThousandSeconds.Times(view.Nanoseconds, SimDuration.FromSeconds(1_000).Nanoseconds);
     }
 
     /// <summary>

@@ -1,0 +1,39 @@
+using FlowSim.Network;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The time that a runbook allows an execution node for a restart, which is what a study allows it.</summary>
+internal sealed class RestartTimes
+{
+    /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
+    public static readonly SimDuration UsualDowntime = StudyClock.Median(new OperatorSpec().Downtime);
+
+    private readonly SimDuration loading, busyPerView, view;
+
+    public RestartTimes(BriefOrder order)
+    {
+        ProcessingSpec work = order.Processing;
+        loading = order.LoadState ?? StudyWorld.Long(work.ReachLedger);
+        view = order.Lengths.ViewTime;
+        busyPerView = StudyWorld.ExecutionTime(order.PipelineSpec.Workload, work, view);
+    }
+
+    /// <summary>The downtimes with a given median, as in <c>operators</c>.</summary>
+    public static YamlMapping Distribution(SimDuration median) =>
+        Yaml.Mapping(("lognormal", Yaml.Mapping(("median", median), ("sigma", 0.5))));
+
+    /// <summary>The time from a node's stop until it has its state, in 99% of restarts.</summary>
+    public SimDuration Offline(SimDuration medianDowntime) =>
+        StudyWorld.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;
+
+    /// <summary>The time until it has also caught up.</summary>
+    public SimDuration CaughtUp(SimDuration medianDowntime)
+    {
+        SimDuration offline = Offline(medianDowntime);
+        return RoleWaves.CaughtUp(offline, RoleWaves.Replay(offline, busyPerView, view));
+    }
+}

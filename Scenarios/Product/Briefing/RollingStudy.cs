@@ -1,0 +1,32 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>A rolling runbook's plan for execution nodes as an upgrade study, for users who want to vary it.</summary>
+internal static class RollingStudy
+{
+    /// <summary>The text of the scenario file. It has the user's execution and verification nodes, and few others.
+    /// </summary>
+    public static string FileOf(BriefOrder order, RollingTimes times, string command)
+    {
+        int Count(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
+        long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
+        YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(share)), ("difference", "events"));
+        YamlMapping study = Mapping(("strategies", List(order.Playbook.Name)),
+            ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.InStudy),
+            ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.UsualDowntime)))));
+        YamlMapping scenario = Mapping(("name", "one-by-one"),
+            ("question", Quoted("Does the plan stop a bug that changes only events?")), ("profile", order.Profile),
+            ("nodes", Mapping(("consensus", 4), ("collection", order.Clusters), ("execution", Count(Role.Execution)),
+                ("verification", Count(Role.Verification)), ("access", 1))),
+            ("pipeline", Mapping(("clusters", order.Clusters), ("workload", Mapping(("rate", order.TransactionRate))),
+                ("switches", Mapping(("ledger", order.LoadState is null ? "service" : "in-process"),
+                    ("emergency-sealing", order.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
+            ("processing", order.LoadState is { } time ? Mapping(("load-state", time)) : null),
+            ("seeds", FormattableString.Invariant($"1..{order.Seeds}")), ("decides", List("halt-or-incorrect-seal")),
+            (StudyFormat.Key.Key, study));
+        return BlockText.OfCommand(command, Rehearsal.Advice, [scenario], StudyFormat.Key.Key);
+    }
+}

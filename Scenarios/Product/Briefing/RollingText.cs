@@ -1,0 +1,153 @@
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The instructions of a rolling upgrade or downgrade that concern its execution nodes.</summary>
+/// <remarks>The admin commands are in flow-go's admin/commands/storage, and the metrics in its module/metrics.
+/// </remarks>
+internal static class RollingText
+{
+    /// <summary>The script that compares a node's own result with the seal. It is saved beside the runbook.</summary>
+    public const string Script = "compare-result.sh";
+
+    public const string Order = "In which order do execution nodes restart?";
+    public const string CompareFirst = "First, which execution nodes have diverged?";
+
+    private const string Compare = "Compare", ByHand = "To compare without the script";
+
+    private const string CaughtUp = "A node has caught up when its execution_runtime_last_executed_block_height is "
+        + "within 2 of the other execution nodes'.";
+
+    private static readonly (string, string) ByHandStep = (ByHand, "Send 'read-seals' with the block 'final', and take "
+        + "any seal from its answer. Send this command with that seal's BlockID. The ID in the answer must equal the "
+        + "seal's ResultID.");
+
+    private static readonly Dictionary<string, string> Commands = new(StringComparer.Ordinal)
+    {
+        [Compare] = $"sh {Script} http://localhost:9002",
+        [ByHand] = PrecautionText.Admin("read-results", """{"block": "BLOCK_ID"}"""),
+    };
+
+    /// <summary>Which bugs the soak finds, and how the schedule relates to the window.</summary>
+    public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order, RollingTimes times)
+    {
+        (SimDuration length, string window) = (times.LengthOf(times.Plan), Exact(order.Window));
+        if (length > order.Window)
+        {
+            yield return ("The window is too short", "With the shortest soak that was tested, the schedule takes "
+                + $"{Exact(length)}, not {window}. Do not shorten it.");
+        }
+
+        double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
+        string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
+            + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
+            + "them. A rarer bug, or one that needs a longer uptime, can reach a second node, and then halt the "
+            + "network or be sealed.";
+        string missed = times.Wanted is { } wanted && wanted != times.Plan
+            ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(order.BugShare!.Value)} of "
+                + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
+            : "";
+        yield return ("Which bugs the plan finds", missed + finds);
+    }
+
+    /// <summary>A share, rounded up to two digits, so that it promises no more than is found.</summary>
+    public static string Share(double share)
+    {
+        (decimal percent, decimal unit) = (100 * (decimal)share, 1);
+        while (percent < 10 * unit) unit /= 10;
+        return Invariant($"{Math.Ceiling(percent / unit) * unit:0.##########} %");
+    }
+
+    /// <summary>A duration to the minute, as in <c>2 days 3 h 5 min</c>.</summary>
+    public static string Exact(SimDuration time)
+    {
+        var span = TimeSpan.FromSeconds(time.TotalSeconds);
+        if (span.Days < 2) return Words.Time(time);
+        double rest = (span - TimeSpan.FromDays(span.Days)).TotalSeconds;
+        return Words.Count(span.Days, "day") + (rest > 0 ? $" {Words.Time(rest)}" : "");
+    }
+
+    /// <summary>The section with every execution node's turn.</summary>
+    public static SheetPart Turns(BriefOrder order, FleetSchedule plan, PlanStep step)
+    {
+        ExecutionTurns turns = step.Turns!;
+        string unit = order.At is null ? "time after the start" : "UTC";
+        string Time(SimDuration at) => order.At is null ? Exact(at) : order.Clock.Time(at);
+        IReadOnlyList<string> Row(NodeSpec node, int turn)
+        {
+            SimDuration from = turns.Length.Times(turn);
+            string[] who = [Invariant($"{turn + 1}"), node.Name, node.Operator];
+            return turns.Plan is null ? [.. who, Time(from + turns.Restart)]
+                : [.. who, Time(from), Time(from + turns.Restart), Time(from + turns.Length)];
+        }
+
+        string[] heads = turns.Plan is null ? [$"Caught up by ({unit})"]
+            : [$"Restart not before ({unit})", "Caught up by", "Compare"];
+        SheetPart part = new(Order, turns.Plan is null
+            ? $"One at a time until two nodes run {step.Version} and match the seal, and then all others together. The "
+                + "coordinator calls each turn."
+            : "One at a time in the whole network, each on the coordinator's word.")
+        {
+            Table = [["Turn", "Node", "Operator", .. heads],
+                .. turns.Of(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
+        };
+        return turns.Plan is { } rolling
+            ? part with { Points = [.. UpgradeSteps(order, plan, rolling)], Commands = Commands }
+            : part with { Points = [.. DowngradeSteps(plan)] };
+    }
+
+    /// <summary>The section with which a downgrade begins.</summary>
+    public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork)
+    {
+        (var target, var faulty) = (plan.Inventory.To, plan.Previous);
+        (string, string) compare = (Compare, "Run this on every execution node, whatever its version, and report the "
+            + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
+            + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
+            + "working node at a time.");
+        (string, string)[] remedies = isSpork
+            ? [("If a node differs", "Extract the root state only from a node that matches the last seal.")]
+            :
+            [
+                ($"If a node that never ran {faulty} differs", $"Stop here, and call. Results of {faulty} may have "
+                    + $"been sealed, and {target} cannot reproduce them. Keep the nodes that match the seal running, "
+                    + "and roll back none."),
+                ("If only other nodes differ", $"Roll them back at once, and re-execute with {target} (see the steps "
+                    + "for a stall). They then skip their turn."),
+            ];
+        return new SheetPart(CompareFirst, $"Assume that {faulty} is faulty. Reinstalling {target} repairs no diverged "
+            + "node, because the node keeps its incorrect results and builds on them.")
+        { Points = [compare, ByHandStep, .. remedies], Commands = Commands };
+    }
+
+    private static IEnumerable<(string, string)> UpgradeSteps(BriefOrder order, FleetSchedule plan, RollingPlan rolling)
+    {
+        (var target, string soak) = (plan.Inventory.To, Exact(rolling.Soak));
+        yield return ("Before the first turn", "Turn automatic upgrades off, and make sure that a crash or reboot does "
+            + $"not start {target} before a node's turn. Run the comparison on every execution node: all must match.");
+        yield return ("Restart", $"Start {target} with --admin-addr localhost:9002, and report when the node has "
+            + $"caught up. {CaughtUp}");
+        yield return ("Soak", $"Let it run until its time to compare, and for at least {soak} after it has caught up. "
+            + "If a turn ends late, all later times move by as much.");
+        yield return (Compare, $"At the end of each turn, run this on every execution node that has {target}, and "
+            + "report the answer. It compares the node's own result with the latest seal. A diverged node can follow "
+            + "new blocks and log no error.");
+        yield return ByHandStep;
+        yield return ("Who stops the rollout", $"The coordinator ({order.Contact ?? BriefSheet.Blank}) calls the next "
+            + "turn only after a MATCH from every upgraded execution node. The coordinator stops all roles if one "
+            + "differs, if an upgraded node has exited or stays offline, or if over 100 finalized blocks are unsealed. "
+            + "Without the coordinator's word, nobody restarts a node.");
+        yield return ("If a node differs or exits", $"Call at once. Roll it back, and re-execute with {plan.Previous} "
+            + "(see the steps for a stall). Reinstalling alone repairs no diverged node.");
+    }
+
+    private static IEnumerable<(string, string)> DowngradeSteps(FleetSchedule plan)
+    {
+        yield return ("Do not wait", $"Restart with {plan.Inventory.To} as soon as your turn is called, without a "
+            + $"soak. While two execution nodes run {plan.Previous}, its bug can halt the network. {CaughtUp}");
+        yield return ("Compare again", "Do so once the node has caught up, as it may have diverged while it waited. "
+            + "If it differs or exits, roll it back, and let the others continue. Always keep two nodes running "
+            + "that match the seal.");
+    }
+}

@@ -1,0 +1,199 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The runbook's sections on the disruption, on diverged nodes and on the plan's variants.</summary>
+/// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
+internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+{
+    /// <summary>Whether time is compressed. Only stalls then have a real length, and delays do not.</summary>
+    private readonly bool isCompressed = order.Factor > 1;
+
+    public SheetPart[] All => isCompressed ? [Wrong(), Hangs()] : [Pause(), Wrong(), Hangs()];
+
+    /// <summary>What a rolling plan did under each simulated bug; empty for other strategies.</summary>
+    public string UnderBugs => order.Playbook is not NodeByNode ? "" : string.Join(' ', outcomes
+        .Where(one => one.Rehearsal.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
+
+    private Outcome Planned => outcomes[0];
+
+    private string UnderBug(Outcome outcome)
+    {
+        int harmed = outcome.Runs.Count(run => Outcome.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
+        string stopped = NodeByNode.TimesOf(order) is null ? ""
+            : FormattableString.Invariant($" The rollout was stopped in {outcome.Stopped}.");
+        return $"{outcome.Rehearsal.If}, the network halted or sealed an incorrect result in "
+            + $"{OfRuns(harmed, outcome)}.{stopped}";
+    }
+
+    private static string OfRuns(int count, Outcome outcome) =>
+        FormattableString.Invariant($"{count} of {Words.Count(outcome.Runs.Count, "run")}");
+
+    private SheetPart WrongBeforeDowngrade()
+    {
+        IEnumerable<string> endings = outcomes
+            .Where(one => one.Rehearsal.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
+            .Select(one => $" {one.Rehearsal.If}, it recovers in {OfRuns(one.Runs.Count - one.EndDiverged, one)}.");
+        return new SheetPart("Does a node diverge?", $"Any execution node that ran {order.Plan.Previous} may have "
+            + $"diverged already, or may before its restart.{string.Concat(endings)}")
+        { IsSimulated = true };
+    }
+
+    private SheetPart Pause()
+    {
+        Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
+        int n = Planned.Runs.Count;
+        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
+            + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
+                ? " These are medians; a halt lasts far longer." : ""))
+        {
+            Table =
+            [
+                ["As planned, delayed for", .. n == 1 ? (string[])["In the one run"] :
+                [
+                    FormattableString.Invariant($"Median of {n} runs"), n < 10 ? "Maximum" : "90th percentile",
+                ]],
+                .. ((ReadOnlySpan<(string, MetricDefinition)>)
+                [
+                    ("Finalization", DivergenceMetrics.FinalityNormalAfter),
+                    ("Execution", DivergenceMetrics.ExecutionNormalAfter),
+                    ("Sealing", DivergenceMetrics.SealingNormalAfter),
+                ]).ToArray().Select(IReadOnlyList<string> (layer) => n == 1
+                    ? [layer.Item1, Planned.HalfText(layer.Item2)]
+                    : [layer.Item1, Planned.HalfText(layer.Item2), Planned.MostText(layer.Item2)]),
+            ],
+            IsSimulated = true,
+        };
+    }
+
+    /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
+    private static string Back(Outcome outcome)
+    {
+        string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
+        return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
+            + (Normal(outcome).IsOver
+                ? $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}."
+                : "network is not back to normal when the runs end.");
+    }
+
+    /// <summary>
+    /// The runbook's section on diverged nodes. It describes the planned upgrade or, if no node diverged there, the
+    /// first variant in which one did.
+    /// </summary>
+    private SheetPart Wrong()
+    {
+        if (order.IsRollingDowngrade) return WrongBeforeDowngrade();
+        Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
+        string runs = Words.Count(Planned.Runs.Count, "run");
+        string answer = where == Planned
+            ? "Yes, even if all goes as planned: execution nodes diverged in "
+                + FormattableString.Invariant($"{Planned.Runs.Count(run => Outcome.WrongOf(run).Any())} of {runs}.")
+            : Planned.Misjudged == 0 ? "No, if all goes as planned."
+            : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
+                + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
+                + "result. Sealing halts if that happens to all three verifiers of a chunk.";
+        return new SheetPart("Does a node diverge?", answer)
+        {
+            Points = where is null || isCompressed ? []
+                : [(where == Planned ? "As planned" : where.Rehearsal.If, Story(where))],
+            IsSimulated = true,
+        };
+    }
+
+    /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
+    private static string Story(Outcome outcome)
+    {
+        string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)];
+        // A diverged node that restarts with its diverged state counts only once.
+        ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => Outcome.WrongOf(run)
+            .GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => node.ToArray()))];
+        double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
+            .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
+        string story = nodes.Length == 1
+            ? FormattableString.Invariant($"{nodes[0]} executes {blocks:0} blocks incorrectly. ")
+            : Words.Nodes(nodes)
+                + FormattableString.Invariant($" each execute {blocks:0} blocks incorrectly (median). ");
+        ProcessStart[] found = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
+        if (found.Length == 0) return story + "It is not detected.";
+        string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct(StringComparer.Ordinal));
+        double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
+            starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
+                - starts.Min(start => start.ManifestAtSeconds))];
+        return $"{story}First detected after {Words.Time(Median.Of(delays, "s")!.Value)}, by {who}.";
+    }
+
+    private static string NameOf(Detector by) => by switch
+    {
+        Detector.Nobody => "nobody",
+        Detector.Checker or Detector.StateMismatch => "the node itself (it exits)",
+        Detector.ChunkFault => "verification nodes (in their logs only)",
+        Detector.Suppressor => "consensus nodes (they exit)",
+        _ => throw new InvalidOperationException($"{by} has no words"),
+    };
+
+    /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
+    private SheetPart Hangs()
+    {
+        Outcome[] others = [.. outcomes.Skip(1)];
+        Outcome[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
+        Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
+        List<string> turns = [.. stuck.Select(one => $"{one.Rehearsal.If}, "
+            + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
+                ? "the network still waits for stopped nodes at the end of "
+                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
+        turns.AddRange(VariantSymptoms());
+        if (!isCompressed && !stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
+            turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
+                ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
+                : "the network is not back to normal when the runs end."));
+        return new SheetPart("What would change these answers?",
+            turns.Count == 0 ? "None of the simulated variants." : string.Join(" ", turns))
+        {
+            Table =
+            [
+                ["Variant", "Runs that halted", .. DelayHeadings,
+                    "Execution nodes that diverged in any run", "Runs with an incorrect seal"],
+                .. outcomes.Select(IReadOnlyList<string> (outcome) =>
+                [
+                    outcome == Planned ? "As planned" : outcome.Rehearsal.If,
+                    FormattableString.Invariant($"{outcome.Runs.Count(Outcome.HasHalted)} of {outcome.Runs.Count}"),
+                    .. Delays(outcome),
+                    FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
+                        .Distinct(StringComparer.Ordinal).Count()}"),
+                    FormattableString.Invariant(
+                        $"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
+                ]),
+            ],
+            IsSimulated = true,
+        };
+    }
+
+    /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>
+    private IEnumerable<string> VariantSymptoms() => outcomes
+        .Where(variant =>
+            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
+        .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms));
+
+    private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
+        : ["Execution delayed for (median)", "Back to normal after (median)"];
+
+    private string[] Delays(Outcome outcome) => isCompressed ? [outcome.LongestSealingStall]
+        : [outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter), BackAfter(outcome)];
+
+    private static string BackAfter(Outcome outcome) => outcome.HalfText(DivergenceMetrics.NormalAfter);
+
+    private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
+
+    /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
+    private static (bool IsOver, double Seconds) Normal(Outcome outcome) =>
+        outcome.Half(DivergenceMetrics.NormalAfter) is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
+
+    private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
+        one.IsOver == other.IsOver ? one.Seconds > other.Seconds + Layer.Tolerance.TotalSeconds : other.IsOver;
+}

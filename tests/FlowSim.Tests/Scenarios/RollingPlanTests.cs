@@ -1,0 +1,190 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The finding, the template, the manual and the runbook have one rolling plan, and it runs as printed.
+/// </summary>
+public sealed class RollingPlanTests
+{
+    private static readonly DateTime Morning = new(2999, 1, 13, 8, 0, 0);
+
+    [TestCase("README.md"), TestCase("docs/findings.md"), TestCase("docs/divergence-study.md")]
+    [TestCase("docs/rolling-upgrade.md")]
+    public void The_manual_quotes_the_plan(string page) => Assert.That(
+        Regex.Replace(File.ReadAllText(Path.Combine(SchemaTests.Repository(), page)), @"\s+", " "),
+        Does.Contain(BlockText.InLine(RollingPlan.Tested.InStudy)));
+
+    [TestCase("Scenarios/Templates/bugs.yaml"), TestCase("Scenarios/Library/Studies/rolling-plan.yaml"), Long]
+    public void A_shipped_study_runs_the_plan(string file) => AssertIsPlan(RollingPlan.Tested,
+        Plan.Of(ScenarioFile.Load(Path.Combine(SchemaTests.Repository(), file)))
+            .First(run => run.Set.Name.Contains("one-by-one", StringComparison.Ordinal)).Spec);
+
+    [Test]
+    public void A_working_day_gives_a_runbook_and_a_study_of_one_plan()
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
+        RollingTimes times = NodeByNode.TimesOf(order)!;
+        RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(order, times, "flowsim")).Load())[0].Spec;
+        foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, order, "as-planned").Spec])
+        {
+            AssertIsPlan(times.Plan, spec);
+            Assert.That(spec.Pipeline!.Execution.Ledger, Is.EqualTo(FlowSim.Executing.LedgerPlace.InProcess));
+        }
+
+        Assert.That(order.Plan.End, Is.InRange(Minutes(470), Minutes(480)));
+        Assert.That(string.Concat(TurnsOf(order).Select(row => row[2])), Is.EqualTo("abcabca"));
+    }
+
+    /// <summary>At 2.5 chunks per second, 4/p chunks take 27 min for 0.1%, and 267 min for 0.01%.</summary>
+    [TestCase(480, 1_000, 27, "^A soak of 27 min .* 0.099 % ")]
+    [TestCase(480, 100_000, 5, "^A soak of 5 min .* 0.54 % ")]
+    [TestCase(120, 100, 27, "^2 h is too short to find a bug in 0.01 % .* window of 15 h 11 min.* 0.099 % ")]
+    [TestCase(10, 1_000, 5, "takes 50 min, not 10 min.* too short to find")]
+    public void The_soak_follows_from_the_share_and_the_window(int window, long share, int soak, string said)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, 3, window) with { BugShare = share };
+        Assert.That(order.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
+        Assert.That(string.Join(' ', BriefSheet.Reach(order).Select(line => line.Text)), Does.Match(said));
+    }
+
+    [TestCase(30, 120, "as-planned"), TestCase(30, 0, "slow-starts"), TestCase(14 * 24 * 60, 0, "as-planned"), Long]
+    public void The_trace_keeps_the_printed_order_and_the_soak(int window, int loading, string scenario)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, 3, window);
+        if (loading > 0) order = order with { LoadState = SimDuration.FromSeconds(loading) };
+        RunSpec spec = RunOf(files, order, scenario).Spec;
+        Restarts trace = new(spec);
+        Simulation.Run(spec, [trace]);
+        (string Node, double Stop, double Start)[] turns = trace.Of(Role.Execution);
+        double soak = order.Plan.InTurns!.Turns!.Plan!.Soak.TotalSeconds / order.Factor;
+        Assert.That(order.Factor > 1, Is.EqualTo(window > 240));
+        Assert.That(turns.Select(one => one.Node), Is.EqualTo(TurnsOf(order).Select(row => row[1])));
+        Assert.That(trace.Of(Role.Verification), Has.Length.EqualTo(3));
+        double[] next = [.. turns.Skip(1).Select(one => one.Stop), trace.Of(Role.Verification)[0].Stop];
+        Assert.That(turns.Zip(next, (turn, stop) => stop - turn.Start), Has.All.GreaterThan(loading + soak));
+        if (loading == 0) return;
+        Assert.That(turns.Select(one => Morning.AddSeconds(one.Stop - turns[0].Stop)
+            .ToString("HH:mm", CultureInfo.InvariantCulture)), Is.EqualTo(TurnsOf(order).Select(row => row[3])));
+    }
+
+    /// <summary>The second bug strikes only the first node, and only during the second node's turn.</summary>
+    [TestCase(100, 1), TestCase(1_500, 2), Long]
+    public void A_result_that_differs_stops_the_rollout(int fromHeight, int upgraded)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, 4, 30);
+        Rehearsal planned = order.Playbook.Rehearsals(order)[0];
+        UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
+            ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
+        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
+        RunSpec spec = Plan.Of(files.Load())[0].Spec;
+        Restarts trace = new(spec);
+        Simulation.Run(spec, [trace]);
+        Assert.That((trace.Of(Role.Execution).Length, trace.Of(Role.Verification).Length), Is.EqualTo((upgraded, 0)));
+    }
+
+    /// <summary>Both execution nodes are needed, so sealing stalls for each one's downtime, whose median is 2 min.
+    /// </summary>
+    [Test, Long]
+    public void A_compressed_schedule_has_the_stalls_of_a_real_one()
+    {
+        using Written files = new();
+        double Longest(int window) => OutcomeOf(files, OrderOf(files, 2, window, others: "0.50.0"), "as-planned").Runs
+            .SelectMany(RunStalls.Of).Max(stall => stall.Length.Seconds.Value);
+        Assert.That(Longest(14 * 24 * 60), Is.GreaterThan(60).And.EqualTo(Longest(30)).Within(25).Percent);
+    }
+
+    [Test]
+    public void A_downgrade_distrusts_the_abandoned_version()
+    {
+        using Written files = new();
+        BriefOrder order = Downgrade(files);
+        Assert.That(RunOf(files, order, NodeByNode.Bug).Spec.Upgrade!.Images.Where(image => image.Bugs.Count > 0)
+            .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
+        Assert.That(string.Concat(TurnsOf(order).Select(row => row[0])), Is.EqualTo("1233"));
+        SheetPart first = Draft(order).Parts[0];
+        Assert.That((first.Question, first.Points[0].Name), Is.EqualTo((RollingText.CompareFirst, "Compare")));
+        Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
+        Assert.That(new FaultyVersion().Remedy(order), Does.StartWith("0.51.0 has a bug."));
+        Assert.That(StepText.Terms.Single(term => term.Name is "To roll back").Text,
+            Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root"));
+    }
+
+    [TestCase(RollingDowngrade.Reinstalled, 1), TestCase(RollingDowngrade.Repaired, 0), Long]
+    public void Only_a_rollback_repairs_a_diverged_node(string scenario, int left)
+    {
+        using Written files = new();
+        Outcome outcome = OutcomeOf(files, Downgrade(files), scenario);
+        Assert.That(outcome.Wrong, Is.Not.Empty);
+        Assert.That((outcome.EndDiverged, outcome.Stuck), Is.EqualTo((left, 0)));
+    }
+
+    private static void AssertIsPlan(RollingPlan plan, RunSpec spec)
+    {
+        Rollout[] rollouts =
+            [.. spec.Upgrade!.Rollouts.Where(one => spec.Nodes[one.Nodes.Members[0]].Role == Role.Execution)];
+        Assert.That(rollouts.Select(one => (one.Check, one.SoaksAfterCatchUp)),
+            Has.All.EqualTo((GateCheck.OwnResult, true)));
+        Assert.That(rollouts.SelectMany(one => one.Waves).Select(wave => wave.Soak),
+            Is.EqualTo(spec.Nodes.Where(node => node.Role == Role.Execution).Select(_ => plan.Soak)));
+    }
+
+    private static SimDuration Minutes(int count) => SimDuration.FromSeconds(60 * count);
+
+    private static Sheet Draft(BriefOrder order) =>
+        new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+
+    private static IEnumerable<IReadOnlyList<string>> TurnsOf(BriefOrder order) =>
+        Draft(order).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);
+
+    private static BriefOrder Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
+
+    /// <summary>Three operators share the execution nodes, in runs of names.</summary>
+    private static BriefOrder OrderOf(
+        Written files, int executors, int window, string version = "0.49.0", string others = "0.49.0")
+    {
+        files.With("nodes.csv", string.Join('\n',
+        [
+            "id,role,region,operator,version", "c,consensus,us-east-1,a,0.50.0", "l,collection,us-east-1,a,0.50.0",
+            $"r,access,us-east-1,a,{others}",
+            .. "abc".Select(own => $"v{own},verification,us-east-1,{own},{others}"),
+            .. Enumerable.Range(0, executors).Select(i =>
+                FormattableString.Invariant($"e{i},execution,us-east-1,{"abc"[3 * i / executors]},{version}")),
+        ]));
+        return new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(), Minutes(window),
+            Morning, null, "mainnet-2026", 1);
+    }
+
+    private static PlannedRun RunOf(Written files, BriefOrder order, string scenario) => Plan.Of(files.With("s.yaml",
+            Rehearsal.FileOf(order, "flowsim", "nodes.csv", order.Playbook.Rehearsals(order))).Load())
+        .Single(run => run.Scenario.Name.Equals(scenario, StringComparison.Ordinal));
+
+    private static Outcome OutcomeOf(Written files, BriefOrder order, string scenario)
+    {
+        PlannedRun run = RunOf(files, order, scenario);
+        RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
+        return new Outcome(order.Playbook.Rehearsals(order)[0],
+            [run.Judged(metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
+    }
+
+    /// <summary>When each node stopped for the last time before it got the release, and when it started that.</summary>
+    private sealed class Restarts(RunSpec spec) : IProbe
+    {
+        private readonly double[] stopped = new double[spec.Nodes.Count];
+        private readonly List<(NodeSpec Node, double Stop, double Start)> upgrades = [];
+
+        public (string Node, double Stop, double Start)[] Of(Role role) =>
+            [.. upgrades.Where(one => one.Node.Role == role).Select(one => (one.Node.Name, one.Stop, one.Start))];
+
+        public void On(in TraceEvent entry)
+        {
+            int node = entry.Node.Index;
+            if (entry.Notice is Notice.Stopped) stopped[node] = entry.At.TotalSeconds;
+            if (entry.Notice is Notice.Runs { Image: > 0 } && stopped[node] > 0)
+                upgrades.Add((spec.Nodes[node], stopped[node], entry.At.TotalSeconds));
+        }
+    }
+}
