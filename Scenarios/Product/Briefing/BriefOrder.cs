@@ -92,6 +92,10 @@ public sealed partial record BriefOrder(
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
     internal bool IsRollingDowngrade => Playbook is NodeByNode && Inventory.IsDowngrade;
 
+    /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
+    internal (Upgrades.SemanticVersion Faulty, Upgrades.SemanticVersion Trusted) Suspicion =>
+        IsRollingDowngrade ? (Plan.Previous, Inventory.To) : (Inventory.To, Plan.Previous);
+
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);
 

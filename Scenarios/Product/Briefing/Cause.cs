@@ -75,11 +75,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
     public override string Remedy(BriefOrder order) =>
-        $"{Faulty(order)} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing goes on: "
+        $"{order.Suspicion.Faulty} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing goes on: "
             + $"{StepText.NamesWhileSealing(Diagnosis)}. After a stall: {StepText.Names(Diagnosis)}.";
-
-    private static Upgrades.SemanticVersion Faulty(BriefOrder order) =>
-        order.IsRollingDowngrade ? order.Plan.Previous : order.Inventory.To;
 }
 
 /// <summary>All verifiers of a correct chunk run the wrong version for its height, and reject it.</summary>

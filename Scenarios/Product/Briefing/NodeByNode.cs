@@ -108,12 +108,9 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 
     public override string InsteadOfFaulty(BriefOrder order)
     {
-        FleetSchedule plan = PlanFor(order);
-        if (plan.IsDowngrade)
-            return $"Continue with {order.Inventory.To}. If no node with that version matches the seals, it is too "
-                + $"late: all nodes need {plan.Previous} until there is a fix.";
-        return $"Call the upgrade off, and reinstall {plan.Previous}. If no node with that version matches the "
-            + "seals, it is too late: upgrade all nodes.";
+        (var faulty, var trusted) = order.Suspicion;
+        return $"Stop the rollout, and compare every execution node with the seal. If only nodes on {faulty} match, it "
+            + $"is too late: roll the others back, and re-execute with {faulty}. Otherwise return to {trusted}.";
     }
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)

@@ -101,6 +101,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     private IEnumerable<(string, string)> ExecutionByOne()
     {
+        if (order.IsRollingDowngrade) yield break;
         int all = inventory.Of(Role.Execution).Count();
         IEnumerable<NodeSpec> changing = plan.Steps.SelectMany(step => step.Nodes).Distinct();
         foreach (IGrouping<string, NodeSpec> own in ByOperator(Role.Execution)

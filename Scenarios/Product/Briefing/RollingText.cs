@@ -20,9 +20,12 @@ internal static class RollingText
     private const string CaughtUp = "A node has caught up when its execution_runtime_last_executed_block_height is "
         + "within 2 of the other execution nodes'.";
 
-    private static readonly (string, string) ByHandStep = (ByHand, "Send 'read-seals' with the block 'final', and take "
-        + "any seal from its answer. Send this command with that seal's BlockID. The ID in the answer must equal the "
-        + "seal's ResultID.");
+    private const string Answers = "After UNKNOWN, try again in a minute, and then call. MATCH covers only sealed "
+        + "blocks, so call if sealing has stalled.";
+
+    private static readonly (string, string) ByHandStep = (ByHand, "Send this command with 'read-seals' and the block "
+        + "'final'. Send 'read-seals' again, with that answer's SealID as 'seal' instead of 'block'. Then send the "
+        + "command as printed, with the seal's BlockID. The ID in the answer must equal the seal's ResultID.");
 
     private static readonly Dictionary<string, string> Commands = new(StringComparer.Ordinal)
     {
@@ -85,10 +88,7 @@ internal static class RollingText
 
         string[] heads = turns.Plan is null ? [$"Caught up by ({unit})"]
             : [$"Restart not before ({unit})", "Caught up by", "Compare"];
-        SheetPart part = new(Order, turns.Plan is null
-            ? $"One at a time until two nodes run {step.Version} and match the seal, and then all others together. The "
-                + "coordinator calls each turn."
-            : "One at a time in the whole network, each on the coordinator's word.")
+        SheetPart part = new(Order, Pace(step, turns))
         {
             Table = [["Turn", "Node", "Operator", .. heads],
                 .. turns.Of(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
@@ -105,7 +105,7 @@ internal static class RollingText
         (string, string) compare = (Compare, "Run this on every execution node, whatever its version, and report the "
             + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
             + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
-            + "working node at a time.");
+            + $"working node at a time. {Answers}");
         (string, string)[] remedies = isSpork
             ? [("If a node differs", "Extract the root state only from a node that matches the last seal.")]
             :
@@ -113,12 +113,20 @@ internal static class RollingText
                 ($"If a node that never ran {faulty} differs", $"Stop here, and call. Results of {faulty} may have "
                     + $"been sealed, and {target} cannot reproduce them. Keep the nodes that match the seal running, "
                     + "and roll back none."),
-                ("If only other nodes differ", $"Roll them back at once, and re-execute with {target} (see the steps "
-                    + "for a stall). They then skip their turn."),
+                ("If only other nodes differ", $"Roll them back at once, and re-execute with {target} (see 'To roll "
+                    + "back'). They then skip their turn."),
             ];
         return new SheetPart(CompareFirst, $"Assume that {faulty} is faulty. Reinstalling {target} repairs no diverged "
             + "node, because the node keeps its incorrect results and builds on them.")
         { Points = [compare, ByHandStep, .. remedies], Commands = Commands };
+    }
+
+    private static string Pace(PlanStep step, ExecutionTurns turns)
+    {
+        if (turns.Plan is not null) return "One at a time in the whole network, each on the coordinator's word.";
+        string trusted = $"two nodes on {step.Version} report MATCH";
+        return turns.Alone == 0 ? $"All together, on the coordinator's word, once {trusted}."
+            : $"One at a time until {trusted}, and then all others together. The coordinator calls each turn.";
     }
 
     private static IEnumerable<(string, string)> UpgradeSteps(BriefOrder order, FleetSchedule plan, RollingPlan rolling)
@@ -126,20 +134,20 @@ internal static class RollingText
         (var target, string soak) = (plan.Inventory.To, Exact(rolling.Soak));
         yield return ("Before the first turn", "Turn automatic upgrades off, and make sure that a crash or reboot does "
             + $"not start {target} before a node's turn. Run the comparison on every execution node: all must match.");
-        yield return ("Restart", $"Start {target} with --admin-addr localhost:9002, and report when the node has "
-            + $"caught up. {CaughtUp}");
+        yield return ("Restart", $"Start {target} with --admin-addr localhost:9002 (in Docker, 0.0.0.0:9002 and -p "
+            + $"127.0.0.1:9002:9002). Report when the node has caught up. {CaughtUp}");
         yield return ("Soak", $"Let it run until its time to compare, and for at least {soak} after it has caught up. "
             + "If a turn ends late, all later times move by as much.");
         yield return (Compare, $"At the end of each turn, run this on every execution node that has {target}, and "
             + "report the answer. It compares the node's own result with the latest seal. A diverged node can follow "
-            + "new blocks and log no error.");
+            + $"new blocks and log no error. {Answers}");
         yield return ByHandStep;
         yield return ("Who stops the rollout", $"The coordinator ({order.Contact ?? BriefSheet.Blank}) calls the next "
             + "turn only after a MATCH from every upgraded execution node. The coordinator stops all roles if one "
             + "differs, if an upgraded node has exited or stays offline, or if over 100 finalized blocks are unsealed. "
             + "Without the coordinator's word, nobody restarts a node.");
         yield return ("If a node differs or exits", $"Call at once. Roll it back, and re-execute with {plan.Previous} "
-            + "(see the steps for a stall). Reinstalling alone repairs no diverged node.");
+            + "(see 'To repair in turn'). Reinstalling alone repairs no diverged node.");
     }
 
     private static IEnumerable<(string, string)> DowngradeSteps(FleetSchedule plan)
@@ -147,7 +155,7 @@ internal static class RollingText
         yield return ("Do not wait", $"Restart with {plan.Inventory.To} as soon as your turn is called, without a "
             + $"soak. While two execution nodes run {plan.Previous}, its bug can halt the network. {CaughtUp}");
         yield return ("Compare again", "Do so once the node has caught up, as it may have diverged while it waited. "
-            + "If it differs or exits, roll it back, and let the others continue. Always keep two nodes running "
-            + "that match the seal.");
+            + "If it differs or exits, roll it back. If it then differs again, pause the downgrade and call: results "
+            + $"of {plan.Previous} may have been sealed. Always keep two nodes running that match the seal.");
     }
 }

@@ -9,20 +9,39 @@ internal static class StepText
 {
     public const string Emergency = "seal without approvals";
 
+    /// <remarks>The tools are in flow-go's cmd/util/cmd.</remarks>
+    private const string RollBackCommand = "Find LAST_GOOD (see below). Run 'util rollback-executed-height --height "
+        + "LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR', with the node's --datadir and "
+        + "--chunk-data-pack-dir. Then trim the ledger (see below).";
+
     /// <summary>The runbook's definitions of the named recovery steps.</summary>
     /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
     public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
     [
         .. Enum.GetValues<RunbookStep>().Select(Of).OfType<(string Name, string Text)>()
             .Select(step => ($"To {step.Name}", step.Text)),
+        ("To find LAST_GOOD", "On the stopped node, run 'util find-inconsistent-result --datadir PROTOCOL_DIR'. If it "
+            + "prints 'first mismatch found at block N', LAST_GOOD is N minus 1. If it prints 'no mismatch found "
+            + "between heights A and B', even as 'fatal', the node matches the seals, and LAST_GOOD is B. A node that "
+            + "has executed nothing after LAST_GOOD needs no rollback."),
+        ("To trim the ledger", "It keeps the states of only 500 chunks, or a few minutes. Before the last execution "
+            + "node stops, send one the admin command 'read-results' with the number LAST_GOOD as 'block'. STATE is "
+            + "the last EndState in the answer. Run 'util find-trie-root --execution-state-dir TRIE_DIR --root-hash "
+            + "STATE --trim-as-latest-wal --backup-dir EMPTY_DIR'. TRIE_DIR is the --triedir of the node or its ledger "
+            + "service, and EMPTY_DIR an empty folder on the same file system. Then move all checkpoint files out of "
+            + "TRIE_DIR whose number is at least the segment that the tool printed. If it finds no state, or no older "
+            + "checkpoint remains, restore an earlier backup."),
     ];
 
     /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
     public static bool OffersEmergency(BriefOrder order) => order is { Playbook: ByHeight, EmergencySealing: not true };
 
     /// <summary>The definitions of the steps that a runbook offers.</summary>
-    public static IReadOnlyList<(string Name, string Text)> TermsFor(BriefOrder order) => [.. Terms.Where(term =>
-        OffersEmergency(order) || !term.Name.Equals($"To {Emergency}", StringComparison.Ordinal))];
+    public static IReadOnlyList<(string Name, string Text)> TermsFor(BriefOrder order) =>
+    [
+        .. Terms.Where(term => OffersEmergency(order) || term.Name is not $"To {Emergency}")
+            .Select(term => order.Playbook is NodeByNode and not AfterHeight ? WithoutHeight(term, order) : term),
+    ];
 
     /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify, and finish</c>.</summary>
     public static string Names(IncidentCause cause) => Names(Runbook.StepsFor(cause));
@@ -36,6 +55,20 @@ internal static class StepText
     public static string Then(IncidentCause cause) =>
         Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
 
+    /// <summary>A step as it reads in a rolling plan, where no height says which version a block needs.</summary>
+    private static (string, string) WithoutHeight((string Name, string Text) term, BriefOrder order)
+    {
+        (var faulty, var trusted) = order.Suspicion;
+        return (term.Name, term.Name switch
+        {
+            "To roll back" => $"Stop each execution node that diverged, and after a stall each that ran {faulty}. Stop "
+                + $"its ledger service too, and copy their data. {RollBackCommand} Install {trusted}, unless the "
+                + "coordinator names another version. Leave the node stopped until 're-execute'.",
+            "To finish" => "Compare every execution node with the seal again, and confirm that sealing is live.",
+            _ => term.Text,
+        });
+    }
+
     private static string Names(IEnumerable<RunbookStep> steps) =>
         Words.List([.. steps.Select(step => Of(step)?.Name).OfType<string>()]);
 
@@ -47,15 +80,7 @@ internal static class StepText
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,
         RunbookStep.RollBack => ("roll back", "Stop each execution node that diverged or ran the wrong version, and "
-            + "its ledger service, and copy their data. 'util find-inconsistent-result --datadir PROTOCOL_DIR' prints "
-            + "the first mismatch, and LAST_GOOD is the height before it. Without a mismatch, it is the upper end of "
-            + "the range that the tool checked. Run 'util rollback-executed-height --height LAST_GOOD --datadir "
-            + "PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR'. The ledger keeps the states of only 500 chunks, or a few "
-            + "minutes, so also run 'util find-trie-root --execution-state-dir TRIE_DIR --root-hash STATE "
-            + "--trim-as-latest-wal --backup-dir EMPTY_DIR'. TRIE_DIR is the --triedir of the node or its ledger "
-            + "service. STATE is the last EndState that the admin command 'read-results' gives for LAST_GOOD on "
-            + "another execution node. If the state is not found, restore an earlier backup. Install the version for "
-            + "the next block."),
+            + $"its ledger service, and copy their data. {RollBackCommand} Install the version for the next block."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
             + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "

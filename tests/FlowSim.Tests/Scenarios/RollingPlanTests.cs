@@ -109,8 +109,8 @@ public sealed class RollingPlanTests
         Assert.That((first.Question, first.Points[0].Name), Is.EqualTo((RollingText.CompareFirst, "Compare")));
         Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
         Assert.That(new FaultyVersion().Remedy(order), Does.StartWith("0.51.0 has a bug."));
-        Assert.That(StepText.Terms.Single(term => term.Name is "To roll back").Text,
-            Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root"));
+        Assert.That(string.Concat(StepText.TermsFor(order).Select(term => term.Text)),
+            Does.Match("rollback-executed-height.*Install 0.50.0.*find-inconsistent-result.*find-trie-root"));
     }
 
     [TestCase(RollingDowngrade.Reinstalled, 1), TestCase(RollingDowngrade.Repaired, 0), Long]
