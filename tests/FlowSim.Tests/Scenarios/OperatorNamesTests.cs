@@ -9,6 +9,7 @@ public sealed class OperatorNamesTests
 {
     private const string RecoverTool = "cmd/util/cmd/epochs/cmd/recover.go";
     private const string RollbackTool = "cmd/util/cmd/rollback-executed-height/cmd/rollback_executed_height.go";
+    private const string TrieTool = "cmd/util/cmd/find-trie-root/cmd.go";
     private const string Consensus = "cmd/consensus/main.go";
     private const string Cruise = "consensus/hotstuff/cruisectl/config.go";
     private const string Epoch = "flow-core-contracts contracts/epochs/FlowEpoch.cdc";
@@ -55,6 +56,14 @@ public sealed class OperatorNamesTests
         ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),
         ("verification_verifier_verifiable_chunk_received_total", "module/metrics/verification.go", 163),
         ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
+        ("util find-inconsistent-result", "cmd/util/cmd/find-inconsistent-result/cmd.go", 26),
+        ("util find-trie-root", TrieTool, 39), ("--execution-state-dir", TrieTool, 45), ("--root-hash", TrieTool, 49),
+        ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
+        ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
+        ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),
+        ("EndState", "model/flow/chunk.go", 56), ("SealID", "admin/commands/storage/read_seals.go", 32),
+        ("BlockID", "model/flow/seal.go", 42), ("ResultID", "model/flow/seal.go", 43),
+        ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
     ];
 
     private static readonly (string Name, string File, int Line)[] NodeFlags =
@@ -225,7 +234,8 @@ public sealed class OperatorNamesTests
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
                 // Placeholders for the operator's values.
-                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "HEIGHT_MINUS_1", "NEW_HEIGHT",
+                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "HEIGHT_MINUS_1", "NEW_HEIGHT", "TRIE_DIR", "EMPTY_DIR",
+                "BLOCK_ID",
             ], StringComparer.Ordinal),
     ];
 
