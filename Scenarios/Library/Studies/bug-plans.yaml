@@ -29,15 +29,16 @@ scenarios:
         name: combined
         upgrade-study: { strategies: [rolling], rollout: &careful { waves: 7, over: 4m, canary: { soak: 5m } } }
 
-  # A scenario's runs all last as long as its longest plan, so this one stands alone.
+  # A scenario's runs all last as long as its longest plan, so this one stands alone. rolling-plan.yaml varies it.
   - <<: *plans
     name: every-node
-    question: And if one execution node is upgraded every 5 min, behind the health gate?
+    question: And if execution nodes go one by one, each with a wait of 5 min and a comparison with the seal?
     upgrade-study: &rolls { strategies: [rolling], change: { chunks-affected: 0% } }
     sets:
-      - &every-node
-        name: every-node
-        upgrade-study: { strategies: [rolling], rollout: { waves: 6, over: 30m, canary: { soak: 0s } } }
+      - &one-by-one
+        name: one-by-one
+        upgrade-study:
+          rollout: { roles: [execution], waves: one-by-one, wait-for: caught-up, soak: 5m, gate: own-result }
 
   - <<: *plans
     name: other-sizes
@@ -74,7 +75,7 @@ scenarios:
 
   - <<: *plans
     name: every-node-sizes
-    question: Does one execution node every 5 min also help against rarer, commoner or slower bugs?
+    question: Does going one by one also help against rarer, commoner or slower bugs?
     seeds: 1..10
     divergence-window: 0s..80m
     upgrade-study: *rolls
@@ -84,7 +85,7 @@ scenarios:
       - { name: chance-0.1, upgrade-study: { change: { bug: { chunks-affected: 0.1%, share: 50% } } } }
       - { name: start-20, upgrade-study: { change: { bug: { chunks-affected: 20%, when: cold, memory: 20 } } } }
       - { name: cache-long, upgrade-study: { change: { bug: { chunks-affected: 1%, when: warm, memory: 1000 } } } }
-    sets: [*every-node]
+    sets: [*one-by-one]
 
   # A release that changes results cannot roll. Under protocol-version, its activation does not wait for the canary.
   - <<: *plans

@@ -8,7 +8,8 @@
 #  - register: the execution fork remains, and verifiers approve the incorrect result even without the release.
 format: 2
 scenarios:
-  - name: difference
+  - &difference
+    name: difference
     question: How does the kind of divergence change what a bug does?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 7, verification: 4, access: 1 }
@@ -21,7 +22,7 @@ scenarios:
       images: [ &old { name: old, version: 0.41.0 }, { name: new, version: 0.41.1 } ]
       operators: { downtime: 2s }
     grid:
-      strategies:
+      strategies: &kinds
         - name: state
           upgrade:
             images:
@@ -47,4 +48,15 @@ scenarios:
             rollouts:
               - &executors { image: new, of: { role: execution }, from: 2s, window: 1m }
               - { image: new, of: { role: verification }, from: 2s, window: 1m }
-        - { name: executors-only, upgrade: { rollouts: [ *executors ] } }
+        - &old-verifiers { name: executors-only, upgrade: { rollouts: [ *executors ] } }
+
+  # An emergency seal comes 100 blocks after its result, so these runs are longer.
+  - <<: *difference
+    name: emergency
+    question: Do old verifiers prevent an incorrect seal if one consensus node has emergency sealing?
+    pipeline:
+      workload: { rate: 0 }
+      switches: { ledger: service, emergency-sealing: { role: consensus, count: 1 } }
+    duration: { time: 240s }
+    divergence-window: 0s..240s
+    grid: { strategies: *kinds, cases: [ *old-verifiers ] }
