@@ -10,14 +10,14 @@ public sealed class RollingHarmTests
 {
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }";
 
-    /// <summary>Strikes only after a node has caught up, when its receipts can cause an execution fork.</summary>
-    private const string StaleCache = "chunks-affected: 10%, when: warm, memory: 60";
+    /// <summary>Strikes from 96 s after a start, by when a rollout without a wait has reached most nodes.</summary>
+    private const string StaleCache = "chunks-affected: 10%, when: warm, memory: 120";
 
     private const string Events = "chunks-affected: 10%, difference: events";
 
-    [TestCase(StaleCache, "soak: 90s, gate: own-result", false)]
+    [TestCase(StaleCache, "soak: 150s, gate: own-result", false)]
     [TestCase(StaleCache, "soak: 0s, gate: own-result", true, Description = "no wait")]
-    [TestCase(StaleCache, "soak: 90s, gate: own-result, together: 2", true, Description = "two nodes together")]
+    [TestCase(StaleCache, "soak: 150s, gate: own-result, together: 2", true, Description = "two nodes together")]
     [TestCase("chunks-affected: 10%", "soak: 90s, gate: exit", false)]
     [TestCase("chunks-affected: 10%", "soak: 90s, gate: none", true, Description = "nobody reacts")]
     [TestCase(Events, "soak: 40s, gate: own-result", false)]
@@ -28,7 +28,7 @@ public sealed class RollingHarmTests
         Measurement run = Run($"bug: {{ {bug} }}", $"wait-for: caught-up, {rollout}", "ledger: service");
 
         Assert.That(Harm.Halt.IsIn(run), Is.EqualTo(isHarmed));
-        Assert.That(run["diverged-execution-share"], isHarmed ? Is.GreaterThan(0.2) : Is.EqualTo(0.2));
+        Assert.That(run["diverged-nodes"], isHarmed ? Is.GreaterThan(1) : Is.EqualTo(1));
     }
 
     [TestCase("wait-for: caught-up, ", false), TestCase("", true), Long]
