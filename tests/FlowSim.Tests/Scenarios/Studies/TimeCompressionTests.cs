@@ -210,7 +210,8 @@ public sealed class TimeCompressionTests
             .And.Contain("stalled for at least"));
         PlannedRun run = Plan.Of(files.Load())[0];
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        DivergenceLog log = observer.Measure(Simulation.Run(run.Spec, [observer])).Divergence!;
+        Measurement measured = run.Judged(observer.Measure(Simulation.Run(run.Spec, [observer])));
+        DivergenceLog log = measured.Divergence!;
         Assert.That((log.Switchovers.Count, log.FallbackAt), Is.EqualTo((1, (SimTime?)null)));
 
         string folder = files.PathOf("out/s/study");
@@ -226,7 +227,10 @@ public sealed class TimeCompressionTests
         string[][] rows = [.. File.ReadLines($"{folder}/divergence-cases.csv").Select(line => line.Split(','))];
         string[] row = rows.First(one =>
             string.Equals(Cell(one, "node"), early.Node, StringComparison.Ordinal) && Cell(one, "diverged") is "1");
-        Assert.That(Number("diverged-at [s]"), Is.EqualTo(Factor * early.Divergence!.At.TotalSeconds).Within(1e-3));
+        // The node diverges around a stall, which keeps its real length. So the factor does not give the story's time.
+        Assert.That(Number("diverged-at [s]"),
+            Is.EqualTo(RunClock.RealTime(measured, early.Divergence!.At).TotalSeconds).Within(1e-3)
+                .And.LessThan((Factor * early.Divergence.At.TotalSeconds) - 1));
         Assert.That(Number("detected-at [s]") - Number("diverged-at [s]"),
             Is.EqualTo((early.Divergence.DetectedAt!.Value - early.Divergence.At).TotalSeconds).Within(1e-3));
         Assert.That(Number("time-compression"), Is.EqualTo(Factor));
