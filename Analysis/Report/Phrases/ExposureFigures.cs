@@ -14,20 +14,21 @@ internal static class ExposureFigures
     public static Figure Of(Estimate mean) => Figure.Of(mean, Notation.MeanCount) with { IsNarrow = true };
 
     /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
-    public static string Cell(DivergenceResult result, Estimate? mean, bool hasInterval = true) => mean switch
+    public static KeyCell Cell(DivergenceResult result, Estimate? mean, bool hasInterval = true) => mean switch
     {
-        null => "",
-        { High: 0 } => DivergenceRows.Zero,
-        _ => Of(mean).WithInterval(hasInterval && DivergenceTable.HasRates(result)).Compact,
+        null => new(""),
+        { High: 0 } => new(DivergenceRows.Zero) { Figure = Of(mean) },
+        _ => new(Of(mean).WithInterval(hasInterval && DivergenceTable.HasRates(result))),
     };
 
     /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
     /// </summary>
-    public static string Cell(DivergenceResult result, Frequency count, int censored)
+    public static KeyCell Cell(DivergenceResult result, Frequency count, int censored)
     {
-        if (Figure.Of(count with { Censored = censored }) is not { } rate) return "";
+        if (Figure.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
         Figure narrow = rate with { IsNarrow = true };
-        return DivergenceTable.HasRates(result) ? narrow.Compact : narrow.Marked(DivergenceTable.Counts(count));
+        if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
+        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Figure = narrow };
     }
 
     /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>

@@ -9,7 +9,12 @@ using static FlowSim.Analysis.Report.ExposureFigures;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The cells of an arm, or of one kind of its starts. An empty cell has no value.</summary>
-internal sealed record ExposureRow(string Label, string Diverged, string Starts, string Risk);
+internal sealed record ExposureRow(string Label, KeyCell Diverged)
+{
+    public KeyCell Starts { get; init; } = new("");
+
+    public KeyCell Risk { get; init; } = new("");
+}
 
 /// <summary>The execution nodes that diverge per upgrade, with exposure and risk: for the key table and in full.
 /// </summary>
@@ -35,13 +40,16 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// <param name="isNarrow">Whether the exposed starts go without their interval.</param>
     public ExposureRow Total(DivergenceArm arm, bool isNarrow = false)
     {
-        if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, "-", "", "");
-        string diverged = Cell(rates, own.Diverged) + (CommonNodes(rates) is null && !own.IsZero
-            ? Invariant($" of {own.Nodes}")
-            : "");
-        if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged, "", "");
-        return new ExposureRow(arm.Name, diverged, own.IsSplit ? Cell(rates, own.Starts, !isNarrow) : EveryStart,
-            own.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : "");
+        if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, new KeyCell("-"));
+        KeyCell diverged = Cell(rates, own.Diverged);
+        if (CommonNodes(rates) is null && !own.IsZero)
+            diverged = diverged with { Text = Invariant($"{diverged.Text} of {own.Nodes}") };
+        if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged);
+        return new ExposureRow(arm.Name, diverged)
+        {
+            Starts = own.IsSplit ? Cell(rates, own.Starts, !isNarrow) : new KeyCell(EveryStart),
+            Risk = own.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : new KeyCell(""),
+        };
     }
 
     /// <summary>An arm's kinds of exposed start, and then all other starts. Their diverged nodes add up to the total.
@@ -52,16 +60,19 @@ internal sealed class ExposureTable(ScenarioResult result)
         Figure total = Of(own.Diverged).WithInterval(false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
-            string share = (Figure.Of(risk)! with { IsNarrow = true }).Cell;
-            yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes),
-                own.IsSplit ? PerUpgrade(starts) : "",
-                own.IsSplit ? $"{share} = {DivergenceTable.Counts(risk.Diverged)}" : share);
+            KeyCell share = new(Figure.Of(risk)!.WithInterval(false) with { IsNarrow = true });
+            string counts = own.IsSplit ? $" = {DivergenceTable.Counts(risk.Diverged)}" : "";
+            yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
+            {
+                Starts = own.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
+                Risk = share with { Text = share.Text + counts },
+            };
         }
 
         int others = arm.Of(Role.Execution)!.Nodes.Events - own.Kinds.Sum(kind => kind.DivergedNodes);
-        yield return new ExposureRow("other starts", PerUpgrade(others), "", "");
+        yield return new ExposureRow("other starts", PerUpgrade(others));
 
-        string PerUpgrade(int count) => (total with { Value = (double)count / arm.Runs }).Cell;
+        KeyCell PerUpgrade(int count) => new(total with { Value = (double)count / arm.Runs });
     }
 
     /// <summary>The table of all arms with their kinds of start.</summary>
@@ -79,7 +90,7 @@ internal sealed class ExposureTable(ScenarioResult result)
             ["", DivergedHeading, StartsHeading, RiskHeading], rows,
             rates.Arms.Any(arm => arm.Exposure is { IsZero: true }) ? [DivergenceRows.ZeroNote] : []);
 
-        static string[] Cells(ExposureRow row) => [row.Label, row.Diverged, row.Starts, row.Risk];
+        static string[] Cells(ExposureRow row) => [row.Label, row.Diverged.Text, row.Starts.Text, row.Risk.Text];
     }
 
     /// <summary>The formula's risks by time behind, and how the simulated starts compare; none without such starts.

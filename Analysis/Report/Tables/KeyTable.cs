@@ -1,13 +1,22 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A formatted value of a <see cref="KeyTable"/>.</summary>
 internal sealed record KeyCell(string Text, Tone Tone = Tone.Plain)
 {
+    /// <summary>A narrow cell with a figure and its interval.</summary>
+    public KeyCell(Figure figure) : this(figure.Compact) => Figure = figure;
+
+    /// <summary>The estimate that the text gives; null for a label or a count.</summary>
+    public Figure? Figure { get; init; }
+
+    public bool HasBar { get; init; }
+
     /// <summary>The value that a bar shows, on its column's scale from zero; null for no bar.</summary>
-    public double? Bar { get; init; }
+    public double? Bar => HasBar && Figure is { Bound: not Bound.InPart } known ? known.Value : null;
 
     /// <summary>The pieces between which a narrow layout may break the text; null if it must not.</summary>
     public IReadOnlyList<string>? Parts { get; init; }

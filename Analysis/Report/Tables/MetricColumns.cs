@@ -37,7 +37,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
         string Caption() =>
             (result is { Nodes: > 0, Committees: null } ? $"{DivergenceText.Count(result.Nodes, "node")}, " : "")
-            + (result.Seeds > 1 ? "medians of " : "")
+            + (result.Seeds > 1 && !metrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? "medians of "
+                : "")
             + (metrics.SelectMany(metric => PeriodText.Of(result, metric)).ToArray() is [_, ..] periods
                 ? $"{DivergenceText.Count(result.Seeds, "run")} of {PeriodText.Length(periods)}"
                 : DivergenceText.Count(result.Seeds, "seed"))
@@ -69,10 +70,12 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             if ((isCompared ? ResultTables.AsCompared(one) : one) is not { Estimate: { } value } shown)
                 return new KeyCell(hasBar ? "-" : "");
             // A rare harm to the primary metric shows in its mean.
-            return new KeyCell(ResultTables.Cell(result, new Digits(metric, [value.Value], step),
-                hasBar ? shown : shown with { SkewedMean = null }, hasInterval: false))
+            MetricEstimate told = hasBar ? shown : shown with { SkewedMean = null };
+            Digits amounts = new(metric, [value.Value], step);
+            return new KeyCell(ResultTables.Cell(result, amounts, told, hasInterval: false))
             {
-                Bar = hasBar && value.Censoring is not Bound.InPart ? value.Value : null,
+                Figure = amounts.Of(value),
+                HasBar = hasBar,
             };
         });
     }

@@ -74,15 +74,11 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private KeyColumn Nodes(bool hasBar)
     {
         if (ExposureTable.Applies(result))
-        {
-            return Column(exposure.DivergedHeading, arm =>
-                new KeyCell(exposure.Total(arm).Diverged) { Bar = hasBar ? arm.Exposure?.Diverged.Value : null });
-        }
+            return Column(exposure.DivergedHeading, arm => exposure.Total(arm).Diverged with { HasBar = hasBar });
 
         return Column($"diverged {NodesOf(rates.MainRole)}", arm => arm.Of(rates.MainRole) is not { } role
             ? new KeyCell("-")
-            : new KeyCell(Rate(role.Nodes, role.Nodes.Censored, role.ByConstruction))
-            { Bar = hasBar ? role.Nodes.Rate?.Value : null });
+            : Rate(role.Nodes, role.Nodes.Censored, role.ByConstruction) with { HasBar = hasBar });
     }
 
     private IEnumerable<KeyColumn> Causes()
@@ -90,8 +86,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         if (ExposureTable.Applies(result))
         {
             bool isNarrow = rates.Arms.Count > 1 && !IsMain(ExposureMetrics.Starts);
-            yield return Column(ExposureTable.StartsHeading, arm => new KeyCell(exposure.Total(arm, isNarrow).Starts));
-            yield return Column(ExposureTable.RiskHeading, arm => new KeyCell(exposure.Total(arm).Risk));
+            yield return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm, isNarrow).Starts);
+            yield return Column(ExposureTable.RiskHeading, arm => exposure.Total(arm).Risk);
         }
 
         // Without this column, a row of zeros would read as no divergence.
@@ -112,26 +108,26 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             Rows = [.. table.Rows, .. kinds.Select(kind => new KeyRow($"  {kind.Label}", null))],
             Columns = [.. table.Columns.Select(column => column with
             {
-                Cells = [.. column.Cells, .. kinds.Select(kind => new KeyCell(TextOf(kind, column.Heading)))],
+                Cells = [.. column.Cells, .. kinds.Select(kind => CellOf(kind, column.Heading))],
             })],
         };
 
-        string TextOf(ExposureRow kind, string heading)
+        KeyCell CellOf(ExposureRow kind, string heading)
         {
             if (Same(heading, exposure.DivergedHeading)) return kind.Diverged;
             if (Same(heading, ExposureTable.StartsHeading)) return kind.Starts;
-            return Same(heading, ExposureTable.RiskHeading) ? kind.Risk : "";
+            return Same(heading, ExposureTable.RiskHeading) ? kind.Risk : new KeyCell("");
         }
     }
 
     /// <summary>The column of a rate that the scenario names.</summary>
     private KeyColumn Cases(RatePerCase cases) => Column(cases.Heading + PeriodText.Over(result, cases.Metric.Name),
         arm => arm.Of(cases) is not { } rate ? new KeyCell("")
-            : new KeyCell(Rate(rate.Diverged, rate.Censored, rate.ByConstruction))
-            { Bar = IsMain(cases.Metric) ? rate.Diverged.Rate?.Value : null });
+            : Rate(rate.Diverged, rate.Censored, rate.ByConstruction) with { HasBar = IsMain(cases.Metric) });
 
-    private string Rate(Frequency count, int censored, StructuralZero? reason) =>
-        reason is not null && count.Total > 0 ? DivergenceRows.Zero : ExposureFigures.Cell(rates, count, censored);
+    private KeyCell Rate(Frequency count, int censored, StructuralZero? reason) => reason is not null && count.Total > 0
+        ? new KeyCell(DivergenceRows.Zero) { Figure = Figure.Of(count) }
+        : ExposureFigures.Cell(rates, count, censored);
 
     private KeyColumn Column(string heading, Func<DivergenceArm, KeyCell> cell) => rows.Column(heading,
         (set, condition) => ArmTable.ArmOf(result, set, condition) is { } arm ? cell(arm) : new KeyCell("-"));
@@ -153,6 +149,6 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return new KeyCell("-");
         Figure figure = Figure.Of(metric.Name, mean).WithInterval(mean.Censoring is Bound.None && HasRates(rates));
-        return new KeyCell(figure.Compact) { Bar = IsMain(metric) ? figure.Value : null };
+        return new KeyCell(figure) { HasBar = IsMain(metric) };
     }
 }
