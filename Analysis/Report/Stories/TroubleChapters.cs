@@ -81,6 +81,11 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private RunStall? StallOf(Disruption one) =>
         StallsFrom(one).Where(stall => one.HasLength && stall.Stage == one.Of).MaxBy(stall => stall.Simulated.Length);
 
+    /// <summary>Whether a disruption falls into a stall that is told with another cause, and so is no second stall.
+    /// </summary>
+    private bool IsFurtherCause(Disruption one) => one.HasLength && one != Main && !IsGrave(one) && StallOf(one) is null
+        && RunStalls.Of(run).Any(stall => stall.OwnDisruption?.Of == one.Of && stall.Simulated.Overlaps(one.During));
+
     private bool IsGrave(Disruption one) =>
         symptoms.Any(symptom => Behind(symptom) == one) || StallsFrom(one).Any(stall => stall.IsSymptom);
 
@@ -166,6 +171,17 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             yield return new Chapter(one.During.From, ChapterKind.Trouble, "Leaders that still run finalize "
                 + Invariant($"up to block {log.Finalized.At(one.During.From)}, as two consecutive views suffice. ")
                 + "Then finalization halts.");
+            yield break;
+        }
+
+        if (IsFurtherCause(one))
+        {
+            yield return new Chapter(one.During.From, ChapterKind.Detail,
+                $"{one.Of} is also held up{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
+            {
+                Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
+                ShownAt = one.SeenAt,
+            };
             yield break;
         }
 
