@@ -77,14 +77,14 @@ internal sealed class NewSeeds(
         {
             DivergenceWindow? window = all.Any(one => one.Spec.Upgrade is not null) ? PlannedWindow.Of(all) : null;
             var trends = batch.Plan.Where(one => one.Scenario == all[0].Scenario)
-                .Select(one => records.Find(one)?.Compact().Measurement).OfType<Measurement>()
-                .GroupBy(one => one.Key.Set, StringComparer.Ordinal)
-                .ToDictionary(set => set.Key, set => Symptoms.TrendOf([.. set]), StringComparer.Ordinal);
+                .GroupBy(SampleKey.Of, one => records.Find(one)?.Compact().Measurement)
+                .Where(sample => sample.Any(one => one is not null))
+                .ToDictionary(sample => sample.Key, sample => Symptoms.TrendOf([.. sample.OfType<Measurement>()]));
             foreach (PlannedRun planned in all)
             {
                 if (records.Find(planned) is { } stored)
                 {
-                    (bool LosesMany, bool Drifts) trend = trends[planned.Set.Name];
+                    (bool LosesMany, bool Drifts) trend = trends[SampleKey.Of(planned)];
                     RunRecord record = CountedWindow.Measured(
                         planned, stored with { Measurement = stored.Measurement with { SetTrend = trend } }, window);
                     runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), trend.Drifts) with
