@@ -1,3 +1,7 @@
+using FlowSim.Tests.Exporting;
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
 namespace FlowSim.Tests.Answers;
 
 /// <summary>A figure keeps its unit, its bound and its population in print.</summary>
@@ -36,4 +40,46 @@ public sealed class PrintedFigureTests
     [TestCase(0.32, "+32 pp")]
     public void A_difference_has_a_sign_unless_it_rounds_to_zero(double gap, string cell) =>
         Assert.That(new Figure(gap, Notation.Points) { IsDifference = true }.Cell, Is.EqualTo(cell));
+
+    [Test]
+    public void A_label_replaces_a_set_in_a_limit_and_no_other_word()
+    {
+        SetLimit limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", In: []);
+        ScenarioResult result = ResultText.Frame(["halt", "other"]) with
+        {
+            Arms = [new StudyArm("halt", "today", "hcu")],
+            Limits = [new LimitResult("other", "calm", "halted", limit.Text, LimitState.Broken) { Source = limit }],
+        };
+        Assert.That(new ArmLabels(result).Labelled().Limits[0].InPercent, Is.EqualTo("halted − that of today ≤ 10%"));
+    }
+
+    [Test, Long]
+    public void The_longest_censored_stall_is_not_the_minimum_of_all_runs()
+    {
+        using Tiny tiny = Case("at-least", "uneven-operators.csv");
+        string answer = tiny.AsTyped("run", "--workers", "1").Output;
+        Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Select(run => run.Number("finalization-stall")),
+            Is.EqualTo((double[])[89, 360]).Within(0.5));
+        Assert.That(answer, Does.Contain("Finalization stalled for 89 s to 6 min or more"));
+    }
+
+    [Test, Long]
+    public void A_mean_stall_of_seconds_has_its_interval_in_seconds()
+    {
+        using Tiny tiny = Case("large-operator", "large-operator.csv");
+        string answer = tiny.AsTyped("run", "--workers", "1").Output;
+        CsvRow mean =
+            CsvRow.Read(tiny.Derived, EstimatesCsv.File).Single(row => row.Has("metric", "finalization-stall"));
+        Assert.That(mean.Number("high"), Is.GreaterThan(120), "alone, this end would be in minutes");
+        Assert.That(answer, Does.Contain(FormattableString.Invariant(
+            $" {mean.Number("value"):0} s ({mean.Number("low"):0}-{mean.Number("high"):0})")));
+    }
+
+    private static Tiny Case(string name, string nodes)
+    {
+        const string Folder = "tests/FlowSim.Tests/Answers/cases";
+        Tiny tiny = new(Repository.Text($"{Folder}/{name}.yaml"));
+        File.WriteAllText(tiny.PathOf(nodes), Repository.Text($"{Folder}/{nodes}"));
+        return tiny;
+    }
 }

@@ -22,5 +22,10 @@ internal sealed class CsvRow(Dictionary<string, string> cells)
 
     public double Number(string heading) => double.Parse(cells[heading], CultureInfo.InvariantCulture);
 
+    /// <summary>A cell; null if it is empty, or the file lacks its column.</summary>
+    public string? Find(string heading) => cells.GetValueOrDefault(heading) is { Length: > 0 } text ? text : null;
+
+    public double? FindNumber(string heading) => Find(heading) is null ? null : Number(heading);
+
     public bool Has(string heading, string text) => cells[heading].Equals(text, StringComparison.Ordinal);
 }

@@ -1,0 +1,118 @@
+using FlowSim.Tests.Scenarios;
+using static FlowSim.Tests.Generated.Choices;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>A generated scenario of any kind of study, and the command that answers it.</summary>
+internal sealed record AnyStudy(string Yaml, string Command = "run")
+{
+    private const string Network = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }";
+    private const string Idle = "pipeline: { workload: { rate: 0 } }";
+
+    private const string Consensus = "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }";
+
+    /// <summary>A profile without assumptions to vary, each of which would take its own runs.</summary>
+    private const string Plain = "testnet-2024";
+
+    /// <summary>The kinds take turns. Each makes a study from the number of its round.</summary>
+    private static readonly Func<int, AnyStudy>[] Turns =
+    [
+        Drawn(HaltInRealTime), Drawn(StallAtTheClose), Drawn(CensoredStalls), Drawn(MeanStall), Drawn(Downtime),
+        Drawn(Variants, "sensitivity", Plain), Drawn(Variants, "robustness", Plain), Drawn(Search, "run", Plain),
+        .. Enum.GetValues<StudyKind>().Except([StudyKind.Tune]).Select(Troubled),
+        .. new[] { ScenarioShape.Consensus, ScenarioShape.Study, ScenarioShape.RareCause, ScenarioShape.Orderings }
+            .Select(Combined),
+    ];
+
+    /// <summary>This many consecutive seeds have every kind of study.</summary>
+    public static int Kinds => Turns.Length;
+
+    public static AnyStudy Of(int seed) => Turns[seed % Kinds](seed / Kinds);
+
+    /// <summary>Answers it twice: in short, and then from the cache in full.</summary>
+    public RenderedStudy Render()
+    {
+        using Tiny tiny = new(Yaml);
+        (int code, string answer, string error) = tiny.AsTyped(Command, "--workers", "1");
+        if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
+            throw new InvalidOperationException(answer + error);
+        return new RenderedStudy(tiny.Results, answer, tiny.Call(Command, "--workers", "1").Output);
+    }
+
+    private static Func<int, AnyStudy> Troubled(StudyKind kind) => round => new AnyStudy(
+        Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed)).Where(one => one.Kind == kind)
+            .ElementAt(round).Yaml);
+
+    private static Func<int, AnyStudy> Combined(ScenarioShape shape) => round => new AnyStudy(
+        Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed)).Where(one => one.Shape == shape)
+            .ElementAt(round).Yaml);
+
+    private static Func<int, AnyStudy> Drawn(
+        Func<Choices, string[]> keys, string command = "run", string profile = "mainnet-2026") => round => new(
+        $"format: 2\nscenarios:\n  - name: tiny\n    question: What happens?\n    profile: {profile}\n"
+        + string.Concat(keys(new Choices(round)).Select(key => $"    {key}\n")), command);
+
+    /// <summary>Sealing halts where the clock of a compressed run is not its factor.</summary>
+    private static string[] HaltInRealTime(Choices draw) =>
+    [
+        Network, Idle, draw.Seeds(1), "upgrade-study: " + Map("strategies: [hcu]", "change: { chunks-affected: 100% }",
+            "rollout: " + Map("waves: 1", draw.One("over", "6h", "1d", "2d")), "verifiers: by-operator",
+            "verifier-restarts: { before: 20s, after: 20s }", "real-time: around-height"),
+    ];
+
+    /// <summary>The window closes during a stall that is too short for a symptom.</summary>
+    private static string[] StallAtTheClose(Choices draw)
+    {
+        int from = 50 + draw.Below(40);
+        return
+        [
+            Network, Idle, draw.Seeds(3), "epoch: { views: 2000, target-view-time: 800ms }", "duration: 200s",
+            "decides: [halted]", "may-halt: true", $"divergence-window: 0s..{Text(from + 38)}s", "upgrade:",
+            "  images: [{ name: old, version: 0.42.0 }, { name: new, version: 0.42.1 }]",
+            "  operators: { downtime: 5s }",
+            "  rollouts: [{ image: new, of: { role: access }, from: 20s, window: 9s }]",
+            $"faults: [{{ crash: {{ role: consensus, count: 2 }}, during: {Text(from)}s..{Text(from + 42)}s }}]",
+        ];
+    }
+
+    /// <summary>Compression leaves only lower bounds of stalls, whose lengths differ.</summary>
+    private static string[] CensoredStalls(Choices draw) =>
+    [
+        Network, Idle, draw.Seeds(3), "upgrade-study: " + Map("strategies: [protocol-version]",
+            "change: { chunks-affected: 0% }", "rollout: { waves: 1, over: 1h, max-offline: 100% }",
+            "operators: " + Map(draw.One("downtime", "30m", "40m")), "time-compression: 60"),
+    ];
+
+    /// <summary>A mean stall of seconds, whose interval reaches minutes.</summary>
+    private static string[] MeanStall(Choices draw) =>
+    [
+        Network, Idle, draw.Seeds(3), "decides: [finalization-stall]",
+        "upgrade-study: " + Map("strategies: [protocol-version]", "change: { chunks-affected: 0% }",
+            "rollout: " + Map("waves: 1, over: 1m", "late: " + Map("share: 50%", draw.One("by", "70s", "90s")))),
+    ];
+
+    private static string[] Downtime(Choices draw) =>
+    [
+        Network, Idle, draw.Seeds(3), "decides: [expected-downtime]",
+        "upgrade-study: " + Map("strategies: [hcu, rolling]", "rollout: { waves: 1, over: 1m }",
+            "change: " + Map(draw.One("chunks-affected", "5%", "30%")),
+            "recovery: " + Map("for: 30s", draw.One("diagnosis", "10s", "1m"), "fix-after: 1m")),
+    ];
+
+    private static string[] Search(Choices draw) =>
+    [
+        Consensus, draw.Seeds(8), "epoch: { views: 5000, target-view-time: 800ms }", "duration: 30s", "warmup-views: 5",
+        "sets: [{ name: alpha }]", "decides: [wait-to-finality-p50]",
+        "tune: { runs: 700, ranges: { cruise-ctl-enabled: [true, false] } }",
+    ];
+
+    private static string[] Variants(Choices draw) =>
+    [
+        Consensus, draw.Seeds(draw.Pick(5, 2, 2)),
+        "assumed: [{ name: jitter, because: unknown, instead: [{ name: high, network: { jitter: 30% } }] }]",
+        "epoch: { views: 5000, target-view-time: 800ms }", "duration: 110s", "warmup-views: 5",
+        "sets: [{ name: alpha }, { name: beta, epoch: { target-view-time: 600ms } }]",
+        "decides: [wait-to-finality-p50]",
+        $"faults: [{{ pause: {{ role: consensus, count: 2 }}, during: 15s..{Text(80 + draw.Below(15))}s }}]",
+    ];
+}

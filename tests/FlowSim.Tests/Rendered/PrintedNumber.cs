@@ -1,0 +1,50 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>A number as its reader takes it: in seconds or as a share, give or take half of its last digit.</summary>
+internal readonly record struct PrintedNumber(double Value, double Rounding)
+{
+    public const string Numeric = @"[+-]?\d+(?:,\d{3})*(?:\.\d+|:\d\d:\d\d)?", Time = @" (?:s|min|h)\b";
+
+    /// <summary>Reads a group of a match, in the unit that is printed with it; null if it is absent.</summary>
+    public static PrintedNumber? Of(Group digits, Group unit)
+    {
+        if (!digits.Success) return null;
+        double[] parts = [.. digits.Value.Split(':').Select(part => double.Parse(part, CultureInfo.InvariantCulture))];
+        if (parts is [var hours, var minutes, var seconds]) return new(3_600 * hours + 60 * minutes + seconds, 0.501);
+
+        double scale = unit.Value.Trim() switch { "%" or "pp" => 0.01, "min" => 60, "h" => 3_600, _ => 1 };
+        int decimals = digits.Value.Split('.') is [_, var fraction] ? fraction.Length : 0;
+        return new PrintedNumber(scale * parts[0], scale * 0.501 * Math.Pow(10, -decimals));
+    }
+
+    public double Least => Value - Rounding;
+
+    public double Most => Value + Rounding;
+
+    public bool Is(double? measured) => measured >= Least && measured <= Most;
+}
+
+/// <summary>Searches rendered text.</summary>
+internal static class TextSearch
+{
+    private static readonly System.Collections.Concurrent.ConcurrentDictionary<string, Regex> Known =
+        new(StringComparer.Ordinal);
+
+    /// <summary>A pattern that ignores case. There are more of them than the runtime's own cache holds.</summary>
+    public static Regex Pattern(string pattern) =>
+        Known.GetOrAdd(pattern, _ => new Regex(pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant));
+
+    public static bool Says(this string text, string pattern) => Pattern(pattern).IsMatch(text);
+
+    /// <summary>Whether a text has a name, and not only as a part of a longer one.</summary>
+    public static bool Names(this string text, string name) => text.Contains(name, StringComparison.OrdinalIgnoreCase)
+        && text.Says($@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w%-])");
+
+    public static int Whole(this Match match, string group) =>
+        int.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
+
+    public static bool Same(string? one, string? other) =>
+        string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
+}
