@@ -77,8 +77,6 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>Whether all members of the population print alike.</summary>
     private bool IsUniform => Smallest is null || Smallest.Amount.Equals(Amount, StringComparison.Ordinal);
 
-    public static Figure Of(Bounded value, Notation notation) => new(value.Value, notation, value.Bound);
-
     public static Figure Of(IntervalEstimate estimate, Notation notation) =>
         new(estimate.Value, notation, estimate.Censoring)
         {

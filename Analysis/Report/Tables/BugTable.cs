@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
