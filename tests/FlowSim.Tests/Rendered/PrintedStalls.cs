@@ -103,11 +103,11 @@ internal sealed class PrintedStalls(RenderedStudy study)
 
     private static bool HasCauses(string sentence, List<ListedStall> stalls)
     {
-        if (Pattern(", because (.*)").Match(sentence) is { Success: true } reason)
+        if (Pattern(", because (?:a bug crashed nodes and )?(.*)").Match(sentence) is { Success: true } reason)
             return stalls.Any(one => Same(Opening(one.Why.Reason ?? ""), Opening(reason.Groups[1].Value)));
         Match found = Pattern(@"Causes?: (?<names>.*)\.|(?<names>cause not identified)").Match(sentence);
         return Regex.Split(found.Groups["names"].Value, @" \(\d+ runs?\)(?:, )?").Where(name => name.Length > 0)
-            .All(name => stalls.Any(one => Same(one.Why.Name, name)));
+            .All(name => stalls.Any(one => Same(one.Why.Name, name) || Same($"{one.Why.Name} after crashes", name)));
 
         // A reason goes on with its block, chunk or timeout.
         static string Opening(string words) => Regex.Match(words, @"^[^\d.]*").Value;
