@@ -236,7 +236,7 @@ internal static class BriefVerb
     private static SimDuration LoadingOf(BriefOrder order, string text) => order.Playbook is ByHeight
         ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
             + "with and without a ledger service; remove it")
-        : DurationOf("--load-state", text, "1s", "4h");
+        : DurationOf("--load-state", text, "1s", "1h");
 
     private static long BugShareOf(BriefOrder order, string text)
     {

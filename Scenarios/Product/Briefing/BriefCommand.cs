@@ -140,7 +140,7 @@ public sealed class BriefCommand(
     private static string? ScriptOf(BriefOrder order)
     {
         if (order.Playbook is ByHeight) return PrecautionText.Script;
-        return order.Plan is { InTurns: not null } or { IsDowngrade: true } ? RollingText.Script : null;
+        return order.Playbook is NodeByNode and not AfterHeight || order.Plan.IsDowngrade ? RollingText.Script : null;
     }
 
     /// <summary>Saves a rolling upgrade's plan as a study, without running it.</summary>

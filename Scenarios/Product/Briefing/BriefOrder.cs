@@ -93,8 +93,8 @@ public sealed partial record BriefOrder(
     internal bool IsRollingDowngrade => Playbook is NodeByNode && Inventory.IsDowngrade;
 
     /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
-    internal (Upgrades.SemanticVersion Faulty, Upgrades.SemanticVersion Trusted) Suspicion =>
-        IsRollingDowngrade ? (Plan.Previous, Inventory.To) : (Inventory.To, Plan.Previous);
+    internal (string Faulty, Upgrades.SemanticVersion Trusted) Suspicion =>
+        IsRollingDowngrade ? (Plan.Abandoned, Inventory.To) : (Inventory.To.ToString(), Plan.Previous);
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);

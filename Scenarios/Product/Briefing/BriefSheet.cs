@@ -123,7 +123,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private Outcome Planned => outcomes[0];
 
     /// <summary>What the plan's own runs assume.</summary>
-    private string Condition => order.IsRollingDowngrade ? $"if no bug of {plan.Previous} strikes during the downgrade"
+    private string Condition => order.IsRollingDowngrade ? $"if no bug of {plan.Abandoned} strikes meanwhile"
         : FirstAnswer.AsPlanned;
 
     /// <summary>Which bugs a rolling upgrade finds in its window; empty for other plans.</summary>

@@ -81,6 +81,10 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// </summary>
     public SimDuration Overrun => OverrunWith(RestartTimes.UsualDowntime);
 
+    /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
+    public string Abandoned => string.Join(" or ", Inventory.Newer.Select(one => one.Version).Order()
+        .Select(version => version.ToString()).Distinct(StringComparer.Ordinal));
+
     /// <summary>When the last step ends.</summary>
     public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
 

@@ -19,7 +19,8 @@ internal static class Headlines
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
     public static string DowntimeOf(BriefOrder order, IReadOnlyList<Outcome> outcomes, double halts)
     {
-        if (order.Factor > 1) return $"Longest stall of sealing in any run: {outcomes[0].LongestSealingStall}.";
+        if (order.Factor > 1)
+            return $"Compressed runs give no median. Longest stall of sealing: {outcomes[0].LongestSealingStall}.";
         string[] delays = [.. outcomes.Where((one, i) => i == 0 || one.Rehearsal.Choice.Length > 0).Select(Delay)];
         double added = halts * ProcedureStudy.Outage.TotalSeconds;
         return $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")})."
@@ -44,9 +45,11 @@ internal static class Headlines
         if (ahead.Length == 0 || plan.IsDowngrade) yield break;
         NodeSpec[] reverting = [.. ahead.Intersect(plan.Nodes(StepKind.Revert))];
         NodeSpec[] kept = [.. ahead.Except(plan.Steps.SelectMany(step => step.Nodes))];
+        NodeSpec[] comparing = [.. kept.Where(node => plan.InTurns is not null && node.Role == Role.Execution)];
         (NodeSpec[] Nodes, string Action)[] groups =
         [
-            (reverting, $"return to {plan.Previous} first"), (kept, "nothing to do"),
+            (reverting, $"return to {plan.Previous} first"), (comparing, "compare at the end of every turn"),
+            ([.. kept.Except(comparing)], "nothing to do"),
             ([.. ahead.Except(reverting).Except(kept)], "follow the table all the same"),
         ];
         yield return ($"Already on {inventory.To}{(inventory.Newer.Count > 0 ? " or newer" : "")}", string.Join(' ',

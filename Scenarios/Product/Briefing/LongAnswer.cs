@@ -26,7 +26,11 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
     private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
         + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");
 
-    private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
+    private string Calculated()
+    {
+        if (order.Playbook is ByHeight) return Sealed();
+        return checks.LimitsConsensus ? $"{No}The limit on offline consensus nodes keeps their quorum." : Final();
+    }
 
     /// <summary>
     /// A sentence on the probability that an HCU halts sealing. Superseded by <see cref="HaltRisk"/>.

@@ -29,11 +29,13 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     {
         FleetSchedule plan = PlanFor(order);
         if (plan.IsDowngrade)
-            return $"This runbook assumes that {plan.Previous} is faulty. First compare each execution node's result "
+            return $"This runbook assumes that {plan.Abandoned} is faulty. First compare each execution node's result "
                 + $"with the seal, because reinstalling {order.Inventory.To} repairs no diverged node.";
         string compatible = $"{order.Inventory.To} must be compatible with the current versions, and must not be meant "
             + "to change any execution result.";
-        if (plan.InTurns?.Turns!.Plan is not { } rolling) return $"{compatible} No execution node has to restart.";
+        if (plan.InTurns?.Turns!.Plan is not { } rolling)
+            return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
+                + $"{RollingText.Script} prints MATCH on it.";
         return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
             + $"{RollingText.Exact(rolling.Soak)} (the soak). The next follows only if its own result then matches "
             + "the seal.";
@@ -67,8 +69,8 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         Inventory inventory = order.Inventory;
         PlanStep[] ordered = [.. Ordered(order)];
         SimDuration others = order.Window;
-        if (ordered.Length > 0)
-            others = SimDuration.Min(others, SimDuration.Max(LeastForOthers, ordered.Max(step => step.Until)));
+        if (ordered.Length > 0 || inventory.IsDowngrade)
+            others = SimDuration.Min(others, ordered.Select(step => step.Until).Append(LeastForOthers).Max());
         IEnumerable<NodeSpec> rest = Changing(inventory).Except(ordered.SelectMany(step => step.Nodes));
         return new FleetSchedule(inventory, inventory.Replaced,
             [.. ordered, .. Restarts(order, rest, SimDuration.Zero, others).Select(step => Limited(step, order))])
@@ -101,14 +103,14 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         FleetSchedule plan = PlanFor(order);
         if (plan.IsDowngrade)
             return $"The coordinator pauses the downgrade if {order.Inventory.To} does not start, or if sealing stops. "
-                + $"Nodes that work do not return to {plan.Previous}.";
+                + $"Nodes that work do not return to {plan.Abandoned}.";
         return "The coordinator stops the rollout if a result differs from the seal, an upgraded node exits, or "
             + $"sealing stops. To return to {plan.Previous}, write a runbook for that downgrade.";
     }
 
     public override string InsteadOfFaulty(BriefOrder order)
     {
-        (var faulty, var trusted) = order.Suspicion;
+        (string faulty, var trusted) = order.Suspicion;
         return $"Stop the rollout, and compare every execution node with the seal. If only nodes on {faulty} match, it "
             + $"is too late: roll the others back, and re-execute with {faulty}. Otherwise return to {trusted}.";
     }
@@ -150,18 +152,20 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         bool HasBegun(PlannedRollout rollout) => rollout.From + Start < end;
     }
 
-    /// <summary>Applies the limits of the roles that need a quorum to the whole network, since operators who each keep
-    /// to their own can still lose it.</summary>
+    /// <summary>Applies the offline limits to the whole network, since operators who each keep to their own can still
+    /// cause a stall. The step gets the time that its batches need.</summary>
     private static PlanStep Limited(PlanStep step, BriefOrder order)
     {
         Spares spares = new(order.Inventory, order.Clusters);
-        foreach (Role role in (Role[])[Role.Collection, Role.Consensus])
+        foreach (Role role in (Role[])[Role.Collection, Role.Consensus, Role.Verification])
         {
             NodeSpec[] nodes = [.. step.Nodes.Where(node => node.Role == role)];
             int most = spares.Of(role)!.Value;
             if (most == 0 || nodes.Length <= most) continue;
             IEnumerable<BatchLimit> others = step.Limits.Where(limit => limit.Nodes[0].Role != role);
-            step = step with { Limits = [.. others, new BatchLimit(nodes, most)] };
+            BatchLimit all = new(nodes, most);
+            SimDuration needed = RollingTimes.Minutes(all.LengthWith(RestartTimes.UsualDowntime));
+            step = step with { Limits = [.. others, all], Until = SimDuration.Max(step.Until, needed) };
         }
 
         return step;
@@ -179,6 +183,7 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     private static IEnumerable<PlanStep> Ordered(BriefOrder order)
     {
         NodeSpec[] executors = ExecutionTurns.InOrder(Changing(order.Inventory).Where(TakesTurn));
+        if (order.Inventory.IsDowngrade) executors = [.. executors.OrderByDescending(order.Inventory.Current)];
         if (executors.Length == 0) yield break;
         RollingTimes? times = TimesOf(order);
         ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(order, executors);

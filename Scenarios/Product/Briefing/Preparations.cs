@@ -66,6 +66,11 @@ public sealed class Preparations(BriefOrder order, int clusters)
             + "the network enters epoch fallback mode (EFM)."
         : null;
 
+    /// <summary>Whether the plan limits the offline consensus nodes across operators, and so keeps the quorum.
+    /// </summary>
+    internal bool LimitsConsensus => ConsensusRestarts?.Limits
+        .Any(limit => limit.IsNetworkWide && limit.Nodes[0].Role == Role.Consensus) is true;
+
     /// <summary>Chunks executed per second: each block has one per cluster, plus the system chunk.</summary>
     public static double PerSecond(BriefOrder order, int clusters) =>
         (clusters + 1) / order.Lengths.ViewTime.TotalSeconds;
@@ -120,8 +125,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
             yield return ("No spare consensus node",
                 $"Each restart of {Words.Nodes(needed)} stalls finalization until the node is back.");
         if (plan.InTurns is not null && inventory.Of(Role.Execution).Count(node => node.Weight > 0) == 2)
-            yield return ("No spare execution node", "A seal needs both, so each restart stalls sealing. If one "
-                + "diverges, sealing halts, and there is no new seal to compare with.");
+            yield return ("No spare execution node", "A seal needs both, so each restart stalls sealing.");
         if (spares.Of(Role.Collection) == 0 && plan.Restarting(Role.Collection).Count > 0)
             yield return ("Small clusters", "Each restart of a collection node stalls its cluster.");
     }

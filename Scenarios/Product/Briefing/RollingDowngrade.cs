@@ -9,17 +9,18 @@ internal static class RollingDowngrade
 {
     public const string Repaired = "diverged", Reinstalled = "reinstall-only";
 
+    private const int ReceiptsPerSeal = 2;
+
     /// <summary>The block at which a node has diverged before the downgrade begins.</summary>
     private const int DivergedAt = 10;
 
-    /// <summary>The time allowed for a rollback, without the loading of the state.</summary>
+    /// <summary>The time allowed for a rollback, without the restart.</summary>
     private static readonly SimDuration Repair = SimDuration.FromSeconds(20 * 60);
 
     /// <summary>Execution nodes return one at a time only until sealing can do without the faulty version. While two
     /// still run it, they can cause an execution fork, so the rest then return together.</summary>
     public static ExecutionTurns Turns(BriefOrder order, IEnumerable<NodeSpec> returning)
     {
-        const int ReceiptsPerSeal = 2;
         int trusted = order.Inventory.Of(Role.Execution).Except(returning).Count(node => node.Weight > 0);
         SimDuration restart = RollingTimes.Minutes(new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime));
         return new ExecutionTurns(restart, Plan: null) { Alone = Math.Max(0, ReceiptsPerSeal - trusted) };
@@ -35,14 +36,17 @@ internal static class RollingDowngrade
         yield return planned.Variant(NodeByNode.Bug, $"If {plan.Previous} executes 1 chunk in 500 differently",
             faulty.With(RunbookFormat.Key, repair));
 
-        NodeSpec? node = plan.Restarting(Role.Execution)
+        NodeSpec? node = plan.InTurns?.Nodes
             .LastOrDefault(one => plan.Inventory.Current(one).CompareTo(plan.Previous) == 0);
         if (node is null) yield break;
         UpgradePlan struck = WithBug(planned.Upgrade, ("chance", 1), ("from-height", DivergedAt),
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
-        yield return planned.Variant(Repaired, $"{condition} is rolled back",
-            struck.With(RunbookFormat.Key, repair) with { Rollouts = plan.Rollouts(start, node) }, Repair);
+        SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
+        bool hasSpare = plan.Inventory.Of(Role.Execution).Count(one => one.Weight > 0) - 1 > ReceiptsPerSeal;
+        UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };
+        yield return planned.Variant(
+            Repaired, $"{condition} is rolled back", around.With(RunbookFormat.Key, repair), rollback);
         yield return planned.Variant(Reinstalled, $"{condition} only gets {plan.Inventory.To}", struck);
     }
 

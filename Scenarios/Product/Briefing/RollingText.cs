@@ -53,6 +53,7 @@ internal static class RollingText
                 + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
             : "";
         yield return ("Which bugs the plan finds", missed + finds);
+        if (Unprotected(order.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
     }
 
     /// <summary>A share, rounded up to two digits, so that it promises no more than is found.</summary>
@@ -101,7 +102,7 @@ internal static class RollingText
     /// <summary>The section with which a downgrade begins.</summary>
     public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork)
     {
-        (var target, var faulty) = (plan.Inventory.To, plan.Previous);
+        (var target, string faulty) = (plan.Inventory.To, plan.Abandoned);
         (string, string) compare = (Compare, "Run this on every execution node, whatever its version, and report the "
             + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
             + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
@@ -119,6 +120,18 @@ internal static class RollingText
         return new SheetPart(CompareFirst, $"Assume that {faulty} is faulty. Reinstalling {target} repairs no diverged "
             + "node, because the node keeps its incorrect results and builds on them.")
         { Points = [compare, ByHandStep, .. remedies], Commands = Commands };
+    }
+
+    /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
+    private static string? Unprotected(Inventory inventory)
+    {
+        NodeSpec[] all = [.. inventory.Of(Role.Execution).Where(node => node.Weight > 0)];
+        if (all.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
+        NodeSpec[] ahead = [.. all.Except(inventory.Older)];
+        return ahead.Length == 0 ? null
+            : "That needs a soak in which only one execution node has the release, and it is already on "
+                + $"{Words.Nodes(ahead)}. Begin only after a full soak there, and a MATCH. The simulated bugs assume "
+                + "that there was no such soak.";
     }
 
     private static string Pace(PlanStep step, ExecutionTurns turns)
@@ -153,9 +166,11 @@ internal static class RollingText
     private static IEnumerable<(string, string)> DowngradeSteps(FleetSchedule plan)
     {
         yield return ("Do not wait", $"Restart with {plan.Inventory.To} as soon as your turn is called, without a "
-            + $"soak. While two execution nodes run {plan.Previous}, its bug can halt the network. {CaughtUp}");
+            + $"soak. While two execution nodes run {plan.Abandoned}, its bug can halt the network. {CaughtUp}");
         yield return ("Compare again", "Do so once the node has caught up, as it may have diverged while it waited. "
             + "If it differs or exits, roll it back. If it then differs again, pause the downgrade and call: results "
-            + $"of {plan.Previous} may have been sealed. Always keep two nodes running that match the seal.");
+            + $"of {plan.Abandoned} may have been sealed.");
+        yield return ("Keep sealing live", "Begin a turn only if two other nodes run and match the seal. If a node is "
+            + "being rolled back, that can mean waiting for it.");
     }
 }

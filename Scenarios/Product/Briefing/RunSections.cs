@@ -26,7 +26,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     {
         int harmed = outcome.Runs.Count(run => Outcome.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
         string stopped = NodeByNode.TimesOf(order) is null ? ""
-            : FormattableString.Invariant($" The rollout was stopped in {outcome.Stopped}.");
+            : $" Operators stopped the rollout in {OfRuns(outcome.Stopped, outcome)}.";
         return $"{outcome.Rehearsal.If}, the network halted or sealed an incorrect result in "
             + $"{OfRuns(harmed, outcome)}.{stopped}";
     }
@@ -39,7 +39,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
         IEnumerable<string> endings = outcomes
             .Where(one => one.Rehearsal.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
             .Select(one => $" {one.Rehearsal.If}, it recovers in {OfRuns(one.Runs.Count - one.EndDiverged, one)}.");
-        return new SheetPart("Does a node diverge?", $"Any execution node that ran {order.Plan.Previous} may have "
+        return new SheetPart("Does a node diverge?", $"Any execution node that ran {order.Plan.Abandoned} may have "
             + $"diverged already, or may before its restart.{string.Concat(endings)}")
         { IsSimulated = true };
     }

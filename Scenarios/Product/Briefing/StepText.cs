@@ -58,7 +58,7 @@ internal static class StepText
     /// <summary>A step as it reads in a rolling plan, where no height says which version a block needs.</summary>
     private static (string, string) WithoutHeight((string Name, string Text) term, BriefOrder order)
     {
-        (var faulty, var trusted) = order.Suspicion;
+        (string faulty, var trusted) = order.Suspicion;
         return (term.Name, term.Name switch
         {
             "To roll back" => $"Stop each execution node that diverged, and after a stall each that ran {faulty}. Stop "

@@ -43,8 +43,9 @@ public sealed class BriefOfDaysTests
 
     /// <summary>Nothing that minutes show is said of days.</summary>
     [TestCase("hcu", "The probability that sealing halts in 14 days is 98 %")]
-    [TestCase("rolling", "Unlikely, if all goes as planned. The probability that too many consensus nodes restart at "
-        + "the same time is below 1 %")]
+    [TestCase("rolling", "Unlikely, if all goes as planned. The limit on offline consensus nodes keeps their quorum.")]
+    [TestCase("protocol-version", "Unlikely, if all goes as planned. The probability that too many consensus nodes "
+        + "restart at the same time is below 1 %")]
     [TestCase("spork", "Yes, as planned: no new blocks for about 14 days.")]
     public void Days_are_answered_by_closed_forms(string strategy, string answer)
     {

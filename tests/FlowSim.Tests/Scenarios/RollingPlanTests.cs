@@ -113,6 +113,25 @@ public sealed class RollingPlanTests
             Does.Match("rollback-executed-height.*Install 0.50.0.*find-inconsistent-result.*find-trie-root"));
     }
 
+    [Test]
+    public void A_downgrade_from_two_versions_distrusts_both()
+    {
+        using Written files = new();
+        Assert.That(Draft(OrderOf(files, 4, 30, "0.51.0", "0.52.0")).Parts[0].Points.Select(point => point.Name),
+            Has.Member("If a node that never ran 0.51.0 or 0.52.0 differs"));
+    }
+
+    [TestCase(2, "e9", 1), TestCase(4, "e3", 1), TestCase(4, "e9", 0)]
+    public void The_runbook_says_if_its_soak_cannot_protect_the_network(int executors, string upgraded, int warnings)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, executors, 480);
+        string path = files.PathOf("nodes.csv");
+        File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), $"(?<={upgraded},.*)0.49.0", "0.50.0"));
+        Assert.That(Draft(order with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
+            Has.Exactly(warnings).Contains("may not prevent a halt"));
+    }
+
     [TestCase(RollingDowngrade.Reinstalled, 1), TestCase(RollingDowngrade.Repaired, 0), Long]
     public void Only_a_rollback_repairs_a_diverged_node(string scenario, int left)
     {
