@@ -51,7 +51,10 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
         return Invariant($"{seconds / 3_600}:{seconds / 60 % 60:00}:{seconds % 60:00}");
     });
 
-    private static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));
+    /// <summary>A share with at most one decimal.</summary>
+    public static readonly Notation Tenths = new("%", share => Invariant($"{100 * share:0.#}"));
+
+    public static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));
 
     private static readonly Notation Minutes = new(" min", seconds =>
         seconds < 600 ? Invariant($"{seconds / 60:0.#}") : Invariant($"{seconds / 60:0}"));

@@ -42,5 +42,5 @@ internal static class OperatorFindings
     private static string Range(double[] chances) =>
         chances.Length == 1 ? Percent(chances[0]) : $"{Percent(chances[0])} to {Percent(chances[^1])}";
 
-    private static string Percent(double share) => Invariant($"{100 * share:0.#}%");
+    private static string Percent(double share) => Notation.Tenths.Text(share);
 }

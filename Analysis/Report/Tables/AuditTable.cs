@@ -54,5 +54,5 @@ public static class AuditTable
     /// <summary>Three standard errors of a share.</summary>
     private static double Chance(double share, int studies) => 3 * Math.Sqrt(share * (1 - share) / studies);
 
-    private static string Percent(double share) => FormattableString.Invariant($"{100 * share:0.#} %");
+    private static string Percent(double share) => $"{Notation.Tenths.Number(share)} %";
 }

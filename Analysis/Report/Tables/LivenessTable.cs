@@ -24,7 +24,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
 
     /// <summary>Their share of the consensus weight.</summary>
     public static string Weight(Measurement[] runs) =>
-        Range(runs, WindowMetrics.LateWeight, share => Invariant($"{100 * share:0.#}")) + "%";
+        Range(runs, WindowMetrics.LateWeight, Notation.Tenths.Magnitude) + "%";
 
     private SummaryTable BySet()
     {

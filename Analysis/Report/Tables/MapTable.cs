@@ -59,9 +59,10 @@ public static class MapTable
         CsvFormat.Write(text, Columns, map.Cells.Select(cell => (map, cell)));
 
     /// <summary>The interval of a share in per cent, for instance <c>39–78 %</c>.</summary>
-    public static string RangeText(Estimate share) => $"{Percent(share.Low)}–{Percent(share.High)} %";
+    public static string RangeText(Estimate share) =>
+        $"{Figure.Of(share, Notation.WholePercent).Ends(between: "–")} %";
 
-    public static string Percent(double share) => (share * 100).ToString("0", CultureInfo.InvariantCulture);
+    public static string Percent(double share) => Notation.WholePercent.Number(share);
 
     private static string MedianText(MapCell cell, int decimals)
     {

@@ -223,7 +223,7 @@ internal sealed class ArmText(ScenarioResult result)
         string shown = ExposureFigures.Shown(result, metric), called = MetricCatalogue.Named(shown).Called;
         return result.Find(metric, leader)?.VersusBaseline
             is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
-            ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, at {Value(result, shown, leader)} vs "
+            ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, with {Value(result, shown, leader)} vs "
                 + $"{Value(result, shown, result.Sets[0])} with {result.Sets[0]}"
                 + $"{Digits.Under(result.Conditions[0], result, metric)}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";

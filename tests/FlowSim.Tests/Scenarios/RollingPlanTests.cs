@@ -26,6 +26,7 @@ public sealed class RollingPlanTests
         BriefOrder order = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
         RollingTimes times = NodeByNode.TimesOf(order)!;
         RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(order, times, "flowsim")).Load())[0].Spec;
+        Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.Some.Contains("verifiers do not share it"));
         foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, order, "as-planned").Spec])
         {
             AssertIsPlan(times.Plan, spec);

@@ -24,13 +24,22 @@ internal static class BugText
         return string.Join(", or ", bySet.Distinct(StringComparer.Ordinal));
     }
 
+    /// <summary>The nodes that can get an image with the bug. A rolling upgrade reaches only its own roles.</summary>
+    private static NodeSpec[] Reached(StudyVariant variant, StudyBug bug)
+    {
+        WrittenStudy study = variant.Study;
+        bool reachesAll = bug.IsInBoth || study.Joiners is not null
+            || study.Strategies.Any(one => one != StrategySetup.Rolling);
+        return [.. variant.World.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
+    }
+
     /// <summary>The bugs' conditions and whether verifiers share them, to follow "of chunks".</summary>
     public static string Conditions(params StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);
         string heights = Alternatives.Of(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
         string images = Alternatives.Of(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
-        string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(one.World.Nodes))
+        string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(Reached(one, bug)))
             .Distinct(StringComparer.Ordinal)];
         return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
             + (bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "")
