@@ -243,7 +243,7 @@ internal sealed class ArmText(ScenarioResult result)
         var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
             $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
         var decision when IsCensored(decision) =>
-            "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt.",
+            "More seeds cannot decide this. Remove the cause of the halts, or rank by them with 'decides: [halted]'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
             + "whatever the seed.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),

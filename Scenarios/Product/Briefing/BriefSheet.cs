@@ -152,6 +152,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
             + $"{order.TransactionRate} transactions per second. A block has one chunk per collection, and one more. "
             + "With half as many chunks, soak twice as long.";
+        yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
 
     public static string AssumedLoading(BriefOrder order) => order.LoadState is { } time

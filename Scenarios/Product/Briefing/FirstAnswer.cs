@@ -30,8 +30,8 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
             : "Yes, as planned."
         : planned.Halted > 0 ? "Possibly, and without recovering."
         : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
-        : Outages == n ? "Yes, temporarily."
-        : Outages > 0 ? "Possibly, but only temporarily."
+        : Outages == n ? "It stalls, but resumes."
+        : Outages > 0 ? "It may stall, but resumes."
         : $"No, {Condition}.";
 
     private string Paused() => pauses.Length == 0 || isStop ? ""

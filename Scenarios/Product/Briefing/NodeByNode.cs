@@ -37,8 +37,8 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
             return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
                 + $"{RollingText.Script} prints MATCH on it.";
         return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
-            + $"{RollingText.Exact(rolling.Soak)} (the soak). The next follows only if its own result then matches "
-            + "the seal.";
+            + $"{RollingText.Exact(rolling.Soak)} (the soak). The next node follows only if every node's own result "
+            + "then matches the seal.";
     }
 
     public override IReadOnlyList<Duty> Duties(BriefOrder order)

@@ -46,8 +46,8 @@ internal static class RollingText
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
         string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
             + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
-            + "them. A rarer bug, or one that needs a longer uptime, can reach a second node, and then halt the "
-            + "network or be sealed.";
+            + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
+            + "bug can halt the network, or get an incorrect result sealed.";
         string missed = times.Wanted is { } wanted && wanted != times.Plan
             ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(order.BugShare!.Value)} of "
                 + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
@@ -146,21 +146,25 @@ internal static class RollingText
     {
         (var target, string soak) = (plan.Inventory.To, Exact(rolling.Soak));
         yield return ("Before the first turn", "Turn automatic upgrades off, and make sure that a crash or reboot does "
-            + $"not start {target} before a node's turn. Run the comparison on every execution node: all must match.");
-        yield return ("Restart", $"Start {target} with --admin-addr localhost:9002 (in Docker, 0.0.0.0:9002 and -p "
-            + $"127.0.0.1:9002:9002). Report when the node has caught up. {CaughtUp}");
+            + $"not start {target} before a node's turn. Every execution node needs --admin-addr localhost:9002 (in "
+            + "Docker, 0.0.0.0:9002 and -p 127.0.0.1:9002:9002). Add it at the backup, one node at a time. Then run "
+            + "the comparison on every execution node: all must match.");
+        string spare = plan.Inventory.Of(Role.Execution).Count(node => node.Weight > 0) > 2
+            ? "Begin only if two other execution nodes have caught up and match the seal. " : "";
+        yield return ("Restart", $"{spare}Start {target}, and report when the node has caught up. {CaughtUp}");
         yield return ("Soak", $"Let it run until its time to compare, and for at least {soak} after it has caught up. "
             + "If a turn ends late, all later times move by as much.");
-        yield return (Compare, $"At the end of each turn, run this on every execution node that has {target}, and "
+        yield return (Compare, "At the end of each turn, run this on every execution node, whatever its version, and "
             + "report the answer. It compares the node's own result with the latest seal. A diverged node can follow "
             + $"new blocks and log no error. {Answers}");
         yield return ByHandStep;
         yield return ("Who stops the rollout", $"The coordinator ({order.Contact ?? BriefSheet.Blank}) calls the next "
-            + "turn only after a MATCH from every upgraded execution node. The coordinator stops all roles if one "
+            + "turn only after a MATCH from every execution node. The coordinator stops all roles if one "
             + "differs, if an upgraded node has exited or stays offline, or if over 100 finalized blocks are unsealed. "
             + "Without the coordinator's word, nobody restarts a node.");
-        yield return ("If a node differs or exits", $"Call at once. Roll it back, and re-execute with {plan.Previous} "
-            + "(see 'To repair in turn'). Reinstalling alone repairs no diverged node.");
+        yield return ("If an upgraded node differs or exits", "Call at once. Roll it back, and re-execute with "
+            + $"{plan.Previous} (see 'To repair in turn'). Reinstalling alone repairs no diverged node.");
+        yield return ("If another node differs", $"Call, and roll back none: {target}'s results may have been sealed.");
     }
 
     private static IEnumerable<(string, string)> DowngradeSteps(FleetSchedule plan)

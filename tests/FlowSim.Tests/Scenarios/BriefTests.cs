@@ -184,8 +184,9 @@ public sealed class BriefTests
     /// and −2 if seals did not.</summary>
     [TestCase("0 0", false, "No, if all goes as planned. Finalization never stalled in 2 runs; rare halts may have "
         + "been missed.")]
-    [TestCase("184 184", false, "Yes, temporarily. Finalization stalls for 3 min 10 s (median), then resumes.")]
-    [TestCase("0 184", false, "Possibly, but only temporarily. In 1 of 2 runs finalization stalled for up to 3 min "
+    [TestCase("184 184", false, "It stalls, but resumes. Finalization stalls for 3 min 10 s (median), "
+        + "then resumes.")]
+    [TestCase("0 184", false, "It may stall, but resumes. In 1 of 2 runs finalization stalled for up to 3 min "
         + "10 s, then resumed.")]
     [TestCase("0 -1", false, "Possibly, and without recovering. In 1 of 2 runs finalization halted and had not resumed "
         + "by the end.")]
