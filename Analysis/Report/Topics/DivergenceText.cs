@@ -84,7 +84,7 @@ public static class DivergenceText
                 string start = Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
                     + Count(only.Runs, "run");
                 if (role.MedianTimeToDetection is not { Bound: Bound.None } time)
-                    return $"{start}; the nodes' own checks mostly missed it.";
+                    return $"{start}; nodes had mostly not detected it when the run ended.";
                 string after = Invariant($"{time.Value:0} {(result.Compression is null ? "s" : "simulated seconds")}");
                 return Statement.Fitting($"{start}; {Detectors(cases)} detected it after {after} (median).",
                     $"{start}; the median time to detection is {after}.");

@@ -42,7 +42,7 @@ internal static class CompressionFormat
     private static readonly Field<SimDuration> RealDowntime = new("real-downtime", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(86_400)),
         "The real median of the operators' downtime, if that has been shortened and the swap delay has not. Stalls "
-            + "then get their real length. Default none.");
+            + "then get their real length.");
 
     public static readonly Field<TimeCompression> Key = new("compressed", Applies.Always,
         new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule, RealDowntime],
