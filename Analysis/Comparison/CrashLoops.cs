@@ -30,10 +30,9 @@ internal static class CrashLoops
     {
         if (run.Health is { Crashes: [_, ..] stored }) return stored;
         if (run[ChunkCrash.Kind.Name] is not > 1) return [];
-        return
-            from start in run.Starts
-            where start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification }
-            group start by start.Node into node
-            select new NodeCrashes(node.Key, CrashCause.Bug, node.Count());
+        return run.Starts.Where(start =>
+                start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification })
+            .GroupBy(start => start.Node, StringComparer.Ordinal)
+            .Select(node => new NodeCrashes(node.Key, CrashCause.Bug, node.Count()));
     }
 }

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
