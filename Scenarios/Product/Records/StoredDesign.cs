@@ -51,6 +51,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 ExceedsRule = exceeds,
             }
             : null,
+        Clocks = Compression?.Factor == scenario.Compression?.Factor ? scenario.Clocks : null,
         StudyAssumptions = Assumptions,
         Strata = Strata?.Read(scenario),
     };

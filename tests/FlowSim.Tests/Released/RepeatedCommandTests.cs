@@ -112,6 +112,9 @@ public sealed class RepeatedCommandTests(string commit)
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
                     "file", "program", "answer", "historyNotes")
                 .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
+                // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
+                .Where(change => name is not "studies/late/result.json"
+                    || !change.Contains(".claims: ", StringComparison.Ordinal))
                 // A correction: the limits of a nightly pool held for one look only.
                 .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",
                     RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
