@@ -85,7 +85,11 @@ public sealed class RepeatedCommandTests(string commit)
 
     [Test]
     public void Csv_cells_keep_their_positions_and_values() =>
-        AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled));
+        AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
+            // A correction: times during a stall were multiplied by the compression factor.
+            .Where(change => name is not "compressed/compressed/divergence-cases.csv"
+                || !Regex.IsMatch(change, @", (\w+-at|idle-\w+) \[s\]: '[\d.]+' instead of '[\d.]+'",
+                    RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1))));
 
     [Test]
     public void Runs_keep_their_names() => AssertUnchanged("runs.csv", name =>
