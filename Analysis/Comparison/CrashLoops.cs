@@ -22,6 +22,9 @@ internal static class CrashLoops
         return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(one => one.Count))
         {
             Nodes = [.. crashes.Select(one => one.Node).Distinct(StringComparer.Ordinal)],
+            // In fallback mode, the epoch that a new node joins never begins.
+            IsConsequence = run.Health?.Fallback is not null
+                && crashes.All(one => one.Cause is CrashCause.NotInSnapshot),
         };
     }
 

@@ -43,7 +43,8 @@ internal static class SymptomFindings
         {
             IsIn = run => causes.Contains(run.Key),
             CauseIn = hasCause ? run => causes[run.Key].First() : null,
-            IsConsequence = symptom.IsConsequence && symptom.Each.All(one => Harm.Halt.IsIn(one.Run)),
+            IsConsequence = symptom.IsConsequence
+                && (symptom.Kind is SymptomKind.CrashLoop || symptom.Each.All(one => Harm.Halt.IsIn(one.Run))),
         };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";

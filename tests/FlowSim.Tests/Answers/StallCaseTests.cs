@@ -62,6 +62,13 @@ public sealed class StallCaseTests
             Measurement older = run with { Health = run.Health! with { Crashes = [] } };
             Assert.That(Symptoms.Of(run).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Assert.That(Symptoms.Of(older).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Measurement inFallback = run with { Health = run.Health! with { Fallback = 60 } };
+            Measurement joining = run with
+            {
+                Health = inFallback.Health with { Crashes = [new("access-002", CrashCause.NotInSnapshot, 2)] },
+            };
+            Assert.That((CrashLoops.SymptomOf(inFallback)!.IsConsequence, CrashLoops.SymptomOf(joining)!.IsConsequence),
+                Is.EqualTo((false, true)));
         }
     }
 
