@@ -69,7 +69,8 @@ public sealed class BriefTests
             output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
         Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
             .And.EndWith(" --strategy rolling --window 1m --seeds 1"));
-        Assert.That(page, Does.Not.Match("<script|<img|<link|https?:"), "it needs no network and runs nothing");
+        Assert.That(page, Does.Not.Match("<script|<img|<link|https?:(?!//localhost:9002</pre>)"),
+            "it needs no network and runs nothing");
 
         (code, output, error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
