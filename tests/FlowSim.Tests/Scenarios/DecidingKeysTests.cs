@@ -23,7 +23,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
         "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
         "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
-        "scenarios[]/sets[]/description",
+        "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
