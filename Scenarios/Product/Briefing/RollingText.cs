@@ -106,7 +106,8 @@ internal static class RollingText
         (string, string) compare = (Compare, "Run this on every execution node, whatever its version, and report the "
             + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
             + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
-            + $"working node at a time. {Answers}");
+            + "working node at a time. If the tool prints 'no mismatch found', even as 'fatal', restart the node with "
+            + $"--admin-addr, and let it catch up before you stop another. {Answers}");
         (string, string)[] remedies = isSpork
             ? [("If a node differs", "Extract the root state only from a node that matches the last seal.")]
             :
@@ -149,7 +150,7 @@ internal static class RollingText
             + $"not start {target} before a node's turn. Every execution node needs --admin-addr localhost:9002 (in "
             + "Docker, 0.0.0.0:9002 and -p 127.0.0.1:9002:9002). Add it at the backup, one node at a time. Then run "
             + "the comparison on every execution node: all must match.");
-        string spare = plan.Inventory.Of(Role.Execution).Count(node => node.Weight > 0) > 2
+        string spare = HasSpare(plan.Inventory)
             ? "Begin only if two other execution nodes have caught up and match the seal. " : "";
         yield return ("Restart", $"{spare}Start {target}, and report when the node has caught up. {CaughtUp}");
         yield return ("Soak", $"Let it run until its time to compare, and for at least {soak} after it has caught up. "
@@ -162,9 +163,11 @@ internal static class RollingText
             + "turn only after a MATCH from every execution node. The coordinator stops all roles if one "
             + "differs, if an upgraded node has exited or stays offline, or if over 100 finalized blocks are unsealed. "
             + "Without the coordinator's word, nobody restarts a node.");
-        yield return ("If an upgraded node differs or exits", "Call at once. Roll it back, and re-execute with "
-            + $"{plan.Previous} (see 'To repair in turn'). Reinstalling alone repairs no diverged node.");
-        yield return ("If another node differs", $"Call, and roll back none: {target}'s results may have been sealed.");
+        yield return ("If an upgraded node differs or exits", "Call at once. On the coordinator's word, roll it back, "
+            + $"and re-execute with {plan.Previous} (see 'To repair in turn'). Reinstalling alone repairs no diverged "
+            + "node.");
+        yield return ($"If a node that never ran {target} differs", "Call, and roll back no node until the coordinator "
+            + $"names the version: {target}'s results may have been sealed.");
     }
 
     private static IEnumerable<(string, string)> DowngradeSteps(FleetSchedule plan)
@@ -174,7 +177,12 @@ internal static class RollingText
         yield return ("Compare again", "Do so once the node has caught up, as it may have diverged while it waited. "
             + "If it differs or exits, roll it back. If it then differs again, pause the downgrade and call: results "
             + $"of {plan.Abandoned} may have been sealed.");
+        if (!HasSpare(plan.Inventory)) yield break;
         yield return ("Keep sealing live", "Begin a turn only if two other nodes run and match the seal. If a node is "
             + "being rolled back, that can mean waiting for it.");
     }
+
+    /// <summary>Whether sealing can do without one execution node.</summary>
+    private static bool HasSpare(Inventory inventory) =>
+        inventory.Of(Role.Execution).Count(node => node.Weight > 0) > 2;
 }
