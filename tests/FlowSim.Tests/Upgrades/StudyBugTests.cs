@@ -223,7 +223,8 @@ public sealed class StudyBugTests
         using StringWriter answer = new();
         new AnswerWriter(answer, null).Write(result, ResultText.Of(result));
 
-        Assert.That(answer.ToString(), Does.Contain("is zero by construction, assuming no bug").And.Contain("; no bug"));
+        Assert.That(answer.ToString(),
+            Does.Contain("is zero by construction, assuming no bug").And.Contain("; no bug"));
         Assert.That(DivergenceTable.Of(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
         Assert.That(new DivergenceOverview(result).Chart.Title, Does.EndWith("†: by construction, assuming no bug"));
     }
