@@ -3,26 +3,10 @@ using static FlowSim.Tests.Released.StoredStudyTests;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>What 0.6.0 stored opens whole, and its scenario files keep their run IDs.</summary>
+/// <summary>What 0.6.0 stored opens whole.</summary>
 public sealed class FilesOf060Tests
 {
     private const string Build060 = "a29d74";
-
-    [Test, Long]
-    public void Its_templates_and_studies_keep_their_run_ids()
-    {
-        using Release then = new("0ba6110b-studies");
-        string[] files = Directory.GetFiles(then.PathOf("plans"), "*.yaml", SearchOption.AllDirectories);
-        Assert.That(files, Has.Length.EqualTo(69));
-        using (Assert.EnterMultipleScope())
-        {
-            foreach (string file in files)
-            {
-                Assert.That(PlannedIds.Lines(file), Is.EqualTo(File.ReadAllLines(PlannedIds.PathOf(file))),
-                    $"{Path.GetFileName(file)} has no new key, so the planner must give it the same runs");
-            }
-        }
-    }
 
     [Long]
     [TestCase("nightly", "rates", "healthy")]

@@ -67,7 +67,8 @@ internal static class Kept
     /// </summary>
     private static JsonNode?[] WithoutNewFindings(JsonArray released, JsonArray today)
     {
-        return [.. today.Where(one => !IsOf070(one) && (!IsOf060(one) || released.Any(IsOf060)))];
+        (bool has060, bool has070) = (released.Any(IsOf060), released.Any(IsOf070));
+        return [.. today.Where(one => (has060 || !IsOf060(one)) && (has070 || !IsOf070(one)))];
 
         static bool IsOf060(JsonNode? one) => CodeOf(one) is "unsealed-transactions" or "nodes-behind";
 

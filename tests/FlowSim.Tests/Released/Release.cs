@@ -26,6 +26,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.6.0.</summary>
     public static readonly string Eighth = "0ba6110b";
 
+    /// <summary>Version 0.7.0.</summary>
+    public static readonly string Ninth = "9239569f";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);
@@ -110,6 +113,6 @@ public sealed class Release : IDisposable
 
     public void Dispose() => folder.Dispose();
 
-    private static string ArchiveOf(string commit) =>
+    internal static string ArchiveOf(string commit) =>
         Path.Combine(TestContext.CurrentContext.TestDirectory, "released", $"{commit}.zip");
 }

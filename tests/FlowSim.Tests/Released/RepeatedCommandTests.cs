@@ -11,6 +11,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("d061462e")]
 [TestFixture("16ade3ae")]
 [TestFixture("0ba6110b")]
+[TestFixture("9239569f")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of
@@ -141,8 +142,8 @@ public sealed class RepeatedCommandTests(string commit)
     private bool IsCorrected(string name) => corrected.Contains(name, StringComparer.Ordinal);
 
     /// <summary>A correction: in these scenarios, a diverged node keeps exiting, which is a symptom.</summary>
-    private static bool CountsCrashLoops(string name) =>
-        name is "nightly/rates/all-runs.csv" or "nightly/rates/runs.csv" or "studies/bugs/all-runs.csv";
+    private bool CountsCrashLoops(string name) => commit is "0ba6110b"
+        && name is "nightly/rates/all-runs.csv" or "nightly/rates/runs.csv" or "studies/bugs/all-runs.csv";
 
     /// <summary>Removes the array elements of metrics that were added since.</summary>
     private static JsonNode? WithOnly(HashSet<string> metrics, JsonNode? node)
@@ -163,7 +164,8 @@ public sealed class RepeatedCommandTests(string commit)
 
     /// <summary>A CSV file without its corrected rows.</summary>
     private string Exact(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
-        .Where(row => name is not "nightly.csv" || !row.StartsWith("rates,", StringComparison.Ordinal)
+        .Where(row => commit is not "0ba6110b" || name is not "nightly.csv"
+            || !row.StartsWith("rates,", StringComparison.Ordinal)
             || !row.Contains(",symptoms,", StringComparison.Ordinal))
         .Where((row, line) => line == 0 || !(IsCorrected(name) || IsCorrected(row.Split(',', '@')[0]))));
 

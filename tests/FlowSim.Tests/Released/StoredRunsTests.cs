@@ -29,7 +29,7 @@ public sealed class StoredRunsTests
     }
 
     [Test]
-    public void Records_open_whole([Values("59b6fc07", "0ba6110b")] string commit)
+    public void Records_open_whole([Values("59b6fc07", "0ba6110b", "9239569f")] string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
@@ -67,6 +67,7 @@ public sealed class StoredRunsTests
     [TestCase("d061462e", "nightly")]
     [TestCase("16ade3ae", "nightly")]
     [TestCase("0ba6110b", "nightly")]
+    [TestCase("9239569f", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -78,6 +79,7 @@ public sealed class StoredRunsTests
 
     [TestCase("a25a2a3a", 2, 8)]
     [TestCase("0ba6110b", 1, 3)]
+    [TestCase("9239569f", 1, 3)]
     public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
         using Release then = new(commit);

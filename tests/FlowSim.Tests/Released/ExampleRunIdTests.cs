@@ -1,0 +1,52 @@
+using System.IO.Compression;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>The templates and studies of the releases since 0.6.0 keep their run IDs.</summary>
+[Long]
+public sealed class ExampleRunIdTests
+{
+    private static readonly string[] Archives = ["0ba6110b-studies", "9239569f-studies"];
+
+    private Release[] releases = [];
+
+    [OneTimeSetUp]
+    public void Extract() => releases = [.. Archives.Select(archive => new Release(archive))];
+
+    [OneTimeTearDown]
+    public void Delete()
+    {
+        foreach (Release release in releases) release.Dispose();
+    }
+
+    [Test]
+    public void Every_example_is_found() =>
+        Assert.That(Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81]));
+
+    /// <remarks>Planning can be slow, so releases that have the same text share one plan.</remarks>
+    [TestCaseSource(nameof(Examples))]
+    public void An_example_keeps_its_run_ids(string name)
+    {
+        Dictionary<string, string[]> plans = new(StringComparer.Ordinal);
+        foreach ((string archive, Release release) in Archives.Zip(releases))
+        {
+            string file = release.PathOf(name);
+            if (!File.Exists(file)) continue;
+            string text = string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith('#')));
+            if (!plans.TryGetValue(text, out string[]? planned)) plans[text] = planned = PlannedIds.Lines(file);
+            Assert.That(planned, Is.EqualTo(File.ReadAllLines(PlannedIds.PathOf(file))),
+                $"the file in {archive} has no new key, so the planner must give it the same runs");
+        }
+
+        Assert.That(plans, Is.Not.Empty);
+    }
+
+    private static string[] Examples() => [.. Archives.SelectMany(ExamplesIn).Distinct(StringComparer.Ordinal)];
+
+    private static string[] ExamplesIn(string archive)
+    {
+        using ZipArchive zip = ZipFile.OpenRead(Release.ArchiveOf(archive));
+        return [.. zip.Entries.Select(entry => entry.FullName)
+            .Where(name => name.EndsWith(".yaml", StringComparison.Ordinal))];
+    }
+}
