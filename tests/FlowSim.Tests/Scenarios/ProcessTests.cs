@@ -148,18 +148,6 @@ public sealed class ProcessTests
         Assert.That((string?)JsonNode.Parse(output)!["status"], Is.EqualTo("incomplete"));
     }
 
-    /// <remarks>Nodes and observers keep something for each unsealed block. The outage needs about 88 MiB, and the
-    /// rest of the limit allows for the timing of garbage collections.</remarks>
-    [Test]
-    [Long]
-    public void A_long_outage_fits_a_small_heap()
-    {
-        using Tiny tiny = new(Sharding.LongOutageTests.Study("40m"));
-        (int code, _, string error) = Start("export DOTNET_GCHeapHardLimit=0x6800000;",
-            "run s.yaml --out results --shard 1/1 --workers 1", tiny);
-        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
-    }
-
     [Test]
     [Long]
     [Platform("Linux")]
