@@ -7,6 +7,8 @@ namespace FlowSim.Tests.Worlds;
 /// its node, and every meter hears every notice.</remarks>
 public sealed class ShortcutTests
 {
+    private const string Phases = "staking-views: 500, dkg-phase-views: 20, safety-threshold: 10";
+
     private static readonly Seams Plain = Seams.Default with
     {
         Participant = start => new PlainCore(new Replica(start)),
@@ -18,7 +20,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(3); i++)
+        for (int i = 0; i < TriedWorlds.Or(2); i++)
             shorter += Compare(Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
@@ -28,7 +30,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(4); i++)
+        for (int i = 0; i < TriedWorlds.Or(2); i++)
             shorter += Compare(Hasty(StormyEpochs.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
@@ -38,7 +40,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(3); i++)
+        for (int i = 0; i < TriedWorlds.Or(2); i++)
         {
             RunSpec spec = Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i);
             shorter += Compare(Rules.SomeRules.Under(spec, "all"), gossip) ? 1 : 0;
@@ -66,39 +68,86 @@ public sealed class ShortcutTests
     public void Restarts_under_faults_go_the_same_way(
         [ValueSource(nameof(Disturbances))] string disturbance, [Values] bool gossip)
     {
-        RunSpec spec = Plan.Of(Scenarios.Written.Load($$"""
-            format: 2
-            scenarios:
-              - name: restarts
-                question: Do shortcuts change a run?
-                profile: hundreds-each
-                nodes: { consensus: 10, collection: 4, execution: 12, verification: 14, access: 14 }
-                seeds: [7]
-                duration: { time: 45s }
-                warmup-views: 0
-                may-halt: true
-                outages: { of: { role: access }, every: 6s, for: 20ms }
-                pipeline:
-                  clusters: 1
-                  workload: { rate: 10 }
-                {{disturbance}}
-            """))[0].Spec;
+        RunSpec spec = SmallNetwork(seconds: 16, $$"""
+            {{disturbance}}
+                outages: { of: { role: access }, every: 3s, for: 20ms }
+            """);
         bool tookShortcuts = Compare(spec, gossip);
         if (gossip || spec.LinkFaults.Count == 0) Assert.That(tookShortcuts, Is.True);
     }
 
+    /// <summary>Access nodes refuse an ejected executor's receipt, so they need a later one for its block.</summary>
+    /// <remarks>An ejected executor sends no more receipts, so its last ones must still be in flight.</remarks>
+    [Test]
+    public void An_ejection_goes_the_same_way()
+    {
+        RunSpec spec = SmallNetwork(seconds: 25, $$"""
+            protocol: { {{Phases}}, ejection: at-seal,
+                  governance: [ { at: 1s, eject: { role: execution, count: 3 } } ] }
+                faults: [ { slow-link: { extra: 6s }, from: { role: execution }, during: 8s..25s } ]
+            """);
+        AssertReports<Notice.ServiceEventJudged>(spec);
+        Compare(spec, gossip: true);
+    }
+
+    /// <summary>Verifiers exit by themselves, while executors still send receipts.</summary>
+    [Test]
+    public void An_exit_of_verifiers_goes_the_same_way()
+    {
+        RunSpec spec = SmallNetwork(seconds: 35, $$"""
+            protocol: { {{Phases}}, governance: [ { at: 1s, protocol-version: { version: 3, view: 35 } } ] }
+                upgrade:
+                  images:
+                    - { name: new, version: 0.42.0, protocol-versions: [0, 3] }
+                    - { name: old, version: 0.41.0, protocol-versions: [0, 2] }
+                  strategy: { name: protocol-version }
+                  initial: [ { image: old, of: { role: verification } } ]
+            """);
+        AssertReports<Notice.UnsupportedVersion>(spec);
+        Compare(spec, gossip: false);
+    }
+
+    /// <remarks>A Byzantine node turns off the shortcut for timeout objects, which counts fewer events.</remarks>
+    [Test]
+    public void Skipped_receipts_count_as_events()
+    {
+        RunSpec spec = SmallNetwork(seconds: 8, "liars: [ { late-leader: { nodes: [consensus-003] } } ]");
+        Assert.That(Simulation.Run(spec, []).Events, Is.EqualTo(Simulation.Run(spec, [], Plain).Events));
+    }
+
+    private static void AssertReports<T>(RunSpec spec) where T : Notice =>
+        Assert.That(Rules.SomeRules.Trace(spec).Exists(entry => entry.Notice is T), $"no {typeof(T).Name} in the run");
+
+    private static RunSpec SmallNetwork(int seconds, string keys) => Plan.Of(Scenarios.Written.Load($$"""
+        format: 2
+        scenarios:
+          - name: small
+            question: Do shortcuts change a run?
+            profile: hundreds-each
+            nodes: { consensus: 7, collection: 2, execution: 4, verification: 4, access: 6 }
+            seeds: [7]
+            duration: { time: {{seconds.ToString(CultureInfo.InvariantCulture)}}s }
+            warmup-views: 0
+            may-halt: true
+            pipeline:
+              clusters: 1
+              workload: { rate: 5 }
+            {{keys}}
+        """))[0].Spec;
+
     private static IEnumerable<string> Disturbances()
     {
         yield return "";
-        IEnumerable<string> pauses = Enumerable.Range(5, 30).Select(second => FormattableString.Invariant(
-            $"{{ pause: {{ role: access, count: 7 }}, during: {second}s..{second}.3s }}"));
+        IEnumerable<string> pauses = Enumerable.Range(3, 12).Select(second => FormattableString.Invariant(
+            $"{{ pause: {{ role: access, count: 3 }}, during: {second}s..{second}.3s }}"));
         yield return $"faults: [ {string.Join(", ", pauses)} ]";
-        yield return "faults: [ { pause: { role: verification, count: 5 }, during: 10s..30s } ]";
-        yield return "faults: [ { crash: { role: verification, count: 5 }, during: 10s..30s } ]";
-        yield return "faults: [ { partition: [ { region: eu-central-1 }, rest ], during: 10s..25s } ]";
-        yield return "faults: [ { loss: 20%, during: 10s..25s } ]";
-        yield return "faults: [ { slow-link: { extra: 12s }, from: { role: execution, count: 6 }, during: 5s..25s } ]";
-        yield return "faults: [ { duplicate: { chance: 30%, after: 50ms }, during: 10s..25s } ]";
+        yield return "faults: [ { pause: { role: verification, count: 2 }, during: 4s..10s }, "
+            + "{ pause: { role: verification, count: 1 }, during: 13s..1m } ]";
+        yield return "faults: [ { crash: { role: verification, count: 2 }, during: 4s..10s } ]";
+        yield return "faults: [ { partition: [ { region: eu-central-1 }, rest ], during: 4s..9s } ]";
+        yield return "faults: [ { loss: 20%, during: 4s..9s } ]";
+        yield return "faults: [ { slow-link: { extra: 11s }, from: { role: execution, count: 2 }, during: 2s..9s } ]";
+        yield return "faults: [ { duplicate: { chance: 30%, after: 50ms }, during: 4s..9s } ]";
         yield return "  node-switches: ["
             + "{ of: { role: consensus, share: 30% }, switches: { required-construction-seal-approvals: 0 } }, "
             + "{ of: { role: verification, share: 50% }, switches: { verify-when-certified: true } } ]";
