@@ -273,8 +273,7 @@ public sealed class ExposureTests
             || file.StartsWith("Scenarios/Templates", StringComparison.Ordinal)
             || file.StartsWith("Scenarios/Library", StringComparison.Ordinal))];
         int compared = 0;
-        foreach (Scenario study in files.Select(file => Path.Combine(Repository.Root, file))
-            .SelectMany(path => ScenarioFile.Unscreened(new Closure(path), []).Scenarios))
+        foreach (Scenario study in files.SelectMany(file => ShippedFile.Load(file).Scenarios))
         {
             foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)),
                 StringComparer.Ordinal).Where(level => level.Select(arm => arm.Strategy)

@@ -130,7 +130,7 @@ public sealed class ExampleTests
     {
         string[] files = Repository.Files(".yaml");
         foreach (string file in files.Where(path => path.StartsWith("docs/examples/", StringComparison.Ordinal)))
-            Assert.That(Plan.Of(ScenarioFile.Load(Path.Combine(Repository.Root, file))), Is.Not.Empty, file);
+            Assert.That(Plan.Of(ShippedFile.Load(Path.Combine(Repository.Root, file))), Is.Not.Empty, file);
     }
 
     /// <summary>Transcripts are run by this fixture; the other commands are too slow for it.</summary>

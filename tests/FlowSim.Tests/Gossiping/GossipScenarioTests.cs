@@ -48,10 +48,7 @@ public sealed class GossipScenarioTests
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
     public void Templates_use_gossip_and_can_vary_the_delivery_mode_and_the_cost_per_hop(string kind)
     {
-        using Written files = new();
-        string path = files.PathOf("mine.yaml");
-        CommandLine.Run(["new", kind, path], TextWriter.Null, TextWriter.Null);
-        var file = ScenarioFile.Load(path);
+        ScenarioFile file = ShippedFile.Load($"Scenarios/Templates/{kind}.yaml");
         Scenario[] scenarios = [.. Plan.Of(file).Select(run => run.Scenario).Distinct()];
         Assert.That(scenarios.Select(scenario => scenario.Network.Gossip), Has.All.EqualTo(GossipSpec.FlowGo));
         if (kind is not "compare") return;

@@ -29,9 +29,8 @@ public sealed class ReleasedTests
     [TestCaseSource(nameof(Commits))]
     public void Every_scenario_key_and_value_is_there(string commit)
     {
-        (HashSet<string> keys, HashSet<string> values) = Release.Allowed(JsonNode.Parse(JsonSchema.Text())!.AsObject());
-        Assert.That(Release.Offered(commit, "key").Except(keys), Is.Empty);
-        Assert.That(Release.Offered(commit, "value").Except(values), Is.Empty);
+        Assert.That(Release.Offered(commit, "key").Select(key => $"key {key}").Except(Surface.Lines()), Is.Empty);
+        Assert.That(Release.Offered(commit, "value").Select(one => $"value {one}").Except(Surface.Lines()), Is.Empty);
         Assert.That(Release.Offered(commit, "key"), Has.Count.GreaterThan(1_000));
     }
 

@@ -9,7 +9,11 @@ namespace FlowSim.Tests.Released;
 /// </summary>
 internal static class Surface
 {
-    public static IEnumerable<string> Lines()
+    private static readonly Lazy<string[]> All = new(() => [.. Collect()]);
+
+    public static IEnumerable<string> Lines() => All.Value;
+
+    private static IEnumerable<string> Collect()
     {
         (HashSet<string> keys, HashSet<string> values) = Release.Allowed(JsonNode.Parse(JsonSchema.Text())!.AsObject());
         return ((IEnumerable<string>)[

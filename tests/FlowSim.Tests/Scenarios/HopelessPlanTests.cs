@@ -223,7 +223,7 @@ public sealed class HopelessPlanTests
     private static string[] NotesOf(string text) => NotesOf(Written.Load(text));
 
     private static string[] NotesIn(params string[] path) =>
-        NotesOf(ScenarioFile.Load(Path.Combine([SchemaTests.Repository(), .. path])));
+        NotesOf(ShippedFile.Load(Path.Combine([SchemaTests.Repository(), .. path])));
 
     private static string[] NotesOf(ScenarioFile file)
     {

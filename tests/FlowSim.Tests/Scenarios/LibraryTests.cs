@@ -22,7 +22,7 @@ public sealed class LibraryTests
     private static IEnumerable<TestCaseData> All =>
         Directory.EnumerateFiles(Path.Combine(SchemaTests.Repository(), "Scenarios", "Library"), "*.yaml")
             .Order(StringComparer.Ordinal)
-            .SelectMany(path => ScenarioFile.Load(path).Scenarios
+            .SelectMany(path => ShippedFile.Load(path).Scenarios
                 .Select(scenario => new TestCaseData(path, scenario.Name).SetArgDisplayNames(scenario.Name)));
 
     [Test]
@@ -37,7 +37,7 @@ public sealed class LibraryTests
         {
             string path = Path.Combine(large, record.Split(' ')[0] + ".yaml");
             Assert.That(File.ReadAllText(path), Does.Contain(record.Split(' ')[1]), path);
-            Assert.That(Plan.Of(ScenarioFile.Load(path)), Has.Count.EqualTo(1), path);
+            Assert.That(Plan.Of(ShippedFile.Load(path)), Has.Count.EqualTo(1), path);
         }
     }
 
@@ -47,7 +47,7 @@ public sealed class LibraryTests
         string studies = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "Studies");
         string[] files = Directory.GetFiles(studies, "*.yaml");
         Assert.That(files, Is.Not.Empty);
-        foreach (string path in files) Assert.That(Plan.Of(ScenarioFile.Load(path)), Is.Not.Empty, path);
+        foreach (string path in files) Assert.That(Plan.Of(ShippedFile.Load(path)), Is.Not.Empty, path);
     }
 
     [Test]
@@ -84,7 +84,7 @@ public sealed class LibraryTests
                 "--out", results], output, error);
             Assert.That(code, Is.Zero, error.ToString() + output);
             if (Documented.GetValueOrDefault(scenario) is { } said) Assert.That(output.ToString(), Does.Match(said));
-            Scenario run = ScenarioFile.Load(path).Scenarios
+            Scenario run = ShippedFile.Load(path).Scenarios
                 .Single(s => string.Equals(s.Name, scenario, StringComparison.Ordinal));
             Assert.That(run.Expectations, Is.Not.Empty);
         }

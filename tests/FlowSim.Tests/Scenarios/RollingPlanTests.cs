@@ -16,7 +16,7 @@ public sealed class RollingPlanTests
 
     [TestCase("Scenarios/Templates/bugs.yaml"), TestCase("Scenarios/Library/Studies/rolling-plan.yaml"), Long]
     public void A_shipped_study_runs_the_plan(string file) => AssertIsPlan(RollingPlan.Tested,
-        Plan.Of(ScenarioFile.Load(Path.Combine(SchemaTests.Repository(), file)))
+        Plan.Of(ShippedFile.Load(Path.Combine(SchemaTests.Repository(), file)))
             .First(run => run.Set.Name.Contains("one-by-one", StringComparison.Ordinal)).Spec);
 
     [Test]

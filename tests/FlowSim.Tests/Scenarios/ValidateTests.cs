@@ -111,7 +111,7 @@ public sealed class ValidateTests
     [Test]
     public void The_pause_of_a_swap_at_once_is_a_restart_and_the_wait_for_finality()
     {
-        RunSpec spec = Plan.Of(ScenarioFile.Load(
+        RunSpec spec = Plan.Of(ShippedFile.Load(
                 Path.Combine(SchemaTests.Repository(), "Scenarios", "Evidence", "Validation", "hcu-pause.yaml")))
             .First(run => run.Scenario.Name is "service-at-once").Spec;
         var observer = new RunObserver(new RunKey("s", "a", 1), spec, 0);

@@ -13,7 +13,7 @@ public sealed class RejoinTests
     [TestCase(60, false)]
     [TestCase(3_600, true)]
     [TestCase(3_600, false)]
-    [TestCase(86_400, true)]
+    [TestCase(86_400, true, Category = "Long")]
     public void A_node_that_was_down_catches_up_as_fast_as_the_limits_allow(int seconds, bool isConsensus)
     {
         RunSpec spec = Small(seconds + seconds / 20 + 60);

@@ -15,16 +15,8 @@ public sealed class TodayTests
         .Where(path => Regex.IsMatch(Repository.Text(path), @"\bhcu\b|upgrade-study"));
 
     [TestCaseSource(nameof(Shipped))]
-    public void A_shipped_file_states_what_it_adds_to_flow_go(string path)
-    {
-        // Screening seeds for a rare cause takes seconds, and changes no strategy.
-        const string Screening = "      rare-cause: unsafe-orderings\n";
-        string text = Repository.Text(path);
-        ScenarioFile file = text.Contains(Screening, StringComparison.Ordinal)
-            ? ScenarioFile.Of(path, text.Replace(Screening, "", StringComparison.Ordinal))
-            : ScenarioFile.Load(Path.Combine(Repository.Root, path));
-        Assert.That(Offences(text, file), Is.Empty);
-    }
+    public void A_shipped_file_states_what_it_adds_to_flow_go(string path) =>
+        Assert.That(Offences(Repository.Text(path), ShippedFile.Load(path)), Is.Empty);
 
     [TestCase("", "base", "verifiers: by-operator", null)]
     [TestCase("", "base", "", "does not state 'like-execution'")]

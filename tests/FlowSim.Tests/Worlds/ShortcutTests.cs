@@ -20,7 +20,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(2); i++)
+        for (int i = 0; i < TriedWorlds.Or(2, full: 3); i++)
             shorter += Compare(Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
@@ -30,7 +30,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(2); i++)
+        for (int i = 0; i < TriedWorlds.Or(2, full: 4); i++)
             shorter += Compare(Hasty(StormyEpochs.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
@@ -40,7 +40,7 @@ public sealed class ShortcutTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int shorter = 0;
-        for (int i = 0; i < TriedWorlds.Or(2); i++)
+        for (int i = 0; i < TriedWorlds.Or(2, full: 3); i++)
         {
             RunSpec spec = Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i);
             shorter += Compare(Rules.SomeRules.Under(spec, "all"), gossip) ? 1 : 0;
@@ -57,7 +57,7 @@ public sealed class ShortcutTests
     public void Upgrades_go_the_same_way(string file, string scenario, bool gossip)
     {
         string path = Path.Combine(Scenarios.SchemaTests.Repository(), "Scenarios", "Library", file + ".yaml");
-        RunSpec spec = Plan.Of(ScenarioFile.Load(path))
+        RunSpec spec = Plan.Of(ShippedFile.Load(path))
             .First(run => string.Equals(run.Scenario.Name, scenario, StringComparison.Ordinal)).Spec;
         Assert.That(Compare(Hasty(spec, 0), gossip), Is.True, "timeouts must have been counted late");
     }

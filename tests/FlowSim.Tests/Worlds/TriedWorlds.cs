@@ -10,6 +10,9 @@ internal static class TriedWorlds
     public static int Or(int few) => int.TryParse(Environment.GetEnvironmentVariable("FLOWSIM_WORLDS"),
         NumberStyles.None, CultureInfo.InvariantCulture, out int asked) ? asked : few;
 
+    /// <summary>As many as were asked for, or else one of the two <see cref="Sizes"/>.</summary>
+    public static int Or(int usual, int full) => Or(Sizes.Of(usual, full));
+
     /// <summary>Requires that a law was put to the test often enough. Of a few worlds none may do so by chance, and a
     /// test must not fail by chance.</summary>
     /// <param name="cases">In how many worlds it was.</param>

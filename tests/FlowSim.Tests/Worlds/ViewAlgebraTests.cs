@@ -16,7 +16,7 @@ public sealed class ViewAlgebraTests
     [TestCase(31)]
     public void Lost_views_are_exactly_those_whose_leader_or_next_leader_is_off(int offline)
     {
-        var world = new OfflineWorld(offline, seed: 5, views: 600);
+        var world = new OfflineWorld(offline, seed: 5, views: Sizes.Of(200ul, full: 600ul));
         Assert.That(world.Lost, Is.EqualTo(world.Doomed));
         Assert.That(world.Lost.Any(), Is.EqualTo(offline > 0));
     }

@@ -21,8 +21,7 @@ public sealed class IdleKeyTests
 
     [TestCaseSource(nameof(Shipped))]
     public void Every_key_of_a_template_library_scenario_or_example_takes_effect(string path) => Assert.That(
-        ScenarioFile.Unscreened(new Closure(Path.Combine(Repository.Root, path)), [])
-            .Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
+        ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
 
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
     [TestCase($"{Load}; {Crash}; sets: [ {{ name: a }}, {{ name: b, {InProcess} }} ]", "")]

@@ -10,7 +10,7 @@ public sealed class PlanNoteTests
     public void A_spork_gives_everybody_its_image()
     {
         using StringWriter plan = new();
-        PlanText.Write(plan, Plan.Of(ScenarioFile.Load(Path.Combine(
+        PlanText.Write(plan, Plan.Of(ShippedFile.Load(Path.Combine(
             SchemaTests.Repository(), "Scenarios", "Library", "upgrades-spork.yaml"))));
         Assert.That(plan.ToString(), Does.Contain("strategy: spork").And.Not.Contain("no node gets image"));
     }

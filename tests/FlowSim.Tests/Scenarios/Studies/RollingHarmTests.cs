@@ -54,7 +54,7 @@ public sealed class RollingHarmTests
     [TestCase("Templates/bugs.yaml", 5), Long]
     public void The_published_plan_gives_each_execution_node_its_own_wave_and_wait(string file, int nodes)
     {
-        RunSpec spec = Plan.Of(ScenarioFile.Load(Path.Combine(Repository.Root, "Scenarios", file)))
+        RunSpec spec = Plan.Of(ShippedFile.Load(Path.Combine(Repository.Root, "Scenarios", file)))
             .First(run => run.Set.Name is "one-by-one").Spec;
         var steps = Steps(spec).ToArray();
 

@@ -76,7 +76,7 @@ public sealed class StudyConditionTests
     [Long]
     public void Every_shipped_study_expands_to_the_same_runs(string path)
     {
-        ScenarioFile file = ScenarioFile.Unscreened(new Closure(Path.Combine(Repository.Root, path)), []);
+        ScenarioFile file = ShippedFile.Load(path);
         Scenario[] studies = [.. file.Scenarios.Where(one => LoneScenario.Of(file.Files.Root, one.NameInFile)
             .Find("upgrade-study") is YamlMapping study && study.Find("rare-cause") is null)];
         if (studies.Length > 0) AssertSameRuns(file with { Scenarios = studies });

@@ -160,7 +160,7 @@ public sealed class StudyProcedureTests
     [Test, Long]
     public void The_recorded_forks_halt_the_chain_and_recover([Values("june-2024", "february-2026")] string name)
     {
-        IEnumerable<PlannedRun> runs = Plan.Of(ScenarioFile.Load(
+        IEnumerable<PlannedRun> runs = Plan.Of(ShippedFile.Load(
                 Path.Combine(Repository.Root, "Scenarios", "Library", "Studies", "recorded-forks.yaml")))
             .Where(run => run.Scenario.Name.Equals(name, StringComparison.Ordinal));
         Upgrades.RunbookWorld world = runs.Select(run => new Upgrades.RunbookWorld(run))
