@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Threading.Tasks;
 using System.Xml.Linq;
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
 
@@ -51,7 +52,7 @@ public sealed class DescribedChartsTests
     [Test]
     public async Task No_chart_names_a_set_without_it([Values("sets", "map", "upgrade", "orderings")] string kind)
     {
-        using Tiny tiny = new(TextOf(kind));
+        using Tiny tiny = kind is "orderings" ? SmallStudies.WithRunsOf(kind, TextOf(kind)) : new(TextOf(kind));
         (int code, _, string error) = tiny.Run("--figures");
         Assert.That(code, Is.Zero, error);
         List<(string Where, string Text)> charts = [.. Directory.GetFiles(tiny.Derived, "*.svg")
@@ -72,7 +73,7 @@ public sealed class DescribedChartsTests
                      where Regex.IsMatch(chart.Text, $@"\b{set.Name}\b")
                      select (chart.Where, set.Name, IsShown: chart.Text.Contains(set.Text, StringComparison.Ordinal)))
             .ToArray();
-        Assert.That(named, Is.Not.Empty);
+        Assert.That(named.Select(one => one.Name), Does.Contain("ant").And.Contain("bee"));
         Assert.That(named.Where(one => !one.IsShown), Is.Empty);
 
         async Task Walk()
@@ -103,6 +104,7 @@ public sealed class DescribedChartsTests
                 nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
                 upgrade-study: { strategies: [hcu], rollout: { over: 1m }, halt-risk: by-critical-chunks }
             """,
-        _ => Upgraded + "    upgrade-study: { strategies: [hcu], orderings: all }",
+        _ => OrderingTests.Text(SmallStudies.Orderings,
+            $$"""sets: [ { name: ant, description: '{{Brief}}' }, { name: bee, description: {{Lengthy}} } ]"""),
     };
 }

@@ -51,15 +51,15 @@ public sealed class FileOverviewTests
     [Test]
     public async Task Cards_are_whole_and_mark_what_flow_go_lacks()
     {
-        using Tiny tiny = new("""
+        using Tiny tiny = SmallStudies.WithRunsOf("orderings", $$"""
             format: 2
             scenarios:
               - &table
                 name: table
                 question: Why?
-                profile: mainnet-2025
+                profile: mainnet-2026
                 seeds: [1]
-                upgrade-study: { strategies: [hcu], max-version: exact, orderings: all }
+                upgrade-study: { {{SmallStudies.Orderings}} }
               - <<: *table
                 name: story
                 nodes: &few { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }

@@ -10,7 +10,6 @@ namespace FlowSim.Tests.Browser;
 [Long]
 public sealed class FirstScreenTests
 {
-    private readonly SmallStudies studies = new();
     private IBrowser browser = null!;
 
     [OneTimeSetUp]
@@ -20,7 +19,6 @@ public sealed class FirstScreenTests
     public async Task Stop()
     {
         if (browser is not null) await browser.DisposeAsync();
-        studies.Dispose();
     }
 
     [TestCaseSource(typeof(SmallStudies), nameof(SmallStudies.Kinds))]
@@ -34,7 +32,7 @@ public sealed class FirstScreenTests
             [...document.querySelectorAll('#answer, .stat, svg.chart')].map(one => one.getBoundingClientRect().bottom)
             """), Is.All.InRange(1, 720));
         if (kind is not ("check" or "grid"))
-            Assert.That(studies.Of(kind).Result().Text("answer"), Does.EndWith(await report.Text("#answer")));
+            Assert.That(SmallStudies.Of(kind).Result().Text("answer"), Does.EndWith(await report.Text("#answer")));
         await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
         await report.Settle();
         foreach (string tab in await report.Pages())
@@ -73,7 +71,7 @@ public sealed class FirstScreenTests
         Assert.That(await report.Texts("svg.chart :is(text, title)"),
             Is.SupersetOf((string[])["switchover", "Rollout, wave 1", "setup"]));
         Assert.That(await report.Scrolling("html, .plot"), Is.Empty);
-        Assert.That(studies.Of("divergence").Call("replay", "--set", run[1].Value, "--seed", run[2].Value).Output,
+        Assert.That(SmallStudies.Of("divergence").Call("replay", "--set", run[1].Value, "--seed", run[2].Value).Output,
             Does.Contain($"DIVERGED {run[3].Value}: first incorrect result at height {height} "));
 
         async Task Activate(string selector)
@@ -87,7 +85,7 @@ public sealed class FirstScreenTests
     [Test]
     public async Task A_search_shows_the_recommended_values_beside_todays()
     {
-        JsonElement tune = studies.Of("tune").Result().GetProperty("tune");
+        JsonElement tune = SmallStudies.Of("tune").Result().GetProperty("tune");
         JsonElement change = tune.All("proposals").Single(one => string.Equals(one.Text("set"),
             tune.GetProperty("overall").Text("set"), StringComparison.Ordinal)).All("changes")[0];
         await using OpenReport report = await Open("tune");
@@ -99,7 +97,7 @@ public sealed class FirstScreenTests
     [Test]
     public void The_latency_curves_pass_through_the_reported_quantiles()
     {
-        Tiny tiny = studies.Of("single");
+        Tiny tiny = SmallStudies.Of("single");
         JsonElement chart = Charts(tiny)[1];
         double[] shares = [.. chart.All("shares").Select(share => share.GetDouble())];
         foreach ((string metric, double share) in
@@ -114,7 +112,7 @@ public sealed class FirstScreenTests
     [Test]
     public void The_chart_of_a_limit_has_the_values_that_the_limit_is_judged_by()
     {
-        Tiny tiny = studies.Of("sweep");
+        Tiny tiny = SmallStudies.Of("sweep");
         JsonElement[] limits = [.. tiny.Result().All("limits").Where(one => one.Part("estimate") is not null)];
         JsonElement[] rows = Charts(tiny)[1].All("facets")[0].All("rows");
         Assert.That(limits, Is.Not.Empty);
@@ -133,7 +131,7 @@ public sealed class FirstScreenTests
     [Test]
     public void A_rare_cause_shows_its_weighted_risk()
     {
-        Tiny tiny = studies.Of("rare");
+        Tiny tiny = SmallStudies.Of("rare");
         JsonElement risk = tiny.Result().GetProperty("rareCause").All("risks")
             .Single(one => Says(one, "stratum", "with-cause") && Says(one, "outcome", "divergence"));
         JsonElement facet = Charts(tiny)[0].All("facets")[0];
@@ -152,5 +150,5 @@ public sealed class FirstScreenTests
         string.Equals(json.Text(name), value, StringComparison.Ordinal);
 
     private Task<OpenReport> Open(string kind) =>
-        OpenReport.Open(browser, Path.Combine(studies.Of(kind).Results, "s.html"));
+        OpenReport.Open(browser, Path.Combine(SmallStudies.Of(kind).Results, "s.html"));
 }

@@ -60,7 +60,6 @@ public sealed class LayoutTests
         ["sweep"] = ["finality latency (s)", "timeout"],
     };
 
-    private readonly SmallStudies studies = new();
     private IBrowser browser = null!;
 
     private static string[] Kinds => [.. SmallStudies.Kinds, "cruise", "fork"];
@@ -72,7 +71,6 @@ public sealed class LayoutTests
     public async Task Stop()
     {
         if (browser is not null) await browser.DisposeAsync();
-        studies.Dispose();
     }
 
     [TestCaseSource(nameof(Kinds))]
@@ -139,7 +137,7 @@ public sealed class LayoutTests
     public async Task A_figure_has_full_axis_titles_and_no_overlapping_labels(
         [Values("halt", "comparison", "sweep", "map", "divergence", "cruise", "fork")] string kind)
     {
-        Tiny tiny = studies.Of(kind);
+        using Tiny tiny = SmallStudies.WithRunsOf(kind);
         tiny.Call(kind is "comparison" ? "compare" : "run", "--workers", "1", "--figures");
         string[] figures = Directory.GetFiles(tiny.Results, "*.svg", SearchOption.AllDirectories);
         Assert.That(figures, Is.Not.Empty);
@@ -182,5 +180,5 @@ public sealed class LayoutTests
     }
 
     private Task<OpenReport> Open(string kind) =>
-        OpenReport.Open(browser, Path.Combine(studies.Of(kind).Results, "s.html"));
+        OpenReport.Open(browser, Path.Combine(SmallStudies.Of(kind).Results, "s.html"));
 }

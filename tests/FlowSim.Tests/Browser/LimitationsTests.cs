@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Threading.Tasks;
-using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
 
@@ -10,21 +9,15 @@ namespace FlowSim.Tests.Browser;
 [Long]
 public sealed class LimitationsTests
 {
-    private readonly Tiny tiny =
-        new(OrderingTests.Text("strategies: [hcu], orderings: { verifiers: by-operator, knowledge: memory-only }"));
-
+    private Tiny tiny = null!;
     private JsonElement column;
 
     [OneTimeSetUp]
     public void Run()
     {
-        (int code, _, string error) = tiny.Run();
-        Assert.That(code, Is.Zero, error);
+        tiny = SmallStudies.Of("orderings");
         column = tiny.Result().GetProperty("limitations").All("mechanisms").Single();
     }
-
-    [OneTimeTearDown]
-    public void Stop() => tiny.Dispose();
 
     [Test]
     public void Every_unsafe_ordering_counts_against_a_limitation_that_the_mechanism_has()

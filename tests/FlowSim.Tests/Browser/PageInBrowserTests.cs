@@ -84,7 +84,8 @@ public sealed class PageInBrowserTests
         await report.Page.EmulateMediaFeaturesAsync(
             [new MediaFeatureValue { MediaFeature = MediaFeature.PrefersColorScheme, Value = scheme }]);
         Assert.That(await report.AxeViolations(), Is.Empty);
-        foreach (string name in scheme is "dark" ? ["costs"] : (string[])["many", "costs", "fleet", "map", "tables"])
+        string[] light = ["many", .. Sizes.Of<string[]>([], full: ["costs"]), "fleet", "map", "tables"];
+        foreach (string name in scheme is "dark" ? ["costs"] : light)
         {
             await report.ChooseScenario(name);
             foreach (string tab in await report.Pages())

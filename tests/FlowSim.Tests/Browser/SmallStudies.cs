@@ -1,12 +1,17 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>A small study of each kind, simulated once.</summary>
-internal sealed class SmallStudies : IDisposable
+/// <summary>A small study of each kind, simulated once for all fixtures of this namespace.</summary>
+[SetUpFixture, Parallelizable(ParallelScope.Self | ParallelScope.Fixtures)]
+public sealed class SmallStudies
 {
+    /// <summary>The <c>upgrade-study</c> of the kind <c>orderings</c>: an HCU that flow-go does not have.</summary>
+    public const string Orderings = "strategies: [hcu], orderings: { verifiers: by-operator, knowledge: memory-only }";
+
     private const string Head = """
         format: 2
         scenarios:
@@ -40,7 +45,7 @@ internal sealed class SmallStudies : IDisposable
 
         """;
 
-    private readonly Dictionary<string, Tiny> made = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Lazy<Tiny>> Made = new(StringComparer.Ordinal);
 
     public static IReadOnlyList<string> Kinds { get; } =
     [
@@ -48,11 +53,35 @@ internal sealed class SmallStudies : IDisposable
         "robustness", "check",
     ];
 
-    /// <summary>The study with its reports.</summary>
-    public Tiny Of(string kind)
+    /// <summary>The study with its reports, which no test may rewrite.</summary>
+    public static Tiny Of(string kind) => Made.GetOrAdd(kind, key => new(() => Make(key))).Value;
+
+    /// <summary>A folder for one test, in which the study's runs are cached.</summary>
+    /// <param name="text">Its scenario file; by default the study's.</param>
+    public static Tiny WithRunsOf(string kind, string? text = null)
     {
-        if (made.TryGetValue(kind, out Tiny? known)) return known;
-        Tiny tiny = made[kind] = new Tiny(TextOf(kind));
+        SortedDictionary<string, string> records = Of(kind).Records();
+        Tiny tiny = new(text ?? TextOf(kind));
+        foreach ((string name, string bytes) in records)
+        {
+            string path = Path.Combine(tiny.Results, "records", name);
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            File.WriteAllBytes(path, Convert.FromHexString(bytes));
+        }
+
+        return tiny;
+    }
+
+    [OneTimeTearDown]
+    public static void Delete()
+    {
+        foreach (Lazy<Tiny> study in Made.Values.Where(study => study.IsValueCreated)) study.Value.Dispose();
+        Made.Clear();
+    }
+
+    private static Tiny Make(string kind)
+    {
+        Tiny tiny = new(TextOf(kind));
         if (kind is "check")
         {
             tiny.Call("check", "--workers", "1", "--accept", "first");
@@ -61,13 +90,8 @@ internal sealed class SmallStudies : IDisposable
 
         (int code, _, string error) =
             tiny.Call(kind is "sensitivity" or "robustness" or "check" ? kind : "run", "--workers", "1");
-        Assert.That(code, Is.AnyOf(0, 1), error);
+        Assert.That(code, Is.InRange(0, kind is "orderings" ? 0 : 1), error);
         return tiny;
-    }
-
-    public void Dispose()
-    {
-        foreach (Tiny tiny in made.Values) tiny.Dispose();
     }
 
     private static string TextOf(string kind) => kind switch
@@ -90,6 +114,7 @@ internal sealed class SmallStudies : IDisposable
                   y: { name: timeout, sets: [base, slow] }
                   outcome: { metric: epoch-end-error, within: 1s }
             """,
+        "orderings" => OrderingTests.Text(Orderings),
         "grid" => UpgradeTexts.Staged.Replace("seeds: 1..3", "seeds: 1..1", StringComparison.Ordinal),
         "divergence" => Pipeline + """
                 upgrade-study:

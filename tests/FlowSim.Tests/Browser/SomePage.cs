@@ -8,7 +8,7 @@ internal static class SomePage
     /// <summary>Markup that must stay text.</summary>
     public const string Hostile = "</script><img src=x onerror=alert(1)>&lt;b>{{script}}";
 
-    private const int Views = 2_250;
+    private const int FewViews = 200;
 
     private static readonly PageCommand Repeat = new("some.yaml", "");
 
@@ -17,7 +17,7 @@ internal static class SomePage
         [WindowMetrics.Halted, .. Harm.All.SelectMany(harm => harm.Metrics)];
 
     /// <summary>Three sets under ten seeds: 202,500 values.</summary>
-    public static PageScenario Comparison => field ??= Compared(["base", "steady", "late"], []);
+    public static PageScenario Comparison => field ??= Compared(["base", "steady", "late"], [], views: 2_250);
 
     /// <summary>One scenario for each kind of picture.</summary>
     public static IReadOnlyList<PageScenario> All => field ??=
@@ -47,10 +47,10 @@ internal static class SomePage
         return page.ToArray();
     }
 
-    private static PageScenario Compared(string[] sets, IReadOnlyList<CostStudy> costs)
+    private static PageScenario Compared(string[] sets, IReadOnlyList<CostStudy> costs, int views = FewViews)
     {
         Measurement[] runs = [.. sets.SelectMany((set, k) =>
-            Enumerable.Range(1, 10).Select(seed => Run(set, (ulong)seed, 0.8 + 0.05 * k)))];
+            Enumerable.Range(1, 10).Select(seed => Run(set, (ulong)seed, 0.8 + 0.05 * k, views)))];
         var judged = JudgedStudy.Of(runs,
             new Criteria(["tx-seal-p50"], new Dictionary<string, Margin>(StringComparer.Ordinal)));
         return PageScenario.Of(Hostile, judged, runs, Costs.Of(costs, null),
@@ -65,9 +65,9 @@ internal static class SomePage
             MetricCatalogue.Named(metric));
     }
 
-    private static Measurement Run(string set, ulong seed, double length)
+    private static Measurement Run(string set, ulong seed, double length, int views = FewViews)
     {
-        ViewRow[] rows = [.. Enumerable.Range(0, Views).Select(i => Row(i, length, (i * 7 + (int)seed * 13) % 31))];
+        ViewRow[] rows = [.. Enumerable.Range(0, views).Select(i => Row(i, length, (i * 7 + (int)seed * 13) % 31))];
         MetricValue[] values =
         [
             .. MetricCatalogue.All.Select((metric, i) => new MetricValue(metric.Name,

@@ -6,6 +6,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>What a user gets of a staged upgrade under three strategies, in every format.</summary>
+[Long]
 public sealed class DivergenceOutputTests
 {
     private static readonly string[] Strategies = ["hcu", "protocol-version", "rolling"];
@@ -19,9 +20,10 @@ public sealed class DivergenceOutputTests
     public void Run()
     {
         // Both cases of the grid are the same runs.
-        tiny = new Tiny(UpgradeTexts.Staged.But(("seeds: 1..3", "seeds: [2, 3, 7]"), ("      strategies:\n",
+        tiny = new Tiny(UpgradeTexts.SmallStaged.But(("seeds: 1..3", "seeds: [2, 3, 4]"), ("      strategies:\n",
             "      cases: [ { name: all }, { name: restarted, class: restarted-unchanged } ]\n      strategies:\n")));
-        (code, output, _) = tiny.Run("--figures");
+        (code, output, string error) = tiny.Run("--figures");
+        Assert.That(tiny.Derived, Does.Exist, error);
         cases = Rows("divergence-cases.csv");
     }
 

@@ -156,8 +156,9 @@ public sealed class DivergenceRateTests
 
     private static DivergenceArm AssertCovers(double expected, int seconds, params (string, string)[] changes)
     {
+        string seeds = Sizes.Of("seeds: 1..40", full: "seeds: 1..120");
         DivergenceArm arm = Simulated(
-            Restored.But([("seeds: 1..2", "seeds: 1..120"), Lasting(220, seconds), .. changes])).Result.Arms[0];
+            Restored.But([("seeds: 1..2", seeds), Lasting(220, seconds), .. changes])).Result.Arms[0];
         Estimate share = arm.RunsWithDivergence.Rate!;
         TestContext.Out.WriteLine(FormattableString.Invariant($"{expected:F3} expected, {share}"));
         Assert.That(expected, Is.InRange(share.Low, share.High));

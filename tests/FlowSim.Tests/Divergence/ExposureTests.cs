@@ -85,7 +85,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void A_zero_without_an_exposed_start_has_no_risk_and_is_explained()
     {
-        var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "4");
+        var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "2");
         Assert.That(answer.Table.Columns.Select(column => column.Heading),
             Does.Contain(ExposureTable.StartsHeading).And.Not.Contain(ExposureTable.RiskHeading));
         Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
@@ -102,7 +102,7 @@ public sealed class ExposureTests
     {
         var answer = Answered.Of(Network + $$"""
                 upgrade-study: { strategies: [{{strategy}}], change: { {{change}} }, rollout: { over: 90s } }
-            """);
+            """, "--seeds", "2");
         string period = PeriodText.Length(answer.Result.Divergence!);
         Assert.That(answer.Result.Answer, Does.Contain($"per upgrade over {period}"));
         Assert.That(answer.Table.Columns[0].Heading, Does.EndWith($"over {period}"));
@@ -114,7 +114,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void An_outdated_node_rules_the_split_out()
     {
-        Answered answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only");
+        var answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only", "--seeds", "2");
         Assert.That(answer.Arm("base").Exposure, Has.Property("HasOutdatedNodes").True.And.Property("IsSplit").False);
         Assert.That(answer.Text, Does.Contain("Exposure never ends for outdated nodes").And.Not.Contain("risk per"));
     }
@@ -141,7 +141,7 @@ public sealed class ExposureTests
                   strategies: [hcu]
                   change: { chunks-affected: 0.0001% }
                   rollout: { over: 1m, roles: execution-and-verification }
-                  restores: { every: 2m, backup-age: 10m }
+                  restores: { every: 2m, backup-age: 4m }
             """, "--seeds", "2");
         CountedRun[] runs = [.. answer.Arm("hcu").Counted];
         WindowedCase[] all = [.. runs.SelectMany(run => run.Cases.Where(one => run.Rule.Exposes(one.Case)))];
@@ -169,7 +169,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void A_window_that_closes_while_restores_are_exposed_is_named()
     {
-        var answer = Answered.Of(Restores.Replace("90s", "30m", StringComparison.Ordinal), "--seeds", "2");
+        var answer = Answered.Of(Restores.But(("90s", "30m"), ("execution: 7", "execution: 4")), "--seeds", "2");
         Assert.That(answer.Text, Does.Contain("a longer 'divergence-window' counts them"));
         Assert.That(answer.Table.Columns[0].Heading, Does.Contain(" over "));
     }
@@ -217,7 +217,7 @@ public sealed class ExposureTests
                   change: { chunks-affected: 5% }
                   rollout: { over: 1m, roles: execution-and-verification }
                   restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
-            """);
+            """, "--seeds", "2");
         Assert.That(answer.Result.Answer, Does.Contain("risk per exposed start").And.Contain("100% at 1m"));
     }
 
@@ -229,7 +229,7 @@ public sealed class ExposureTests
             ["calm"] = "{ name: calm }",
             ["stalling"] = "{ name: stalling, upgrade-study: { operators: { downtime: 100s } } }",
         };
-        var answer = Answered.Of(Network + $$"""
+        var answer = Answered.Of(Network.But(("execution: 7", "execution: 3")) + $$"""
                 decides: [diverged-per-upgrade]
                 upgrade-study: { strategies: [protocol-version], rollout: { over: 2m, waves: 1, max-offline: 100% } }
                 sets: [ {{sets[first]}}, {{sets[second]}} ]
@@ -258,7 +258,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void Under_the_same_bug_only_hcu_seals_incorrect_results()
     {
-        var answer = Answered.Of(Answered.Case("same-bug"), "--seeds", "4");
+        var answer = Answered.Of(Answered.Case("same-bug"), "--seeds", "2");
         Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));

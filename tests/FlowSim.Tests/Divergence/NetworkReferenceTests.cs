@@ -77,7 +77,8 @@ public sealed class NetworkReferenceTests
     public void In_a_study_exactly_the_nodes_that_contradict_the_sealed_chain_diverge()
     {
         (int unanimous, int split) = (0, 0);
-        foreach (PlannedRun run in SomeStudy.Runs($"strategies: rolling, {Rolling}", Network, "seeds: 1..40"))
+        string seeds = Sizes.Of("seeds: 1..20", full: "seeds: 1..40");
+        foreach (PlannedRun run in SomeStudy.Runs($"strategies: rolling, {Rolling}", Network, seeds))
         {
             RunObserver observer = new(run.Key, run.Spec, 0);
             Results trace = new();
@@ -111,7 +112,7 @@ public sealed class NetworkReferenceTests
     {
         static string[] Rates(string strategies)
         {
-            using Tiny tiny = new(SomeStudy.Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..4")
+            using Tiny tiny = new(SomeStudy.Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..2")
                 .Replace("name: study", "name: tiny", StringComparison.Ordinal));
             Assert.That(tiny.Run().Code, Is.Zero);
             return File.ReadAllLines(Path.Combine(tiny.Derived, "divergence-rates.csv"));

@@ -52,16 +52,16 @@ public sealed class PairedMeanTests
     [Long]
     public void With_swapped_labels_few_studies_have_a_verdict([ValueSource(nameof(PoolNames))] string name)
     {
-        const int Studies = 100;
+        int studies = Tests.Sizes.Of(40, full: 100);
         Random random = new(1);
-        int wrong = Enumerable.Range(0, Studies).Count(_ =>
+        int wrong = Enumerable.Range(0, studies).Count(_ =>
         {
             Pair[] sample = [.. random.GetItems(Pools[name], Sizes[^1])
                 .Select(pair => random.Next(2) == 0 ? pair : new Pair(pair.Second, pair.First))];
             return Sizes.Any(seeds => HasVerdict(sample[..seeds]));
         });
-        TestContext.Out.WriteLine(FormattableString.Invariant($"{wrong} of {Studies}"));
-        Assert.That(wrong, Is.AtMost(0.05 * Studies));
+        TestContext.Out.WriteLine(FormattableString.Invariant($"{wrong} of {studies}"));
+        Assert.That(wrong, Is.AtMost(0.05 * studies));
     }
 
     /// <remarks>Swapped labels make differences symmetric. Here most pairs gain, and a rare loss evens that out.

@@ -6,7 +6,8 @@ namespace FlowSim.Tests.Divergence;
 /// </summary>
 public sealed class RiskFormulaTests
 {
-    private static readonly string Seeds = Environment.GetEnvironmentVariable("FLOWSIM_FORMULA_SEEDS") ?? "6";
+    private static readonly string Seeds =
+        Environment.GetEnvironmentVariable("FLOWSIM_FORMULA_SEEDS") ?? Sizes.Of("3", full: "6");
 
     [TestCase(1e-5, 3_600, 0.0611), TestCase(0.01, 60, 0.6519), TestCase(0.01, 0, 0)]
     public void The_formula_counts_every_chunk_of_the_blocks_behind(double share, double seconds, double risk) =>

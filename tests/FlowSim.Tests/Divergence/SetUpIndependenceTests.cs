@@ -57,7 +57,8 @@ public sealed class SetUpIndependenceTests
     public void A_set_that_makes_nodes_join_earlier_is_named_with_that_time()
     {
         using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:",
-            StringComparison.Ordinal).Replace("duration: 10m", "duration: 15m", StringComparison.Ordinal));
+            StringComparison.Ordinal).Replace("duration: 10m", "duration: 15m", StringComparison.Ordinal)
+            .But(("execution: 8", "execution: 4")));
         string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
         string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
         Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation;"));
@@ -112,6 +113,8 @@ public sealed class SetUpIndependenceTests
             : "strategies: [protocol-version], change: { chunks-affected: 0%, bug: "
                 + Invariant($"{{ chunks-affected: 1%, when: cold, memory: {draw.Next(5, 15)} }} }}");
         const string Slower = "{ name: slower, upgrade-study: { rollout: { over: 6m } } }";
+        // Only the pooled rate of an HCU in a longer window must differ significantly, which takes more seeds.
+        string few = Seeds(2), many = number % 2 == 0 ? Seeds(6) : few;
         return $$"""
             format: 2
             scenarios:
@@ -120,14 +123,16 @@ public sealed class SetUpIndependenceTests
                 question: What should not matter?
                 profile: mainnet-2026
                 nodes: { consensus: 3, collection: 1, execution: 8, verification: 3, access: 1 }
-                seeds: {{Invariant($"{100 * number + 1}..{100 * number + 10}")}}
+                seeds: {{many}}
                 upgrade-study: { {{change}}, rollout: { over: 90s },
                   restores: { every: {{Invariant($"{draw.Next(5, 8)}m, backup-age: {draw.Next(90, 105)}s")}} } }
                 sets: [ {{Mine}} ]
-              - { <<: *study, name: another-set, sets: [ {{Mine}}, {{Slower}} ] }
-              - { <<: *study, name: order, sets: [ {{Slower}}, {{Mine}} ] }
+              - { <<: *study, name: another-set, seeds: {{few}}, sets: [ {{Mine}}, {{Slower}} ] }
+              - { <<: *study, name: order, seeds: {{few}}, sets: [ {{Slower}}, {{Mine}} ] }
               - { <<: *study, name: window, divergence-window: 0s..15m }
-              - { <<: *study, name: duration, duration: 10m }
+              - { <<: *study, name: duration, seeds: {{few}}, duration: 10m }
             """;
+
+        string Seeds(int usual) => Invariant($"{100 * number + 1}..{100 * number + Sizes.Of(usual, full: 10)}");
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using FlowSim.Tests.Fitting;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Divergence;
@@ -28,7 +29,7 @@ public sealed class StudyVerdictTests
 
     private static readonly string Short = Paired.Replace("1..10", "1..2", StringComparison.Ordinal)
         .Replace("every: 10m, backup-age: 4m", "every: 3m, backup-age: 1m", StringComparison.Ordinal)
-        .Replace("over: 2m", "over: 1m", StringComparison.Ordinal);
+        .But(("over: 2m", "over: 1m"), ("execution: 6", "execution: 4"));
 
     [Test]
     [Long]
@@ -122,7 +123,7 @@ public sealed class StudyVerdictTests
     [Long]
     public void Shards_give_the_result_of_one_machine()
     {
-        string text = Short.Replace("hcu, protocol-version", "hcu", StringComparison.Ordinal) + """
+        string text = Short.But(("hcu, protocol-version", "hcu"), ("1..2", "[1]")) + """
                 sets: [ { name: today }, { name: capped, upgrade-study: { max-version: true } } ]
             """;
         using Tiny whole = new(text);
@@ -139,10 +140,12 @@ public sealed class StudyVerdictTests
     [Long]
     public void Sensitivity_varies_an_assumption_under_all_arms()
     {
-        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal)
-            .Replace("consensus: 4", "consensus: 10", StringComparison.Ordinal)
-            .Replace("over: 1m", "over: 2m", StringComparison.Ordinal)
-            .Replace("restores: { every: 3m, backup-age: 1m }", "", StringComparison.Ordinal));
+        string text = Paired.But(("1..10", "[1]"), ("restores: { every: 10m, backup-age: 4m }", ""));
+        using Tiny tiny = new(Sizes.Of(
+            text.But(("mainnet-2026", "few.yaml"), ("execution: 6", "execution: 3"), ("over: 2m", "over: 1m")),
+            full: text.But(("consensus: 4", "consensus: 10"))));
+        File.WriteAllText(tiny.PathOf("few.yaml"),
+            FitRun.WithOnly(InputFile.BuiltIn("Profiles", "mainnet-2026.yaml"), "jitter=triple").Text);
         (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
         Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(one => one.Text("metric")),

@@ -99,6 +99,11 @@ internal static class UpgradeTexts
                   upgrade: { strategy: { name: rolling }, specified: [ { image: new, from-height: 540 } ] }
         """;
 
+    /// <summary><see cref="Staged"/> with fewer nodes.</summary>
+    public static string SmallStaged { get; } = Staged.But(
+        ("consensus: 10, collection: 6, execution: 8, verification: 12, access: 4",
+            "consensus: 5, collection: 4, execution: 8, verification: 5, access: 4"));
+
     /// <summary>A text with parts replaced, each of which it must have.</summary>
     public static string But(this string text, params (string Old, string New)[] changes) =>
         changes.Aggregate(text, (before, change) => before.Contains(change.Old, StringComparison.Ordinal)

@@ -19,7 +19,7 @@ public sealed class EdgeTests
     public void Every_accepted_value_runs_to_a_result()
     {
         int seed = Asked("FLOWSIM_EDGES_SEED", 1);
-        int left = Asked("FLOWSIM_EDGES", 50);
+        int left = Asked("FLOWSIM_EDGES", Sizes.Of(20, full: 50));
         EditedWorlds worlds = new(seed);
         string[] places = [.. worlds.Places];
         new Random(seed).Shuffle(places);

@@ -64,11 +64,11 @@ public sealed class TroubledEpochTests
     [Test]
     public void One_of_two_access_nodes_may_be_offline_in_an_epoch_of_twenty_minutes()
     {
-        IReadOnlyList<PlannedRun> runs = Runs(7, 2, """
+        IReadOnlyList<PlannedRun> runs = Runs(7, 2, $$"""
             epoch: { views: 1500, target-view-time: 800ms }
                 protocol: { staking-views: 200, dkg-phase-views: 300, safety-threshold: 100, extension-views: 1000 }
                 faults: [ { crash: { nodes: [access-001] }, during: 0s.. } ]
-                seeds: 1..12
+                seeds: {{Sizes.Of("1..4", full: "1..12")}}
                 duration: 1220s
             """, collectors: 3);
         Assert.That(runs.Select(Measured).Select(run => (run["fallback-time"], run["dkg-shares"])),

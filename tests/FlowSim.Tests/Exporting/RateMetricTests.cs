@@ -23,10 +23,10 @@ public sealed class RateMetricTests
 
         """;
 
-    private const string Sweep = """
-            sweep: { backup-age: [20s, 90s], chunks-affected: [1%, 10%] }
+    private static readonly string Sweep = $$"""
+            sweep: { backup-age: [20s, 90s], chunks-affected: [{{Sizes.Of("1%", full: "1%, 10%")}}] }
             conditions:
-              - { name: slow, upgrade-study: { operators: { swap-delay: 40s } } }
+              {{Sizes.Of("", full: "- { name: slow, upgrade-study: { operators: { swap-delay: 40s } } }")}}
               - { name: quick, upgrade-study: { operators: { swap-delay: 5s } } }
 
         """;
@@ -41,7 +41,7 @@ public sealed class RateMetricTests
             .Replace("over: 1m", "over: 2m", StringComparison.Ordinal) + Sweep);
         string output = tiny.AsTyped("run", "--workers", "1").Output;
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
-        Assert.That(runs, Has.Length.EqualTo(2 * 2 * 2 * 3 * 2));
+        Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
         foreach (RatePerCase rate in RateMetrics.Main)
         {
@@ -225,9 +225,10 @@ public sealed class RateMetricTests
     {
         string study = Study.Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
             .Replace("execution: 3", "execution: 6", StringComparison.Ordinal) + $"    decides: [{Rejoin}]\n";
-        Statement flat = Of(study.Replace("10%", "0.01%", StringComparison.Ordinal), "[5s, 10s]");
+        string small = study.Replace("execution: 6", "execution: 3", StringComparison.Ordinal);
+        Statement flat = Of(small.Replace("10%", "0.01%", StringComparison.Ordinal), "[5s, 10s]");
         Assert.That(flat.Conclusion, Does.StartWith("Inconclusive with 3 seeds: no change"));
-        Statement ruledOut = Of(study.Replace("[hcu]", "[protocol-version]", StringComparison.Ordinal), "[5s, 10s]");
+        Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]", StringComparison.Ordinal), "[5s, 10s]");
         Assert.That(ruledOut.Conclusion, Does.Contain("is the same at backup-age 5s and 10s"));
         Statement rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.EndWith("(not significant)."));

@@ -23,7 +23,9 @@ public sealed class DataFuzzTests
             MetricTests.Text(time => time.ToString(CultureInfo.InvariantCulture)),
             MetricTests.Grafana("consensus_hotstuff_cur_view"),
         ];
-        int rounds = Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY") is "1" ? 20_000 : 1_600;
+        int rounds = Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY") is "1"
+            ? 20_000
+            : Sizes.Of(600, full: 1_600);
         (int read, int refused) = (0, 0);
         for (int seed = 0; seed < rounds; seed++)
         {

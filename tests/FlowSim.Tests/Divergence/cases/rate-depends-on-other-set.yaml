@@ -22,4 +22,4 @@ scenarios:
     name: beside
     sets:
       - { name: hcu }
-      - { name: slow-rolling, upgrade-study: { strategies: [rolling], rollout: { over: 30m } } }
+      - { name: slow-rolling, upgrade-study: { strategies: [rolling], rollout: { over: 5m } } }

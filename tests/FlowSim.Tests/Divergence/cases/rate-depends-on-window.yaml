@@ -5,19 +5,19 @@ scenarios:
     name: alone
     question: The tutorial's step 6
     profile: mainnet-2026
-    nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 2 }
+    nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
     seeds: 1..30
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 1% }
-      rollout: { roles: execution-and-verification, over: 3m }
+      rollout: { roles: execution-and-verification, over: 90s }
       verifiers: by-operator
       drain: { window: 10s }
       restores: { every: 10m, backup-age: 2m }
     sets: [ { name: mine } ]
   - <<: *b
     name: beside-slow
-    sets: [ { name: mine }, { name: other, upgrade-study: { rollout: { over: 30m } } } ]
+    sets: [ { name: mine }, { name: other, upgrade-study: { rollout: { over: 5m } } } ]
   - <<: *b
     name: window
-    divergence-window: 0s..30m
+    divergence-window: 0s..10m

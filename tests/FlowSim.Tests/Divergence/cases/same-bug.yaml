@@ -4,7 +4,7 @@ scenarios:
   - name: divergence
     question: How often do nodes diverge under stress?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }
+    nodes: { consensus: 5, collection: 2, verification: 6, access: 2 }
     seeds: 1..15
     upgrade-study:
       strategies: [hcu]
