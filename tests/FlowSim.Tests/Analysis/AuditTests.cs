@@ -7,11 +7,14 @@ public sealed class AuditTests
     [Test, Long]
     public void What_holds_for_any_distribution_passes()
     {
-        Audit audit = Of((seed, set) => 2 + Chance(seed, set) / 100 + (Chance(seed, "event") < 0.2 ? 30 : 0));
+        Audit audit = Of(Wait);
         Assert.That(AuditTable.Broken(audit), Is.Empty);
         Assert.That(audit.Coverages.Select(of => of.Seeds), Is.EqualTo(new[] { 5, 10, 20 }));
-        Assert.That(audit.Coverages[0].Least, Is.InRange(0.85, 0.99));
+        Assert.That(Of(Wait, studies: 50, mostSeeds: 5).Coverages[0].Least, Is.InRange(0.85, 0.99));
         Assert.That(audit.FalseEquivalences.Studies, Is.Zero);
+
+        static Bounded Wait(ulong seed, string set) =>
+            2 + Chance(seed, set) / 100 + (Chance(seed, "event") < 0.2 ? 30 : 0);
     }
 
     /// <summary>In one run of fifty the second set is 1,000 s slower. Nearly half of the studies of 42 seeds miss it,
@@ -21,7 +24,7 @@ public sealed class AuditTests
     {
         Audit audit = Of((seed, set) =>
             2 + Chance(seed, set) / 100 + (set is "other" && seed % 50 == 0 ? 1_000 : 0));
-        Assert.That(audit.FalseEquivalences.Studies, Is.GreaterThan(10));
+        Assert.That(audit.FalseEquivalences.Studies, Is.GreaterThan(audit.Studies / 5));
         Assert.That(AuditTable.Broken(audit), Has.One.Match(
             "world: .* % of the studies claim equivalence falsely, mostly of wait-to-finality-p99 of other"));
     }
@@ -33,11 +36,13 @@ public sealed class AuditTests
         Audit audit = Of((seed, set) => set is "other" && seed % 50 == 0
             ? new Bounded(1_000, Bound.AtLeast)
             : 2 + Chance(seed, set) / 100 - (set is "other" ? 1 : 0));
-        Assert.That(audit.FalseDifferences.Studies, Is.GreaterThan(10));
+        Assert.That(audit.FalseDifferences.Studies, Is.GreaterThan(audit.Studies / 5));
         Assert.That(audit.FalseDifferences.Example, Is.EqualTo("wait-to-finality-p99 of other"));
     }
 
-    private static Audit Of(Func<ulong, string, Bounded> wait) => Audit.Of(
+    private static Audit Of(Func<ulong, string, Bounded> wait) => Of(wait, Sizes.Of(10, full: 50), mostSeeds: 42);
+
+    private static Audit Of(Func<ulong, string, Bounded> wait, int studies, int mostSeeds) => Audit.Of(
         [
             .. from seed in Enumerable.Range(1, 300)
                 from set in (string[])["base", "other"]
@@ -47,7 +52,7 @@ public sealed class AuditTests
                     Key = new RunKey("world", set, (ulong)seed),
                     Values = [new MetricValue("wait-to-finality-p99", figure.Value, figure.Bound)],
                 },
-        ], Criteria.Usual, studies: 50, mostSeeds: 42);
+        ], Criteria.Usual, studies, mostSeeds);
 
     private static double Chance(ulong seed, string what) =>
         (new Luck(seed).For(what).Draw(1) >> 11) / (double)(1UL << 53);

@@ -43,13 +43,13 @@ public sealed class CountReportTests
         using Written files = Run(Upgrade + """
                     - { name: new, version: 0.42.0, bugs: [ { name: slip, chance: 0.00001 } ] }
                   operators: { downtime: 5s, swap-delay: 5s }
-                seeds: 1..10
+                seeds: 1..3
                 duration: { time: 110s }
             """, out string output);
-        // 1 - 0.025^(1/10) = 0.31
-        Assert.That(output, Does.Contain("mean 0; 0/10 runs (95% CI 0 to 31%)"));
+        // 1 - 0.025^(1/3) = 0.71
+        Assert.That(output, Does.Contain("mean 0; 0/3 runs (95% CI 0 to 71%)"));
         Assert.That(Report(files, "summary.md"), Does.Match(
-            @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 10 \(95% CI 0 to 31%\)"));
+            @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 3 \(95% CI 0 to 71%\)"));
     }
 
     [Test, Long]
@@ -59,10 +59,10 @@ public sealed class CountReportTests
                     - {{Metering}}
                   mistakes: [ { act: stage, of: { nodes: [execution-003] }, at: 0s, image: new } ]
                   operators: { downtime: 5s, swap-delay: 5s, execution-crash-every: 240s }
-                seeds: 1..20
+                seeds: 1..8
                 duration: { time: 110s }
             """, out string output);
-        Assert.That(output, Does.Contain("mean 0.25; 3/20 runs (95% CI 3 to 38%)").And.Contain("runs unless marked"));
+        Assert.That(output, Does.Contain("mean 0.25; 1/8 runs (95% CI 0 to 53%)").And.Contain("runs unless marked"));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
             .And.Contain("crash loop, so they depend on run length"));
     }

@@ -43,14 +43,12 @@ public sealed class FalseVerdictTests
     [TestCaseSource(nameof(Worlds))]
     [Long]
     public void At_most_5_percent_are_false_however_often_one_looks(World world) =>
-        // 5 % and two standard errors of the count
-        Assert.That(ShareFalse(world, studies: 1_000, mostSeeds: 60), Is.LessThan(0.064));
+        AssertRarelyFalse(world, studies: Sizes.Of(300, full: 1_000), mostSeeds: 60);
 
     [TestCaseSource(nameof(Worlds))]
     [Long]
     public void The_rate_holds_up_to_200_seeds(World world) =>
-        // 5 % and two standard errors of the count
-        Assert.That(ShareFalse(world, studies: 400, mostSeeds: 200), Is.LessThan(0.072));
+        AssertRarelyFalse(world, studies: Sizes.Of(50, full: 400), mostSeeds: 200);
 
     /// <summary>Ten seeds tell what most runs do, and never that a set is better.</summary>
     [Test]
@@ -72,6 +70,10 @@ public sealed class FalseVerdictTests
         Assert.That(Enumerable.Range(0, 200).Count(study =>
             Claims(better, (ulong)study, 45).Last() is Claim.Better), Is.GreaterThan(160));
     }
+
+    /// <summary>Allows 5 % and two standard errors.</summary>
+    private static void AssertRarelyFalse(World world, int studies, int mostSeeds) =>
+        Assert.That(ShareFalse(world, studies, mostSeeds), Is.LessThan(0.05 + 2 * Math.Sqrt(0.05 * 0.95 / studies)));
 
     private static double ShareFalse(World world, int studies, int mostSeeds) => Enumerable.Range(0, studies)
         .AsParallel().Count(study => Claims(world, (ulong)study, mostSeeds)

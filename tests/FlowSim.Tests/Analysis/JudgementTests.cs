@@ -166,7 +166,7 @@ public sealed class JudgementTests
     [Test, Long]
     public void FalseClaimsAreAsRareAsPromised()
     {
-        const int comparisons = 400;
+        ulong comparisons = Sizes.Of(80UL, full: 400UL);
         int wrong = 0;
         for (ulong comparison = 0; comparison < comparisons; comparison++) wrong += IsWrong(comparison) ? 1 : 0;
         Assert.That(wrong / (double)comparisons, Is.LessThan(0.05));

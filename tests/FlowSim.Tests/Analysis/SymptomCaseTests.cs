@@ -159,6 +159,7 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result = Result(
             "nodes: { consensus: 12, collection: 1, execution: 3, verification: 3, access: 1 }",
+            "pipeline: { workload: { rate: 0.1 } }", "network: { broadcast: direct }",
             $"upgrade-study: {{ {Harmless}, rollout: {{ over: 2d, across: epoch-switchover, never: 25% }}, "
             + "operators: { swap-delay: 1d } }");
         using var json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result])));

@@ -187,7 +187,7 @@ public sealed class DecisionTests
     }
 
     /// <summary>Each condition is tested at 5%, so the rule as a whole needs a check of its own.</summary>
-    [Test]
+    [Test, Long]
     public void Equal_sets_rarely_get_a_winner_across_metrics_and_conditions()
     {
         const int Studies = 60;

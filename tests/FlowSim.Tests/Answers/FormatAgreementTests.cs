@@ -7,7 +7,8 @@ namespace FlowSim.Tests.Answers;
 /// <summary>Terminal, Markdown, HTML, JSON and the exit code agree on status, winner and numbers.</summary>
 public sealed partial class FormatAgreementTests
 {
-    private static readonly int[] Numbers = [.. Enumerable.Range(0, RandomStudy.Kinds.Length * RandomStudy.Troubles)];
+    private static readonly int[] Numbers = Sizes.Of<int[]>([1, 2, 5, 8, 14, 15, 19, 23, 26, 28],
+        full: [.. Enumerable.Range(0, RandomStudy.Kinds.Length * RandomStudy.Troubles)]);
 
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
@@ -34,9 +35,9 @@ public sealed partial class FormatAgreementTests
         (int code, string printed, string error) = tiny.Call(study.Verb, "--workers", "1", "--json");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), study.Text + error);
         JsonElement file = JsonDocument.Parse(printed).RootElement;
+        bool draws = study.Verb is "run" or "compare" && (Sizes.AreFull || study.Kind is "sets");
         (int again, string terminal, _) =
-            tiny.Call(study.Verb,
-                ["--workers", "1", .. study.Verb is "run" or "compare" ? ["--figures"] : (string[])[]]);
+            tiny.Call(study.Verb, ["--workers", "1", .. draws ? ["--figures"] : (string[])[]]);
         JsonElement result = tiny.Result();
         Assert.That((again, file.GetProperty("exitCode").GetInt32(), result.Text("status")),
             Is.EqualTo((code, code, code == 0 ? "ok" : "check-failed")), study.Text);
@@ -72,6 +73,9 @@ public sealed partial class FormatAgreementTests
     public void The_random_studies_cover_the_range()
     {
         RandomStudy[] studies = [.. Numbers.Select(number => new RandomStudy(number))];
+        Assert.That(studies.Select(study => study.Kind), Is.SupersetOf(RandomStudy.Kinds));
+        Assert.That(Numbers.Select(number => number / RandomStudy.Kinds.Length),
+            Is.SupersetOf(Enumerable.Range(0, RandomStudy.Troubles)));
         Assert.That(studies.Select(study => study.Seeds), Does.Contain(1).And.Contain(45));
         Assert.That(studies.Select(study => study.Format), Does.Contain(1).And.Contain(2));
         Assert.That(studies.Select(study => study.Verb), Does.Contain("run").And.Contain("compare"));

@@ -12,8 +12,13 @@ public sealed class HaltedArmTests
 
     private static readonly string[][] Aims = [[Diverged, Halted], [Diverged], [Paused], [Diverged, Paused]];
 
-    [Test, Long]
-    public void Halting_earlier_never_improves_rank_or_limits([Range(0, 3)] int aims, [Range(0, 4)] int batch)
+    private static IEnumerable<TestCaseData> Batches =>
+        from aims in Enumerable.Range(0, Aims.Length)
+        from batch in Sizes.Of([aims], full: Enumerable.Range(0, 5))
+        select new TestCaseData(aims, batch);
+
+    [TestCaseSource(nameof(Batches)), Long]
+    public void Halting_earlier_never_improves_rank_or_limits(int aims, int batch)
     {
         int worsened = 0;
         for (int seed = 40 * batch; seed < 40 * (batch + 1); seed++)

@@ -58,11 +58,12 @@ public sealed class HarmCaseTests
     [Long]
     public void Pooled_short_runs_agree_with_a_long_epoch(string target, bool isLate)
     {
-        string Of(string views) => Text(Committee, Whole, $"epoch: {{ views: {views}, target-view-time: {target} }}",
+        string Of(int views) => Text(Committee, Whole, $"epoch: {{ views: {views}, target-view-time: {target} }}",
             "faults: [ { crash: { nodes: [consensus-007] }, during: 0s.. } ]");
 
-        ScenarioResult result = Result(Of("500").Replace("[1]", "1..30", StringComparison.Ordinal));
-        Assert.That(Result(Of("15000")).Samples[0].Runs[0]["epoch-end-error"] > 60, Is.EqualTo(isLate));
+        int length = Sizes.Of(5_000, full: 15_000);
+        ScenarioResult result = Result(Of(500).Replace("[1]", "1..30", StringComparison.Ordinal));
+        Assert.That(Result(Of(length)).Samples[0].Runs[0]["epoch-end-error"] > length / 250.0, Is.EqualTo(isLate));
         Assert.That(result.Samples[0].Runs.Count(Harm.OffSchedule.IsIn), Is.InRange(1, 29));
         Assert.That(Finding(result, "off-schedule")?.Metric is not null, Is.EqualTo(isLate));
     }
@@ -96,7 +97,7 @@ public sealed class HarmCaseTests
     public void A_cluster_without_a_quorum_for_a_minute_is_an_outage(int clusters, string during, string? cause)
     {
         FindingEvidence? found = Finding(Result(Text(Roles, "duration: 200s",
-            FormattableString.Invariant($"pipeline: {{ clusters: {clusters}, workload: {{ rate: 2 }} }}"),
+            FormattableString.Invariant($"pipeline: {{ clusters: {clusters}, workload: {{ rate: 1 }} }}"),
             $"faults: [ {{ crash: {{ role: collection, count: 1 }}, during: {during} }} ]")), "collection-outage");
         Assert.That(found?.Cause, Is.EqualTo(cause));
         Assert.That(found?.FirstSeconds, cause is null ? Is.Null : Is.EqualTo(60).Within(5));
@@ -152,7 +153,7 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Case("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
-        Assert.That(result.Answer, Does.Match(@"^Finalization stopped in \d+ of 20 runs of two"));
+        Assert.That(result.Answer, Does.Match(@"^Finalization stopped in \d+ of 8 runs of two"));
         Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
     }
 

@@ -67,6 +67,13 @@ public sealed class HarmTableTests
         ["off-schedule"] = "off schedule|not held",
     };
 
+    private static readonly Lazy<(VariedWorlds Worlds, IReadOnlyList<PlannedRun> Plan)> Variants = new(() =>
+    {
+        ScenarioFile file = FileOf(Length, Decides, Sets);
+        VariedWorlds varied = new(file, file.Scenarios[0]);
+        return (varied, Plan.Of(file.With(file.Scenarios[0], Sizes.Of(varied.Names.Take(2), full: varied.Names))));
+    });
+
     private static IEnumerable<string> KindNames => Kinds.Keys;
 
     private static IEnumerable<string> Codes => Harm.All.Select(harm => harm.Code);
@@ -107,12 +114,8 @@ public sealed class HarmTableTests
     private static ScenarioFile FileOf(params string[] keys) =>
         ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));
 
-    private static string Varied(Planted runs, Func<OnRecord, VariedWorlds, ScenarioOutcome> evaluate)
-    {
-        ScenarioFile file = FileOf(Length, Decides, Sets);
-        VariedWorlds varied = new(file, file.Scenarios[0]);
-        return Answer(evaluate(runs.Of(file.With(file.Scenarios[0], varied.Names)), varied));
-    }
+    private static string Varied(Planted runs, Func<OnRecord, VariedWorlds, ScenarioOutcome> evaluate) =>
+        Answer(evaluate(runs.Of(Variants.Value.Plan), Variants.Value.Worlds));
 
     private static string Tuned(Planted runs)
     {
@@ -130,17 +133,20 @@ public sealed class HarmTableTests
     {
         private static readonly ConcurrentDictionary<string, Lazy<RunRecord>> Healthy = new(StringComparer.Ordinal);
 
+        private static readonly ConcurrentDictionary<string, IReadOnlyList<PlannedRun>> Plans =
+            new(StringComparer.Ordinal);
+
         public ulong Seeds { get; init; } = 4;
 
         public bool IsShared { get; init; }
 
         public string? Condition { get; init; }
 
-        public OnRecord Of(params string[] keys) => Of(FileOf(keys));
+        public OnRecord Of(params string[] keys) =>
+            Of(Plans.GetOrAdd(string.Join('\n', keys), _ => Plan.Of(FileOf(keys))));
 
-        public OnRecord Of(ScenarioFile file)
+        public OnRecord Of(IReadOnlyList<PlannedRun> plan)
         {
-            IReadOnlyList<PlannedRun> plan = Plan.Of(file);
             RunRecord healthy = Healthy.GetOrAdd(plan[0].Id, _ => new Lazy<RunRecord>(
                 () => RunWork.Simulate(plan[0], [], Seams.Default, CancellationToken.None))).Value;
             return OnRecord.Of(plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,

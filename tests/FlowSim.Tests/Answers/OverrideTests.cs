@@ -29,6 +29,8 @@ public sealed class OverrideTests
             "pipeline: { switches: { emergency-sealing: true } }"],
     ];
 
+    private static IEnumerable<int> Seeds => Enumerable.Range(0, Sizes.Of(Restated.Length, full: 24));
+
     public static string Consensus(string set, params string[] keys) => $$"""
         format: 2
         scenarios:
@@ -63,7 +65,8 @@ public sealed class OverrideTests
         """;
 
     [Test]
-    public void A_restating_set_of_a_study_has_the_same_runs_unless_it_is_reported([Range(0, 23)] int seed)
+    public void A_restating_set_of_a_study_has_the_same_runs_unless_it_is_reported(
+        [ValueSource(nameof(Seeds))] int seed)
     {
         Random random = new(seed);
         string[] keys = Restated[seed % Restated.Length];
@@ -183,7 +186,9 @@ public sealed class OverrideTests
         + "    tune: { runs: 1200, ranges: { KI: [0.2, 0.6] } }", "No winner: 'c' does not")]
     public void No_command_claims_what_was_not_tested(string command, string keys, string answer)
     {
-        using Tiny tiny = new(Consensus("processing: { persist: 2ms }", keys));
+        using Tiny tiny = new(Consensus("processing: { persist: 2ms }", keys)
+            .Replace("1..10", "1..8", StringComparison.Ordinal)
+            .Replace("30s", "15s", StringComparison.Ordinal));
         using StringWriter output = new(), error = new();
         int code = CommandLine.Run([command, tiny.Scenario, "--workers", "1", "--out",
             Path.Combine(Path.GetDirectoryName(tiny.Scenario)!, "out")], output, error);

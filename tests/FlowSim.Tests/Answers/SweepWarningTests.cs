@@ -16,6 +16,8 @@ public sealed class SweepWarningTests
                 question: Do older backups make more nodes diverge?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
+                network: { broadcast: direct }
+                pipeline: { workload: { rate: 0.1 } }
                 seeds: 1..2
                 sweep: { backup-age: [1s, 3m, 4m, 6m, 10m] }
                 decides: [diverged-per-rejoin]

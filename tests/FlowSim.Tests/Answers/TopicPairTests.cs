@@ -97,6 +97,7 @@ public sealed class TopicPairTests
         from first in Topics.Keys
         from second in Topics.Keys
         where first < second && IsValid(arms, first, second) && IsValid(arms, second, first)
+        where Sizes.AreFull || arms == ArmsFor(first, second)
         select new TestCaseData(arms, first.ToString(), second.ToString());
 
     [Test]
@@ -161,6 +162,10 @@ public sealed class TopicPairTests
     /// </summary>
     private static bool IsValid(int arms, Topic topic, Topic other) =>
         topic is not Topic.Overrides || (arms > 1 && other is not Topic.Divergence);
+
+    /// <summary>Pairs take turns in the studies that suit them.</summary>
+    private static int ArmsFor(Topic first, Topic second) =>
+        first is Topic.Overrides || second is Topic.Overrides ? 2 : 1 + ((int)first + (int)second) % 2;
 
     private static ScenarioResult Simulated(string study) => Simulate.Yaml($"{Study}    {study}\n").Scenarios[0];
 

@@ -80,14 +80,15 @@ public sealed class WeightedDowntimeTests
         (double Calm, double Bad)[] pool = [.. Enumerable.Range(0, 2_000)
             .Select(_ => (Outage(random, share), Outage(random, 0.6)))];
         double truth = Pause + pool.Average(one => 0.95 * one.Calm + 0.05 * one.Bad);
-        int covered = Enumerable.Range(0, 1_000).Count(_ =>
+        int studies = Sizes.Of(300, full: 1_000);
+        int covered = Enumerable.Range(0, studies).Count(_ =>
         {
             (double Calm, double Bad)[] drawn = random.GetItems(pool, seeds);
             Measurement[] runs = [.. drawn.Select((one, i) => Sum(0.05, Run("a", i, one.Calm), Run("a", i, one.Bad)))];
             Estimate mean = SetFigure.Of(SetOfRuns.Group(runs)[0], WindowMetrics.Downtime).Estimate!;
             return mean.Low <= truth && truth <= mean.High;
         });
-        Assert.That(covered / 1_000d, Is.GreaterThanOrEqualTo(0.93));
+        Assert.That(covered / (double)studies, Is.GreaterThanOrEqualTo(0.93));
     }
 
     [Test, Long]

@@ -17,13 +17,13 @@ public sealed class OrderStatisticTests
     private static readonly ConcurrentDictionary<(int Nodes, Quantiles Way), Legs[]> Made = new();
 
     private static IEnumerable<Expected> ExponentialMeans =>
-        Expected.Rows("OS-EXP").Where(row => !row.Id.Contains("VAR", StringComparison.Ordinal));
+        Rows("OS-EXP", 94).Where(row => !row.Id.Contains("VAR", StringComparison.Ordinal));
 
-    private static IEnumerable<Expected> Variances => Expected.Rows("OS-EXP-VAR");
+    private static IEnumerable<Expected> Variances => Rows("OS-EXP-VAR", 94);
 
-    private static IEnumerable<Expected> UniformMeans => Expected.Rows("OS-UNI");
+    private static IEnumerable<Expected> UniformMeans => Rows("OS-UNI");
 
-    private static IEnumerable<Expected> ViewTimes => Expected.Rows("VIEW-ERL2");
+    private static IEnumerable<Expected> ViewTimes => Rows("VIEW-ERL2");
 
     [TestCaseSource(nameof(ExponentialMeans))]
     [Long]
@@ -74,6 +74,10 @@ public sealed class OrderStatisticTests
             Assert.That(ExpectedMean.Of(values, row.Value, Margin * row.Value, "s")!.IsShown, Is.False);
         }
     }
+
+    /// <summary>The rows of small committees and of a given large one; all rows at full size.</summary>
+    private static IEnumerable<Expected> Rows(string prefix, int? large = null) =>
+        Expected.Rows(prefix).Where(row => Sizes.AreFull || row["n"] <= 10 || row["n"] == large);
 
     private static double[] Kth(Legs run, int k) => [.. run.Views.Select(view => view.Proposals[k - 1])];
 

@@ -6,6 +6,9 @@ public sealed class ConsensusRecordingTests
 {
     private const string Agreed = "consensus  1 cases, 0 mismatches\n1 cases, 0 mismatches\n";
 
+    private static readonly string[] WithJitter = Sizes.Of<string[]>(["jitter-94-ki-default-1"],
+        full: ["jitter-94-ki-default-1", "jitter-94-ki-default-2", "jitter-94-ki-low-1", "jitter-94-ki-low-2"]);
+
     [TestCase("calm-7")]
     [TestCase("calm-20")]
     [TestCase("epochs")]
@@ -46,10 +49,7 @@ public sealed class ConsensusRecordingTests
         Assert.That(output, Does.Contain("field finality"));
     }
 
-    [TestCase("jitter-94-ki-default-1")]
-    [TestCase("jitter-94-ki-default-2")]
-    [TestCase("jitter-94-ki-low-1")]
-    [TestCase("jitter-94-ki-low-2")]
+    [TestCaseSource(nameof(WithJitter))]
     [Long]
     public void With_independent_draws_the_statistics_agree(string name)
     {

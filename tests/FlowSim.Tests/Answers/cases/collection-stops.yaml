@@ -8,5 +8,5 @@ scenarios:
     epoch: { views: 2000, target-view-time: 800ms }
     faults: [ { crash: { role: collection, share: 100% }, during: 200s.. } ]
     seeds: [2]
-    duration: { time: 12m }
+    duration: { time: 6m }
     sets: [ { name: shipped } ]

@@ -4,6 +4,8 @@ scenarios:
     question: Is the upgrade safe if a quarter of the operators are a day late?
     profile: mainnet-2026
     nodes: { consensus: 12, collection: 1, execution: 3, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.1 } }
+    network: { broadcast: direct }
     seeds: [1]
     upgrade-study:
       strategies: [protocol-version]

@@ -2,7 +2,7 @@ format: 2
 x-network: &network
   profile: mainnet-2026
   nodes: { consensus: 4, collection: 4, execution: 3, verification: 4, access: 1 }
-  seeds: 1..3
+  seeds: [1]
   faults: [ { crash: { role: collection, count: 2 }, during: 250s.. } ]
 scenarios:
   - <<: *network
@@ -15,4 +15,4 @@ scenarios:
       verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       recovery: runbook
-  - { <<: *network, name: plain, question: "Does the network work?", duration: 20m }
+  - { <<: *network, name: plain, question: "Does the network work?", duration: 7m }

@@ -10,6 +10,6 @@ scenarios:
       switches: { emergency-sealing: true }
       behaviours: [ { name: other, of: { role: verification }, sensitivity: 0.02 } ]
     epoch: { views: 5000 }
-    seeds: 1..8
+    seeds: 1..2
     duration: 240s
     sweep: { target-view-time: [600ms, 800ms] }

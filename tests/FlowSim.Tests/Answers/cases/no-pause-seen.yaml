@@ -3,7 +3,9 @@ scenarios:
   - name: tiny
     question: Which strategy keeps the mean execution pause below 1 s?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }
+    nodes: { consensus: 8, collection: 2, verification: 3, access: 2 }
+    network: { broadcast: direct }
+    pipeline: { workload: { rate: 0.1 } }
     seeds: 5..9
     upgrade-study:
       strategies: [hcu, protocol-version]

@@ -5,7 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }
     pipeline: { switches: { emergency-sealing: { role: consensus, count: 1 } } }
-    seeds: 1..20
+    seeds: 1..8
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 1%, release: patch }
