@@ -72,7 +72,10 @@ public sealed class SweepPlotTests
                 sweep: { pipeline.switches.chunk-request-interval: [1s, 8s] }
                 {{keys}}
             """);
-        tiny.Run("--figures");
+        // Without --figures, only the plots that exist are drawn.
+        Directory.CreateDirectory(tiny.Derived);
+        File.WriteAllText(Path.Combine(tiny.Derived, "sweep.svg"), "");
+        tiny.Run();
         Assert.That(Regex.Replace(XDocument.Load(Path.Combine(tiny.Derived, "sweep.svg")).Root!.Value, @"\s+", " "),
             Does.Contain(shown).IgnoreCase);
     }

@@ -21,7 +21,7 @@ public sealed class HaltedArmTests
     public void Halting_earlier_never_improves_rank_or_limits(int aims, int batch)
     {
         int worsened = 0;
-        for (int seed = 40 * batch; seed < 40 * (batch + 1); seed++)
+        for (int seed = 40 * batch; seed < 40 * batch + Sizes.Of(20, full: 40); seed++)
         {
             Random random = new(seed);
             int seeds = random.GetItems([3, 12, 40], 1)[0], arm = random.Next(3);

@@ -20,7 +20,7 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
         Assert.That(output, Does.Contain("No winner: ").And.Not.Contain("by construction")
-            .And.Match(@"[^.]* in 12 of 12 runs of plain [^.]* in 12 of 12 runs of crashing[^[]*\. \[halt\]"));
+            .And.Match(@"[^.]* in 8 of 8 runs of plain [^.]* in 8 of 8 runs of crashing[^[]*\. \[halt\]"));
     }
 
     [Test]

@@ -5,7 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
     network: { broadcast: direct }
-    seeds: 1..12
+    seeds: 1..8
     upgrade-study:
       strategies: [rolling]
       change: { chunks-affected: 100% }

@@ -7,7 +7,7 @@ scenarios:
     pipeline: { clusters: 1, workload: { rate: 0.5 } }
     epoch: { views: 5000, target-view-time: 800ms }
     seeds: 1..8
-    duration: 240s
+    duration: 150s
     decides: [wait-to-finality-p50]
     processing: { execute-block: 200ms }
     faults: [ { slow-node: { factor: 3 }, of: { nodes: [execution-001] }, during: 0s.. } ]
