@@ -6,13 +6,16 @@ namespace FlowSim.Tests.Generated;
 /// </remarks>
 public sealed class GeneratedScenarioTests
 {
-    private const int Short = 4;
     private const int All = 36;
 
-    private static IEnumerable<int> Few => Enumerable.Range(0, Short);
+    /// <summary>The first scenarios of the shapes that have only consensus nodes.</summary>
+    private static IEnumerable<int> Few => [0, 3];
 
-    private static IEnumerable<int> More =>
-        Choices.Numbers("FLOWSIM_SCENARIOS") ?? Enumerable.Range(Short, All - Short);
+    private static IEnumerable<int> More => Choices.Numbers("FLOWSIM_SCENARIOS")
+        ?? Sizes.Of(OnePerShape, full: Enumerable.Range(0, All)).Except(Few);
+
+    private static IEnumerable<int> OnePerShape =>
+        Enumerable.Range(0, All).DistinctBy(number => new GeneratedScenario(number).Shape);
 
     [TestCaseSource(nameof(Few))]
     public void All_formats_agree(int number) => Check(number);
@@ -27,7 +30,7 @@ public sealed class GeneratedScenarioTests
         List<string> violations = [];
         try
         {
-            (RunOutput fresh, RunOutput cached) = RunOutput.Of(yaml);
+            (RunOutput fresh, RunOutput cached) = SimulatedStudy.OutputsOf(new AnyStudy(yaml, ComparesFormats: true));
             violations.AddRange(FormatAgreement.Violations(fresh, cached));
         }
         catch (Exception crash)

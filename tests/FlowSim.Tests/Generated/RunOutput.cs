@@ -7,14 +7,10 @@ namespace FlowSim.Tests.Generated;
 internal sealed record RunOutput(int Code, string Output, string Error, SortedDictionary<string, string> Files)
 {
     /// <summary>Simulates a scenario with <c>--json</c>, then runs it again from the cache for the terminal.</summary>
-    public static (RunOutput Fresh, RunOutput Cached) Of(string yaml)
-    {
-        using Tiny tiny = new(yaml);
-        return (Of(tiny, "--json"), Of(tiny));
-    }
+    public static (RunOutput Fresh, RunOutput Cached) Of(Tiny tiny) => (Call(tiny, "--json"), Call(tiny));
 
     /// <remarks>Deletes the reports, so that the next call must write them again.</remarks>
-    private static RunOutput Of(Tiny tiny, params string[] options)
+    private static RunOutput Call(Tiny tiny, params string[] options)
     {
         (int code, string output, string error) = tiny.Run(options);
         SortedDictionary<string, string> files = new(StringComparer.Ordinal);

@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Gossiping;
 [Long]
 public sealed class GossipStormTests
 {
-    private static readonly int Count = TriedWorlds.Or(30);
+    private static readonly int Count = TriedWorlds.Or(10, full: 30);
 
     [Test]
     public void Consensus_with_crashes_pauses_link_faults_and_Byzantine_nodes()

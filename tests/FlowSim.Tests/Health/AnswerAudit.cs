@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;
 
@@ -28,20 +27,12 @@ internal sealed class AnswerAudit
 
     public AnswerAudit(TroubledScenario scenario)
     {
-        using Tiny tiny = new(scenario.Yaml);
-        (int code, Output, string error) = tiny.AsTyped("run", "--workers", "1");
-        if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
-            throw new InvalidOperationException(Output + error);
-        using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")));
-        result = json.RootElement.Items("scenarios")[0].Clone();
+        var study = SimulatedStudy.Of(new AnyStudy(scenario.Yaml));
+        (Output, result) = (study.Answer, study.Result);
         answer = new SeenAnswer(Output, result);
-
-        // A search answers with the runs that confirm its proposals.
-        string file = scenario.Kind is StudyKind.Tune ? Path.Combine(tiny.Results, "s", "tiny-proposals.yaml")
-            : tiny.Scenario;
         Samples =
         [
-            .. from run in Plan.Of(ScenarioFile.Load(file))
+            .. from run in Plan.Of(ScenarioFile.Of("s.yaml", study.AnsweredYaml))
                where run.Scenario.World?.Contains('=', StringComparison.Ordinal) is not true
                let trace = Traced(run.Spec)
                where trace is not null

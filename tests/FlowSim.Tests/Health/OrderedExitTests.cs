@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Generated;
 [Long]
 public sealed class OrderedExitTests
 {
-    private static IEnumerable<int> Seeds => Numbers("FLOWSIM_EXITS") ?? Enumerable.Range(0, 8);
+    private static IEnumerable<int> Seeds => Numbers("FLOWSIM_EXITS") ?? Enumerable.Range(0, Sizes.Of(4, full: 8));
 
     [TestCaseSource(nameof(Seeds))]
     public void Ordered_exits_are_no_crash_loop(int seed)

@@ -11,6 +11,13 @@ public sealed class OverloadCauseTests
 {
     private const string Fast = "processing: { execute-transaction: 1ms }";
 
+    /// <summary>At the usual size, the roles take turns with the two faults.</summary>
+    private static IEnumerable<TestCaseData> Outages =>
+        from role in GeneratedScenario.Roles.Index()
+        from fault in ((string[])["crash", "pause"]).Index()
+        where Sizes.AreFull || role.Index % 2 == fault.Index
+        select new TestCaseData(role.Item, fault.Item);
+
     [Test]
     public void The_verifiers_capacity_is_their_workers_divided_by_the_time_for_a_chunk_and_its_copies()
     {
@@ -99,10 +106,8 @@ public sealed class OverloadCauseTests
     }
 
     /// <summary>Execution and verification both run at about 70% of their capacity.</summary>
-    [Test]
-    public void Catching_up_is_no_overload(
-        [Values("consensus", "collection", "execution", "verification", "access")] string role,
-        [Values("crash", "pause")] string fault) => Assert.That(
+    [TestCaseSource(nameof(Outages))]
+    public void Catching_up_is_no_overload(string role, string fault) => Assert.That(
         Measured(Load("rate: 6", "chunk-workers: 4, ledger: service"), "duration: 200s",
             $"faults: [ {{ {fault}: {{ role: {role} }}, during: 30s..100s }} ]").Health!.Overloads, Is.Empty);
 

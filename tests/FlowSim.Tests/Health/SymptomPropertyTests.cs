@@ -18,8 +18,14 @@ public sealed class SymptomPropertyTests
 
     private readonly ConcurrentDictionary<int, AnswerAudit> audits = [];
 
+    /// <summary>The studies that <see cref="RenderedTextTests"/> reads too, those that add a symptom or a healthy
+    /// control, and one search.</summary>
+    private static IEnumerable<int> Usual => Sizes.Of(
+        [.. Enumerable.Range(0, 14), 15, 16, 17, 18, 20, 23, 25, 31, 32, 33, 38, RejectedProposal],
+        full: Enumerable.Range(0, Count));
+
     private static IEnumerable<int> Seeds =>
-        Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Enumerable.Range(0, Count).Concat([SplitStall, RejectedProposal]);
+        Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Usual.Union([SplitStall, RejectedProposal]);
 
     [TestCaseSource(nameof(Seeds))]
     public void An_answer_shows_the_symptoms_of_its_runs_and_no_others(int seed)
@@ -44,7 +50,7 @@ public sealed class SymptomPropertyTests
     public void The_usual_seeds_break_every_kind_of_study_and_have_every_symptom_as_the_gravest()
     {
         (StudyKind Kind, AnswerAudit Audit)[] all =
-            [.. Enumerable.Range(0, Count).Select(seed => (new TroubledScenario(seed).Kind, Audit(seed)))];
+            [.. Usual.Select(seed => (new TroubledScenario(seed).Kind, Audit(seed)))];
         using (Assert.EnterMultipleScope())
         {
             // These crashes also stall sealing. CrashLoopTests has a crash loop as the only symptom.
@@ -53,8 +59,8 @@ public sealed class SymptomPropertyTests
                 Is.EquivalentTo(Enum.GetValues<SymptomKind>()));
             Assert.That(all.Where(one => one.Audit.Gravest.Any()).Select(one => one.Kind).Distinct(),
                 Is.EquivalentTo(Enum.GetValues<StudyKind>()));
-            Assert.That(all.Sum(one => one.Audit.Samples.Count(sample => sample.IsHealthy)), Is.AtLeast(10),
-                "healthy controls");
+            Assert.That(all.Sum(one => one.Audit.Samples.Count(sample => sample.IsHealthy)),
+                Is.AtLeast(Usual.Count() * 10 / Count), "healthy controls");
         }
     }
 

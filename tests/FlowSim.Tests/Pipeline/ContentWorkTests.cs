@@ -73,10 +73,12 @@ public sealed class ContentWorkTests
               - name: chunks
                 question: How long does sealing take if some chunks are heavy?
                 profile: testnet-2026
+                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+                pipeline: { clusters: 1 }
                 network: { broadcast: gossip }
                 processing: { verify-chunk: {{verify}} }
                 epoch: { views: 4000, target-view-time: 500ms }
-                seeds: 1..3
+                seeds: 1..{{Sizes.Of(1, full: 3)}}
                 duration: { views: 1000 }
                 warmup-views: 50
             """)).Average(run => Measured(run)["tx-seal-p99"]!.Value);

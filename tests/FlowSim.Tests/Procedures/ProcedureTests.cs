@@ -11,6 +11,13 @@ public sealed class ProcedureTests
     private const string Overrun = "procedure-overrun", Left = "nodes-left-by-procedure";
     private const string Faulty = Rolling + ", change: { chunks-affected: 0%, bug: { chunks-affected: 100% } }";
 
+    /// <summary>Few nodes and no transactions, for runs of half an hour.</summary>
+    private static readonly string[] Sparse =
+    [
+        "nodes: { consensus: 1, collection: 1, execution: 3, verification: 3, access: 1 }",
+        "pipeline: { clusters: 1, workload: { rate: 0 } }",
+    ];
+
     [TestCase(1)]
     [TestCase(2)]
     [Long]
@@ -95,7 +102,8 @@ public sealed class ProcedureTests
     [Long]
     public void A_planned_pause_raises_no_alert(bool isPlanned, int alerts)
     {
-        Performed run = InStudy(Paused, $"{Rolling}, change: {{ chunks-affected: 0% }}, recovery: {{ for: 30s }}");
+        Performed run =
+            InStudy(Paused, $"{Rolling}, change: {{ chunks-affected: 0% }}, recovery: {{ for: 30s, diagnosis: 10s }}");
         Assert.That(run.Trace.Count(one => one.Notice is Notice.IncidentNoticed), Is.EqualTo(alerts));
 
         Steps Paused(Operators operators)
@@ -195,7 +203,7 @@ public sealed class ProcedureTests
     [Test, Long]
     public void A_procedure_that_only_waits_is_given_up_after_half_an_hour()
     {
-        Performed run = InScript(Forever);
+        Performed run = InScript(Forever, Sparse);
         Assert.That(run.Result.EndedAt.TotalSeconds, Is.EqualTo(10 + 1_800));
         Assert.That((run.Measured[Overrun], run.Measured["skipped-operator-actions"]), Is.EqualTo((1_770d, 3d)));
 
@@ -208,7 +216,7 @@ public sealed class ProcedureTests
     [Test, Long]
     public void A_wait_that_no_run_can_outlast_does_not_extend_it([Values] bool isDowntime)
     {
-        Assert.That(InScript(TwoDays).Result.EndedAt.TotalSeconds, Is.EqualTo(10 + 1_800));
+        Assert.That(InScript(TwoDays, Sparse).Result.EndedAt.TotalSeconds, Is.EqualTo(10 + 1_800));
 
         Steps TwoDays(Operators operators)
         {

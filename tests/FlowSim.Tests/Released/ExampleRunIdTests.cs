@@ -33,15 +33,20 @@ public sealed class ExampleRunIdTests
             string file = release.PathOf(name);
             if (!File.Exists(file)) continue;
             string text = string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith('#')));
-            if (!plans.TryGetValue(text, out string[]? planned)) plans[text] = planned = PlannedIds.Lines(file);
-            Assert.That(planned, Is.EqualTo(File.ReadAllLines(PlannedIds.PathOf(file))),
+            if (!plans.TryGetValue(text, out string[]? planned))
+                plans[text] = planned = Sizes.AreFull ? PlannedIds.Lines(file) : PlannedIds.SampledLines(file);
+            string[] released = File.ReadAllLines(PlannedIds.PathOf(file));
+            Assert.That(planned, Is.EqualTo(Sizes.AreFull ? released : PlannedIds.Sampled(released)),
                 $"the file in {archive} has no new key, so the planner must give it the same runs");
         }
 
         Assert.That(plans, Is.Not.Empty);
     }
 
-    private static string[] Examples() => [.. Archives.SelectMany(ExamplesIn).Distinct(StringComparer.Ordinal)];
+    /// <remarks>Only the full size has the two slowest. The study rare-restore screens seeds too, and rolling-plan has
+    /// the same bugs.</remarks>
+    private static IEnumerable<string> Examples() => Archives.SelectMany(ExamplesIn).Distinct(StringComparer.Ordinal)
+        .Where(name => Sizes.AreFull || Path.GetFileName(name) is not ("mainnet-upgrade.yaml" or "bug-plans.yaml"));
 
     private static string[] ExamplesIn(string archive)
     {

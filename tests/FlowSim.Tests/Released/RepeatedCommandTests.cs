@@ -40,6 +40,15 @@ public sealed class RepeatedCommandTests(string commit)
         _ => [],
     };
 
+    /// <summary>Two large studies and a runbook that only the full size simulates again.
+    /// <see cref="StoredStudyTests"/> always compares the reports of these studies' stored runs.</summary>
+    private readonly string[] leftOut = Sizes.AreFull ? [] : commit switch
+    {
+        "a25a2a3a" => ["orderings", "nodes", "nodes-hcu"],
+        "d061462e" => ["chances"],
+        _ => [],
+    };
+
     /// <summary>A correction: clients poll at a random phase. A check against an earlier baseline still passes.
     /// </summary>
     private const string Polled = "client-told-";
@@ -56,6 +65,7 @@ public sealed class RepeatedCommandTests(string commit)
         then = new Release(commit);
         foreach (string[] words in File.ReadLines(then.PathOf("commands.txt")).Select(line => line.Split(' ')))
         {
+            if (IsLeftOut(words[2])) continue;
             (int code, _, string error) = then.Call(
                 [words[1], then.PathOf(words[2]), .. words[3..], "--out", then.PathOf("now")]);
             calls.Add((words, code, error));
@@ -136,8 +146,10 @@ public sealed class RepeatedCommandTests(string commit)
         Assert.That(changes, Is.Empty, string.Join('\n', changes));
     }
 
-    private IEnumerable<string> Files(string ending) =>
-        Release.Offered(commit, "file").Where(name => name.EndsWith(ending, StringComparison.Ordinal));
+    private IEnumerable<string> Files(string ending) => Release.Offered(commit, "file")
+        .Where(name => name.EndsWith(ending, StringComparison.Ordinal) && !IsLeftOut(name));
+
+    private bool IsLeftOut(string name) => leftOut.Contains(name.Split('/', '.')[0], StringComparer.Ordinal);
 
     private bool IsCorrected(string name) => corrected.Contains(name, StringComparer.Ordinal);
 

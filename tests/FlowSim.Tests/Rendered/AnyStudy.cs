@@ -1,10 +1,10 @@
-using FlowSim.Tests.Scenarios;
 using static FlowSim.Tests.Generated.Choices;
 
 namespace FlowSim.Tests.Generated;
 
 /// <summary>A generated scenario of any kind of study, and the command that answers it.</summary>
-internal sealed record AnyStudy(string Yaml, string Command = "run")
+/// <param name="ComparesFormats">Whether <see cref="FormatAgreement"/> applies to it.</param>
+internal sealed record AnyStudy(string Yaml, string Command = "run", bool ComparesFormats = false)
 {
     private const string Network = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }";
     private const string Idle = "pipeline: { workload: { rate: 0 } }";
@@ -29,23 +29,13 @@ internal sealed record AnyStudy(string Yaml, string Command = "run")
 
     public static AnyStudy Of(int seed) => Turns[seed % Kinds](seed / Kinds);
 
-    /// <summary>Answers it twice: in short, and then from the cache in full.</summary>
-    public RenderedStudy Render()
-    {
-        using Tiny tiny = new(Yaml);
-        (int code, string answer, string error) = tiny.AsTyped(Command, "--workers", "1");
-        if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
-            throw new InvalidOperationException(answer + error);
-        return new RenderedStudy(tiny.Results, answer, tiny.Call(Command, "--workers", "1").Output);
-    }
-
     private static Func<int, AnyStudy> Troubled(StudyKind kind) => round => new AnyStudy(
         Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed)).Where(one => one.Kind == kind)
             .ElementAt(round).Yaml);
 
     private static Func<int, AnyStudy> Combined(ScenarioShape shape) => round => new AnyStudy(
         Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed)).Where(one => one.Shape == shape)
-            .ElementAt(round).Yaml);
+            .ElementAt(round).Yaml, ComparesFormats: true);
 
     private static Func<int, AnyStudy> Drawn(
         Func<Choices, string[]> keys, string command = "run", string profile = "mainnet-2026") => round => new(

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace FlowSim.Tests.Generated;
 
 /// <summary>What the terminal, Markdown, HTML and JSON say about a generated study is what its data files hold.
@@ -8,7 +6,7 @@ namespace FlowSim.Tests.Generated;
 [Long]
 public sealed class RenderedTextTests
 {
-    private readonly ConcurrentDictionary<int, Lazy<RenderedStudy>> studies = [];
+    internal static IEnumerable<int> AllSeeds => Usual.Union(Seeds);
 
     private static IEnumerable<int> Usual => Enumerable.Range(0, AnyStudy.Kinds);
 
@@ -67,7 +65,7 @@ public sealed class RenderedTextTests
         Assert.That(new PrintedCounts(upgrade).InSentence("", count).Single().Holds, Is.False);
     }
 
-    private CheckedStatement[] Read(int seed) => Study(seed).Statements;
+    private static CheckedStatement[] Read(int seed) => Study(seed).Statements;
 
-    private RenderedStudy Study(int seed) => studies.GetOrAdd(seed, _ => new(() => AnyStudy.Of(seed).Render())).Value;
+    private static RenderedStudy Study(int seed) => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
 }

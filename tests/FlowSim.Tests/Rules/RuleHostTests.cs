@@ -10,6 +10,9 @@ public sealed class RuleHostTests
     private static readonly string Runtime = RuntimeEnvironment.GetRuntimeDirectory();
     private static readonly string Root = Path.GetFullPath(Path.Combine(Runtime, "..", "..", ".."));
 
+    /// <summary>For the calls that are not about workers.</summary>
+    private static readonly string Workers = Sizes.Of("1", full: "2");
+
     [Test]
     public void The_template_is_a_short_program_and_its_scenario_and_replaces_neither()
     {
@@ -34,15 +37,15 @@ public sealed class RuleHostTests
             SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { controller: clamped } } ]"));
         Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
-        string[] run = ["host.dll", "run", "s.yaml", "--workers", "2", "--details"];
+        string[] options = ["--workers", "2", "--details"];
 
         Compile(files, source);
-        Assert.That(Dotnet(files, run), Does.Contain("4 runs simulated, 0 cached")
-            .And.Contain("dotnet host.dll explain s.yaml"));
+        Assert.That(Call(files, "run", "--workers", Workers, "--details"), Does.Contain("4 runs simulated, 0 cached"));
         Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
-        Assert.That(Dotnet(files, run), Does.Contain("0 runs simulated, 4 cached"));
+        Assert.That(Call(files, "run", options), Does.Contain("0 runs simulated, 4 cached"));
         Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);", StringComparison.Ordinal));
-        Assert.That(Dotnet(files, run), Does.Contain("2 runs simulated, 2 cached"));
+        Assert.That(Dotnet(files, ["host.dll", "run", "s.yaml", .. options]),
+            Does.Contain("2 runs simulated, 2 cached").And.Contain("dotnet host.dll explain s.yaml"));
         Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
             Does.Match(@"exec dotnet \S*host\.dll'? run s\.yaml"));
     }
@@ -54,7 +57,8 @@ public sealed class RuleHostTests
         New(files);
         Install(files, "host");
         Compile(files, File.ReadAllText(files.PathOf("s.cs")));
-        string answer = Dotnet(files, "host.dll", "run", "s.yaml");
+        Reduce(files, ("consensus: 20", "consensus: 10"), ("1..12", "1..8"), ("time: 7m", "time: 3m"));
+        string answer = Call(files, "run", "--workers", Workers);
         Answers.ShortAnswerTests.AssertFits(answer);
         Assert.That(answer, Does.Contain("shipped").And.Contain("lower-gain").And.Contain("no-integrator"));
     }
@@ -67,20 +71,24 @@ public sealed class RuleHostTests
         Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
         Compile(files, source);
-        string[] run = ["host.dll", "run", "s.yaml", "--seeds", "2", "--workers"];
-        string answer = Dotnet(files, [.. run, "2"]);
+        Reduce(files, ("verification: 6", "execution: 3, verification: 3"),
+            ("waves: 7, over: 5m", "waves: 3, over: 3m"));
+        int seeds = Sizes.Of(1, full: 2);
+        string[] run = ["--seeds", $"{seeds}", "--workers"];
+        string answer = Call(files, "run", [.. run, "1"]);
         Answers.ShortAnswerTests.AssertFits(answer);
-        Assert.That(answer, Does.Contain("18 runs simulated").And.Contain("The procedure left nodes"));
-        Assert.That(Dotnet(files, "host.dll", "explain", "s.yaml", "--scenario", "own-procedure@common-bug", "--set",
+        Assert.That(answer, Does.Contain($"{9 * seeds} runs simulated").And.Contain("The procedure left nodes"));
+        Assert.That(Call(files, "explain", "--scenario", "own-procedure@common-bug", "--set",
             "own-canary", "--seed", "1"), Does.Contain("so it is rolled back").And.Not.Contain("halt"));
 
         // A fresh run fails unless it repeats the cached one.
-        Dotnet(files, [.. run, "1", "--fresh", "--set", "own-canary"]);
+        Dotnet(files, ["host.dll", "run", "s.yaml", .. run, "2", "--fresh", "--set", "own-canary"]);
         Compile(files, source.Replace("FromMinutes(30)", "FromMinutes(20)", StringComparison.Ordinal));
-        Assert.That(Dotnet(files, [.. run, "2"]), Does.Contain("6 runs simulated, 12 cached"));
+        Assert.That(Call(files, "run", [.. run, Workers]),
+            Does.Contain($"{3 * seeds} runs simulated, {6 * seeds} cached"));
 
         Compile(files, source.Replace("long goal", "System.Environment.Exit(0); long goal", StringComparison.Ordinal));
-        Assert.That(Dotnet(ExitCode.BadInput, files, [.. run, "2"]),
+        Assert.That(Dotnet(ExitCode.BadInput, files, ["host.dll", "run", "s.yaml", .. run, "2"]),
             Does.Match("the procedure 'canary' failed at [0-9.]+ s: it ended the program"));
     }
 
@@ -94,6 +102,20 @@ public sealed class RuleHostTests
             File.Copy(then.PathOf($"host/{name}"), files.PathOf(name));
         Assert.That(Dotnet(files, "flowsim-host.dll", "check", "own.yaml", "--workers", "1"),
             Does.Contain("6 runs simulated"));
+    }
+
+    /// <summary>Makes a template's scenario smaller, except at the full size.</summary>
+    private static void Reduce(Written files, params (string Old, string Smaller)[] edits)
+    {
+        if (Sizes.AreFull) return;
+        string text = File.ReadAllText(files.PathOf("s.yaml"));
+        foreach ((string old, string smaller) in edits)
+        {
+            Assert.That(text, Does.Contain(old));
+            text = text.Replace(old, smaller, StringComparison.Ordinal);
+        }
+
+        files.With("s.yaml", text);
     }
 
     private static void Install(Written files, string host)
@@ -123,6 +145,13 @@ public sealed class RuleHostTests
             $"-r:{Path.Combine(Runtime, "netstandard.dll")}",
         ]);
     }
+
+    /// <summary>A command on <c>s.yaml</c> that needs no process of its own. It has one at the full size, and on
+    /// Windows, which cannot delete a loaded assembly.</summary>
+    private static string Call(Written files, string verb, params string[] options) =>
+        Sizes.AreFull || OperatingSystem.IsWindows()
+            ? Dotnet(files, ["host.dll", verb, "s.yaml", .. options])
+            : LoadedHost.Call(files, verb, options);
 
     private static string Dotnet(Written files, params string[] words) => Dotnet(ExitCode.Ok, files, words);
 

@@ -12,8 +12,8 @@ public sealed class RuleReportTests
             question: Does a clamped integrator recover sooner after a one-minute outage?
             profile: mainnet-2026
             nodes: { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
-            epoch: { views: 1000, target-view-time: 800ms }
-            faults: [ { crash: { role: consensus, share: 40% }, during: 100s..160s } ]
+            epoch: { views: 400, target-view-time: 800ms }
+            faults: [ { crash: { role: consensus, share: 40% }, during: 20s..80s } ]
             seeds: 1..2
             duration: { epochs: 1 }
             decides: [recovery-time, controller-error-min]

@@ -21,7 +21,8 @@ public sealed class RuleSafetyTests
             restarts += entry.Notice is Notice.Started { IsRestart: true } ? 1 : 0;
         });
         Gen<StormyWorld>[] kinds = [StormyWorld.Any, StormyWorld.Doubled, StormyWorld.Delayed];
-        for (int i = 0; i < TriedWorlds.Or(45); i++)
+        int worlds = TriedWorlds.Or(15, full: 45), leastBlocks = 1_000 * Math.Min(worlds, 45) / 45;
+        for (int i = 0; i < worlds; i++)
         {
             StormyWorld world = kinds[i % kinds.Length].Generate(chance, null, out _);
             Assert.That(() => Simulation.Run(world.Spec().Under(rule),
@@ -29,7 +30,7 @@ public sealed class RuleSafetyTests
                 Throws.Nothing, world.ToString());
         }
 
-        Assert.That((int[])[blocks / 1_000, equivocations, restarts], Is.All.Positive);
+        Assert.That((int[])[blocks / leastBlocks, equivocations, restarts], Is.All.Positive);
     }
 
     [Test, Long]
@@ -37,7 +38,7 @@ public sealed class RuleSafetyTests
     {
         PCG chance = PCG.Parse(gossip ? "0N0XIzNsQ0O2" : "5N0XIzNsQ0O3");
         int joined = 0;
-        for (int i = 0; i < TriedWorlds.Or(3); i++)
+        for (int i = 0; i < TriedWorlds.Or(1, full: 3); i++)
         {
             RunSpec spec = StormyEpochs.Any.Generate(chance, null, out _).Spec().Under("all");
             joined += (gossip ? spec.WithGossip() : spec).Trace().Count(entry => entry.Notice is Notice.Bootstrapped);

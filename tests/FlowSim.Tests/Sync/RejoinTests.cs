@@ -9,11 +9,13 @@ public sealed class RejoinTests
 
     private static readonly NodeSpec Access = new("access-001", Role.Access, 100, 0, "operator");
 
+    private static TestCaseData[] LongAbsence => [new(Sizes.Of(10_800, full: 86_400), true)];
+
     [TestCase(60, true)]
     [TestCase(60, false)]
-    [TestCase(3_600, true)]
-    [TestCase(3_600, false)]
-    [TestCase(86_400, true, Category = "Long")]
+    [TestCase(1_200, true)]
+    [TestCase(1_200, false)]
+    [TestCaseSource(nameof(LongAbsence), Category = "Long")]
     public void A_node_that_was_down_catches_up_as_fast_as_the_limits_allow(int seconds, bool isConsensus)
     {
         RunSpec spec = Small(seconds + seconds / 20 + 60);

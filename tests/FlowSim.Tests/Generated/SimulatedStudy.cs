@@ -1,0 +1,55 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>What a user gets for a generated study. A study that several tests check is simulated once.</summary>
+internal sealed class SimulatedStudy
+{
+    /// <summary>The studies whose text is checked. Each of the others has only one test.</summary>
+    private static readonly HashSet<AnyStudy> Shared = [.. RenderedTextTests.AllSeeds.Select(AnyStudy.Of)];
+
+    private static readonly ConcurrentDictionary<AnyStudy, Lazy<SimulatedStudy>> Simulated = [];
+
+    private readonly (RunOutput Fresh, RunOutput Cached)? outputs;
+    private readonly RenderedStudy? rendered;
+
+    private SimulatedStudy(AnyStudy study)
+    {
+        using Tiny tiny = new(study.Yaml);
+        if (study.ComparesFormats) outputs = RunOutput.Of(tiny);
+        (int code, Answer, string error) = tiny.AsTyped(study.Command, "--workers", "1");
+        if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
+            throw new InvalidOperationException(Answer + error);
+        using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")));
+        Result = json.RootElement.Items("scenarios")[0].Clone();
+        string proposals = Path.Combine(tiny.Results, "s", "tiny-proposals.yaml");
+        AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
+        if (!Shared.Contains(study)) return;
+        string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
+        rendered = new RenderedStudy(tiny.Results, Answer, details);
+    }
+
+    /// <summary>The terminal's short answer.</summary>
+    public string Answer { get; }
+
+    /// <summary>The scenario in result.json.</summary>
+    public JsonElement Result { get; }
+
+    /// <summary>The file whose runs give the answer. For a search, they are those that confirm its proposals.</summary>
+    public string AnsweredYaml { get; }
+
+    public RenderedStudy Rendered => rendered ?? throw new InvalidOperationException("its text was not kept");
+
+    public static SimulatedStudy Of(AnyStudy study) => Shared.Contains(study)
+        ? Simulated.GetOrAdd(study, same => new(() => new SimulatedStudy(same))).Value
+        : new SimulatedStudy(study);
+
+    public static (RunOutput Fresh, RunOutput Cached) OutputsOf(AnyStudy study)
+    {
+        if (Shared.Contains(study) && Of(study).outputs is { } both) return both;
+        using Tiny tiny = new(study.Yaml);
+        return RunOutput.Of(tiny);
+    }
+}
