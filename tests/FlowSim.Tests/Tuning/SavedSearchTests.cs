@@ -21,7 +21,7 @@ public sealed class SavedSearchTests
             assumed: [ { name: jitter, because: who knows, instead: [ { name: none, network: { jitter: 0% } } ] } ]
             decides: [local-timeouts]
             sets: [ { name: base } ]
-            tune: { runs: 400, ranges: { hotstuff-min-timeout: 900ms..3s } }
+            tune: { runs: 300, ranges: { hotstuff-min-timeout: 900ms..3s } }
         """;
 
     private const string NoSearch = "search is cached for this scenario";

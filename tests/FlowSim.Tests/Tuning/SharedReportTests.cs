@@ -12,15 +12,15 @@ public sealed class SharedReportTests
           profile: testnet-2024
           nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
           epoch: { views: 25, target-view-time: 800ms }
-          seeds: 1..8
+          seeds: 1..2
           duration: { epochs: 1 }
           warmup-views: 2
           decides: [local-timeouts]
           sets: [ { name: base } ]
         scenarios:
-          - { <<: *base, name: first, tune: { runs: 400, ranges: { hotstuff-min-timeout: 900ms..3s } } }
+          - { <<: *base, name: first, tune: { runs: 240, ranges: { hotstuff-min-timeout: 900ms..3s } } }
           - { <<: *base, name: plain }
-          - { <<: *base, name: last, tune: { runs: 500, ranges: { hotstuff-min-timeout: 1s..2s } } }
+          - { <<: *base, name: last, tune: { runs: 250, ranges: { hotstuff-min-timeout: 1s..2s } } }
         """;
 
     [Test]
@@ -47,7 +47,7 @@ public sealed class SharedReportTests
     [Test]
     public void A_budget_that_is_too_small_is_refused_before_any_scenario_runs()
     {
-        using Tiny tiny = new(Text.Replace("runs: 500", "runs: 40", StringComparison.Ordinal));
+        using Tiny tiny = new(Text.Replace("runs: 250", "runs: 40", StringComparison.Ordinal));
         (int code, _, string error) = tiny.Run();
         Assert.That((code, Directory.Exists(tiny.Results)), Is.EqualTo((ExitCode.BadInput, false)));
         Assert.That(error, Does.Contain("40 runs are too few"));

@@ -16,12 +16,12 @@ public sealed class BugConditionTests
     [TestCase(0.25, 3)]
     public void A_restart_diverges_if_any_block_of_its_memory_is_affected(double chance, int memory)
     {
-        const int Seeds = 120;
+        int seeds = Sizes.Of(30, full: 120);
         string bug = FormattableString.Invariant($"chance: {chance}, when: cold, memory: {memory}");
-        DivergenceCase[] diverged = [.. Runs(Text(3, $"1..{Seeds}", Scripted(bug, 32, "nodes: [execution-001]")))
+        DivergenceCase[] diverged = [.. Runs(Text(3, $"1..{seeds}", Scripted(bug, 32, "nodes: [execution-001]")))
             .SelectMany(run => Diverged(Measured(run)))];
 
-        AssertBinomial(diverged.Length, Seeds, 1 - Math.Pow(1 - chance, memory));
+        AssertBinomial(diverged.Length, seeds, 1 - Math.Pow(1 - chance, memory));
         Assert.That(diverged.Select(one => (one.Node, one.Kind)), Is.All.EqualTo(("execution-001", CaseKind.Restart)));
         Assert.That(diverged.Select(one => one.Divergence!.Trigger!.Blocks), Is.All.InRange(1, memory));
     }
@@ -44,15 +44,16 @@ public sealed class BugConditionTests
     [Test]
     public void A_fork_needs_two_nodes_on_each_side()
     {
-        const int Seeds = 150, Nodes = 5;
+        int seeds = Sizes.Of(30, full: 150);
+        const int Nodes = 5;
         const double Share = 0.4;
-        Measurement[] runs = [.. Runs(Text(Nodes, $"1..{Seeds}",
+        Measurement[] runs = [.. Runs(Text(Nodes, $"1..{seeds}",
             Scripted("chance: 1, from-height: 15, below-height: 16, share: 0.4", 30))).Select(Measured)];
 
         Assert.That(runs.Select(run => run[SplitExecutionFork.Kind.Name] > 0),
             Is.EqualTo(runs.Select(run => Diverged(run).Length is >= 2 and <= Nodes - 2)));
-        AssertBinomial(runs.Sum(run => Diverged(run).Length), Seeds * Nodes, Share);
-        AssertBinomial(runs.Count(run => run[SplitExecutionFork.Kind.Name] > 0), Seeds,
+        AssertBinomial(runs.Sum(run => Diverged(run).Length), seeds * Nodes, Share);
+        AssertBinomial(runs.Count(run => run[SplitExecutionFork.Kind.Name] > 0), seeds,
             Binomial.CDF(Share, Nodes, Nodes - 2) - Binomial.CDF(Share, Nodes, 1));
     }
 

@@ -52,7 +52,7 @@ public sealed class CatchUpTests
               images: [ { name: old, version: 0.50.0 }, { name: new, version: 0.50.1 } ]
               operators: { downtime: 20s }
               rollouts: [ { image: new, of: { role: execution }, from: 60s, {{keys}} } ]
-            seeds: 1..3
+            seeds: 1..{{Sizes.Of("1", full: "3")}}
             duration: 15m
             may-halt: true
             {{more}}

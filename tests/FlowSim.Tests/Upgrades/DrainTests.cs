@@ -39,7 +39,7 @@ public sealed class DrainTests
         Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Sealed, VerifiersDown]));
         Assert.That(run.IsUpgraded);
         Assert.That(new Drained(Runs($"{Study}, verifiers: by-operator, verifier-restarts: {{ before: 0s, after: 0s }}",
-            Nodes, backlog)[0]).IsUpgraded, Is.False);
+            Nodes, backlog, LightLoad)[0]).IsUpgraded, Is.False);
     }
 
     [Test, Long]
@@ -162,7 +162,7 @@ public sealed class DrainTests
         MaxVersionRuleTests.Text(strategy, "version: 0.42.0", more: $", drain: {{ {drain} }}");
 
     private static Drained Drain(string keys, params string[] others) =>
-        new(Runs($"{Study}, drain: {{ window: 20s, {keys} }}", [Nodes, .. others])[0]);
+        new(Runs($"{Study}, drain: {{ window: 20s, {keys} }}", [Nodes, .. others, LightLoad])[0]);
 
     private sealed class Drained
     {

@@ -97,7 +97,7 @@ public sealed class ExactMaxVersionTests
     public void No_execution_node_diverges([Range(0, 3)] int step)
     {
         (string old, string next) = (Steps[step][0], Steps[step][1]);
-        for (int seed = 1; seed <= 5; seed++)
+        for (int seed = 1; seed <= Sizes.Of(1, full: 5); seed++)
         {
             Luck.Purpose draws = new Luck((ulong)seed).For("mistakes").About((ulong)step);
             long Time(ulong key, int from, int until) => from + Luck.Below(draws.Draw(key), until - from);

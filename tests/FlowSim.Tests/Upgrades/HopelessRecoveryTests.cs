@@ -4,7 +4,8 @@ namespace FlowSim.Tests.Upgrades;
 [Long]
 public sealed class HopelessRecoveryTests
 {
-    private const string Drain = "drain: { window: 1m }", Repair = "recovery: { for: 1m, diagnosis: 1m }";
+    private const string Drain = "drain: { window: 1m }";
+    private const string Repair = "recovery: { for: 1m, diagnosis: 1m, spork-after: 1m }";
 
     [TestCase("crash: { role: execution, count: 3 }", $"{Drain}, {Repair}")]
     [TestCase("crash: { role: execution, count: 3 }", Repair)]
@@ -49,6 +50,7 @@ public sealed class HopelessRecoveryTests
                 question: What if nodes never return?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
+                pipeline: { workload: { rate: 0 } }
                 seeds: [112]
                 faults: [ { {{fault}} } ]
                 upgrade-study: { strategies: [hcu], change: { chunks-affected: 10% }, verifiers: by-operator,

@@ -117,11 +117,13 @@ public sealed class MaxVersionTests
     {
         string Study(string more, string seeds) => SomeStudy.Text("strategies: [hcu], change: { chunks-affected: 100% "
             + $"}}, joiners: {{ share: 40% }}, rollout: {{ {study}{more}", seeds,
+            Sizes.Of(SomeStudy.LightLoad, full: ""),
             "nodes: { consensus: 5, collection: 2, execution: 5, verification: 5, access: 2 }");
         Assert.That(UpgradeTexts.Simulated(Study("", "seeds: [1]")).Runs[0].Divergence!.Cases,
             Has.Some.Matches<DivergenceCase>(one => one is { Role: Role.Execution, Divergence: not null }));
 
-        foreach (PlannedRun run in Plan.Of(ScenarioFile.Of("s.yaml", Study(", max-version: true", "seeds: 1..3"))))
+        string capped = Study(", max-version: true", Sizes.Of("seeds: [1]", full: "seeds: 1..3"));
+        foreach (PlannedRun run in Plan.Of(ScenarioFile.Of("s.yaml", capped)))
         {
             (UpgradeSpec upgrade, SimTime end) = (run.Spec.Upgrade!, run.Spec.Stop.Time);
             RestoreRate restores = upgrade.Operators.Restores! with { During = new Window(SimTime.Zero, end) };

@@ -31,7 +31,7 @@ internal sealed class RunbookWorld : IProbe
         Deeds.Select(entry => entry.Notice).OfType<Notice.Diagnosed>().Select(found => found.Cause);
 
     public static RunbookWorld OfStudy(string study, params string[] keys) =>
-        new(SomeStudy.Runs(study, [.. keys, Nodes])[0]);
+        new(SomeStudy.Runs(study, [.. keys, Nodes, SomeStudy.LightLoad])[0]);
 
     /// <summary>A scenario with these keys beside a small network with a pipeline.</summary>
     public static PlannedRun Script(params string[] keys) => Plan.Of(ScenarioFile.Of("s.yaml",

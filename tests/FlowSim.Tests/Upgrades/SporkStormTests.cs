@@ -10,7 +10,7 @@ public sealed class SporkStormTests
 {
     private const long Millisecond = SimDuration.NanosecondsPerSecond / 1_000;
 
-    private static readonly int Worlds = TriedWorlds.Or(4);
+    private static readonly int Worlds = TriedWorlds.Or(1, full: 4);
 
     [Test]
     public void Oracles_are_silent_and_the_chain_goes_on()

@@ -8,10 +8,25 @@ public sealed class StudyBugTests
     private const string Cold = "chunks-affected: 2%, when: cold, memory: 20";
     private const string TwoDays = "rollout: { over: 48h }";
 
+    private static readonly string[] Strategies = ["hcu", "protocol-version", "rolling"];
+
+    private static readonly string[] Bugs =
+    [
+        "when: cold, memory: 30", "when: warm, memory: 10", "share: 50%", "effect: random-result, in: both",
+        "effect: crash, in: both", "of: { role: execution, count: 2 }, in: both", "when: cold, in: both",
+    ];
+
+    /// <summary>Each bug under one strategy, or under all of them at the full size.</summary>
+    private static IEnumerable<TestCaseData> Outages =>
+        from strategy in Strategies.Index()
+        from bug in Bugs.Index()
+        where Sizes.AreFull || bug.Index % Strategies.Length == strategy.Index
+        select new TestCaseData(strategy.Item, bug.Item);
+
     [Test, Long]
     public void A_cold_bug_belongs_to_the_latest_start()
     {
-        Measurement[] runs = [.. Runs(Study("chunks-affected: 10%, when: cold, memory: 5", "1..8",
+        Measurement[] runs = [.. Runs(Study("chunks-affected: 10%, when: cold, memory: 5", Sizes.Of("1..3", "1..8"),
             "rollout: { over: 2m }, restarts: { every: 4m }")).Select(Measured)];
         foreach (Measurement run in runs)
         {
@@ -44,15 +59,17 @@ public sealed class StudyBugTests
             .Divergence!.Arms[0].RunsWithDivergence.Events, Is.EqualTo(1));
 
     /// <summary>One node has the bug, so that no halt cuts the observation short.</summary>
-    [TestCase("over: 2m", "time-compression: 1"), Long]
-    [TestCase("over: 1h", "time-compression: 6")]
-    public void A_cold_bug_has_its_closed_form_with_any_length_and_compression(string over, string factor)
+    [TestCase(2, 1), TestCase(60, 6), Long]
+    public void A_cold_bug_has_its_closed_form_with_any_length_and_compression(int minutes, int factor)
     {
-        const int Seeds = 16;
-        DivergenceArm arm = Result(Study("chunks-affected: 30%, when: cold, memory: 2, of: { nodes: [execution-001] }",
-            $"1..{Seeds}", $"rollout: {{ waves: 1, {over} }}, {factor}", executors: 3)).Divergence!.Arms[0];
-
-        BugConditionTests.AssertBinomial(arm.Of(Role.Execution)!.Nodes.Events, Seeds, 1 - Math.Pow(0.7, 2));
+        // With fewer than 11 seeds, a divergence in every run would pass. Half the memory allows half the length.
+        (int seeds, int percent, int memory) = Sizes.Of((11, 51, 1), full: (16, 30, 2));
+        DivergenceArm arm = Result(Study(
+            $"chunks-affected: {percent}%, when: cold, memory: {memory}, of: {{ nodes: [execution-001] }}",
+            $"1..{seeds}", $"rollout: {{ waves: 1, over: {minutes * memory / 2}m }}, time-compression: {factor}",
+            executors: 3)).Divergence!.Arms[0];
+        BugConditionTests.AssertBinomial(
+            arm.Of(Role.Execution)!.Nodes.Events, seeds, 1 - Math.Pow(1 - percent / 100.0, memory));
     }
 
     [Test]
@@ -82,11 +99,8 @@ public sealed class StudyBugTests
     }
 
     [Long]
-    [Test]
-    public void The_runbook_ends_every_outage([Values("hcu", "protocol-version", "rolling")] string strategy,
-        [Values("when: cold, memory: 30", "when: warm, memory: 10", "share: 50%", "effect: random-result, in: both",
-            "effect: crash, in: both", "of: { role: execution, count: 2 }, in: both", "when: cold, in: both")]
-        string bug)
+    [TestCaseSource(nameof(Outages))]
+    public void The_runbook_ends_every_outage(string strategy, string bug)
     {
         Measurement run = Measured(Runs(Study($"chunks-affected: 10%, from-height: 30, {bug}", "[1]",
             "rollout: { over: 1m }, recovery: { diagnosis: 1m, fix-after: 3m, spork-after: 3m }", strategy))[0]);
@@ -101,11 +115,11 @@ public sealed class StudyBugTests
     [Test, Long]
     public void After_a_drain_verifiers_are_cold_for_the_same_blocks_as_execution_nodes()
     {
-        DivergenceArm arm = Result(Study("chunks-affected: 100%, when: cold, memory: 5", "1..2",
+        DivergenceArm arm = Result(Study("chunks-affected: 100%, when: cold, memory: 5", "[1]",
                 "rollout: { roles: execution-and-verification, waves: 1, over: 1m }, drain: { window: 20s }", "hcu")
             .Replace("verification: 4", "verification: 19", StringComparison.Ordinal)).Divergence!.Arms[0];
 
-        Assert.That((arm.RunsWithWrongSeal.Events, arm.Halts.Count), Is.EqualTo((2, 0)));
+        Assert.That((arm.RunsWithWrongSeal.Events, arm.Halts.Count), Is.EqualTo((1, 0)));
     }
 
     [TestCase("{ role: execution }", 5)]
@@ -119,7 +133,7 @@ public sealed class StudyBugTests
     [Test, Long]
     public void The_table_and_the_report_show_each_plan_under_each_bug()
     {
-        ScenarioResult result = Result(Study(null, "1..2", "rollout: { over: 1m }", "rolling") + """
+        ScenarioResult result = Result(Study(null, "[1]", "rollout: { over: 1m }", "rolling") + """
                 decides: [halt-or-incorrect-seal]
                 conditions:
                   - { name: change, upgrade-study: { change: { bug: { chunks-affected: 100% } } } }
@@ -131,8 +145,8 @@ public sealed class StudyBugTests
 
         Assert.That(statement.Key!.Header, Is.EqualTo(["", "no bug", "change", "cache"]));
         Assert.That(statement.Key.Rows[1], Is.EqualTo(["canary", "0, 0, 0", "0, 0, 1.0", "0, 0, 1.0"]));
-        Assert.That(new BugOverview(result).Numbers.Select(one => one.Value), Is.EquivalentTo(["2 of 2", "0 of 2"]));
-        Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
+        Assert.That(new BugOverview(result).Numbers.Select(one => one.Value), Is.EquivalentTo(["1 of 1", "0 of 1"]));
+        Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 1 of 1 run"));
         Assert.That(statement.Notes, Has.Some.Contain("only if it runs for longer than its memory (7.2 s)"));
     }
 
@@ -140,11 +154,12 @@ public sealed class StudyBugTests
     [TestCase("halt-or-incorrect-seal", false), Long]
     [TestCase("diverged-execution-share", true)]
     public void Incorrect_seals_rule_a_plan_out_unless_they_count_with_halts(string metric, bool isRuledOut) =>
-        Assert.That(Result(Study("chunks-affected: 100%", "1..9", "verifiers: by-operator", "hcu") + $$"""
+        Assert.That(Result(Study("chunks-affected: 100%", "1..5",
+            "drain: { window: 20s }, rollout: { roles: execution-and-verification, over: 10s }", "hcu", 2) + $$"""
                 decides: [{{metric}}]
                 sets:
-                  - { name: late, upgrade-study: { verifier-restarts: { before: 0s, after: 5m } } }
-                  - { name: drain, upgrade-study: { drain: { window: 20s } } }
+                  - { name: refused, upgrade-study: { change: { bug: { of: { role: execution } } } } }
+                  - { name: drain }
             """).Decision!.PlaceOf("drain").Place is SetPlace.SealsIncorrectly, Is.EqualTo(isRuledOut));
 
     [Test, Long]

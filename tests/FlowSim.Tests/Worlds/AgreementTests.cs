@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Worlds;
 [Long]
 public sealed class AgreementTests
 {
-    private const int Worlds = 200;
+    private static readonly int Worlds = Sizes.Of(40, full: 200);
 
     [Test]
     public void Nodes_agree_on_one_chain_in_any_small_world() =>

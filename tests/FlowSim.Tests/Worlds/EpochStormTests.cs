@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Worlds;
 [Long]
 public sealed class EpochStormTests
 {
-    private static readonly int Worlds = TriedWorlds.Or(8);
+    private static readonly int Worlds = TriedWorlds.Or(2, full: 8);
 
     [Test]
     public void Oracles_are_silent_and_equal_specs_are_equal_runs()

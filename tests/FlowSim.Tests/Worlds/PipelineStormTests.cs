@@ -10,7 +10,7 @@ public sealed class PipelineStormTests
     /// <summary>After so long a calm what was submitted in it begins to be sealed.</summary>
     private static readonly SimDuration Enough = SimDuration.FromSeconds(70);
 
-    private static readonly int Worlds = TriedWorlds.Or(30);
+    private static readonly int Worlds = TriedWorlds.Or(8, full: 30);
 
     [Test]
     public void Oracles_are_silent_equal_specs_are_equal_runs_and_calm_brings_seals()

@@ -10,7 +10,7 @@ public sealed class StormTests
     /// <summary>After so long a calm some blocks have become final.</summary>
     private static readonly SimDuration Enough = SimDuration.FromSeconds(60);
 
-    private static readonly int Worlds = TriedWorlds.Or(100);
+    private static readonly int Worlds = TriedWorlds.Or(25, full: 100);
 
     [Test]
     public void Nodes_agree_equal_specs_are_equal_runs_and_calm_brings_finality()

@@ -25,8 +25,9 @@ public sealed class TimeoutInboxTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int spared = 0;
-        for (int i = 0; i < TriedWorlds.Or(60); i++) spared += Compare(AnyWorld.Generate(chance, null, out _), i);
-        Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(60) / 2), "objects must have been counted late");
+        for (int i = 0; i < TriedWorlds.Or(20, full: 60); i++)
+            spared += Compare(AnyWorld.Generate(chance, null, out _), i);
+        Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(20, full: 60) / 2), "objects must have been counted late");
     }
 
     [Test]
@@ -34,9 +35,9 @@ public sealed class TimeoutInboxTests
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
         int spared = 0;
-        for (int i = 0; i < TriedWorlds.Or(40); i++)
+        for (int i = 0; i < TriedWorlds.Or(15, full: 40); i++)
             spared += Compare(AnyWorld.Generate(chance, null, out _).WithGossip(), i);
-        Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(40) / 2), "objects must have been counted late");
+        Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(15, full: 40) / 2), "objects must have been counted late");
     }
 
     /// <summary>An object of a later view that waits for a worker may make the node act as soon as it is there.

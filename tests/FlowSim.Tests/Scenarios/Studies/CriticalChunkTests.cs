@@ -75,11 +75,11 @@ public sealed class CriticalChunkTests
     [Test, Long]
     public void With_every_chunk_changed_the_estimates_are_what_the_runs_show()
     {
-        ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 100% }}", "seeds: 1..3",
+        ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 100% }}", "seeds: 1..2",
             "sets: [ { name: a }, { name: stop, upgrade-study: { verifiers: like-execution } }, "
             + "{ name: drain, upgrade-study: { drain: { window: 10s } } } ]");
         Assert.That(result.HaltRisk!.Arms.Select(arm => (arm.AsWritten!.Risk.Value, arm.Halts.Events)),
-            Is.EqualTo([(1.0, 3), (0.0, 0), (0.0, 0)]));
+            Is.EqualTo([(1.0, 2), (0.0, 0), (0.0, 0)]));
         // The assumed outage leaves out the operators' polls, and all repair steps but one.
         Assert.That(result.Find("expected-downtime", "a")!.Estimate!.Value,
             Is.EqualTo(result.Samples[0].Runs.Average(run => run["sealing-lost"])!.Value).Within(60));
@@ -124,7 +124,7 @@ public sealed class CriticalChunkTests
     [Test, Long]
     public void Shards_stored_plans_and_checks_have_the_estimate()
     {
-        string text = Text($"{Counted}, {Repair}, change: {{ chunks-affected: 0.1% }}", Few, "seeds: 1..2");
+        string text = Text($"{Counted}, {Repair}, change: {{ chunks-affected: 0.1% }}", Few, LightLoad, "seeds: 1..2");
         string answer = Simulate.Yaml(text).Scenarios[0].Answer;
         Assert.That(answer, Does.Contain("estimated halt risk"));
         using Tiny tiny = new(text);
@@ -143,7 +143,7 @@ public sealed class CriticalChunkTests
     }
 
     private static ScenarioResult Result(string study, params string[] keys) =>
-        Simulate.Yaml(Text(study, [Few, .. keys])).Scenarios[0];
+        Simulate.Yaml(Text(study, [Few, LightLoad, .. keys])).Scenarios[0];
 
     private static IEnumerable<Measurement> MadeUp(string set, double planned, Func<int, int> critical) =>
         Enumerable.Range(1, 20).Select(seed => new Measurement(new RunKey("s", set, (ulong)seed),

@@ -68,7 +68,7 @@ public sealed class LivenessStudyTests
     [TestCase("phase: dkg", false)]
     public void The_answer_says_if_upgrades_avoid_the_dkg(string keys, bool avoids)
     {
-        using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes));
+        using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes, LightLoad));
         Assert.That(string.Join(' ', tiny.Run().Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries))
             .Contains("upgrades avoid the DKG", StringComparison.Ordinal), Is.EqualTo(avoids));
     }
@@ -101,7 +101,7 @@ public sealed class LivenessStudyTests
     [TestCase("strategies: [when-ready]"), TestCase("strategies: [rolling], restarts: { every: 20m }")]
     public void Late_nodes_get_the_release_only_after_their_delay_and_the_run_ends_live(string keys)
     {
-        string study = $"{keys}, {Compatible}, rollout: {{ waves: 1, late: {{ share: 50%, by: 8m }} }}";
+        string study = $"{keys}, {Compatible}, rollout: {{ waves: 1, late: {{ share: 50%, by: 4m }} }}";
         PlannedRun plan = Runs(study, Nodes)[0];
         Measurement run = Result(study).Samples[0].Runs[0];
         double back = PlannedWindow.ReturnOf(plan.Spec.Upgrade!.Late!, plan).TotalSeconds;
@@ -117,5 +117,5 @@ public sealed class LivenessStudyTests
     }
 
     private static ScenarioResult Result(string study, params string[] keys) =>
-        Simulate.Yaml(Text(study, [.. keys, Nodes])).Scenarios.Single();
+        Simulate.Yaml(Text(study, [.. keys, Nodes, LightLoad])).Scenarios.Single();
 }

@@ -82,7 +82,8 @@ public sealed class ObservationPeriodTests
     public void A_block_of_the_window_counts_whenever_it_is_executed()
     {
         DivergenceResult result = Simulate.Yaml(Text("strategies: hcu, rollout: { waves: 1, over: 20m }, change: "
-            + "{ chunks-affected: 0%, bug: { chunks-affected: 100% } }, operators: { swap-delay: 11m }", Network))
+            + "{ chunks-affected: 0%, bug: { chunks-affected: 100% } }, operators: { swap-delay: 11m }", Network,
+            LightLoad))
             .Scenarios[0].Divergence!;
         RoleDivergence execution = result.Arms[0].Of(Role.Execution)!;
         Assert.That(result.Arms[0].Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Divergence!.At),
@@ -92,22 +93,22 @@ public sealed class ObservationPeriodTests
 
     /// <summary>Under hcu, execution nodes run the bug for half the rollout. A block has its system chunk, and at this
     /// load nearly every transaction is a collection of its own.</summary>
-    [TestCase(18, 1)]
-    [TestCase(9, 2)]
+    [TestCase(1)]
+    [TestCase(2)]
     [Long]
-    public void The_rate_of_a_rare_bug_is_that_of_real_time(int factor, int waves)
+    public void The_rate_of_a_rare_bug_is_that_of_real_time(int waves)
     {
-        const int Seeds = 30;
+        (int seeds, int factor) = Sizes.Of((12, 144 / waves), full: (30, 18 / waves));
         const double Share = 0.0001;
         const double Seconds = 1.5 * 3_600;
         double expected = 1 - Math.Pow(1 - Share, Seconds / 0.8 + Seconds * 0.1);
         DivergenceArm arm = Simulate.Yaml(Text(Invariant($"strategies: hcu, rollout: {{ waves: {waves}, over: 3h }}, ")
             + Invariant($"change: {{ chunks-affected: 0%, bug: {{ chunks-affected: {Share:0.####} }} }}, ")
             + Invariant($"time-compression: {factor}"),
-            Network, "pipeline: { workload: { rate: 0.1 } }", Invariant($"seeds: 1..{Seeds}")))
+            Network, "pipeline: { workload: { rate: 0.1 } }", Invariant($"seeds: 1..{seeds}")))
             .Scenarios[0].Divergence!.Arms[0];
         int runs = arm.Of(Role.Execution)!.Nodes.Events / 2;
-        Assert.That(Binomial.CDF(expected, Seeds, runs), Is.InRange(0.005, 0.995), Invariant($"{runs} of {Seeds}"));
+        Assert.That(Binomial.CDF(expected, seeds, runs), Is.InRange(0.005, 0.995), Invariant($"{runs} of {seeds}"));
         Assert.That(arm.NodesOutsideWindow, Is.Zero);
     }
 

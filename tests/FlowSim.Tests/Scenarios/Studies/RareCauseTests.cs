@@ -15,8 +15,9 @@ public sealed class RareCauseTests
     [Long]
     public void The_risk_of_a_rare_restore_is_that_of_the_closed_form()
     {
-        ScenarioResult result = Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, "seeds: 1..16"))
-            .Scenarios[0];
+        (int seeds, string load) = Sizes.Of((8, LightLoad), full: (16, ""));
+        ScenarioResult result = Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, load,
+            FormattableString.Invariant($"seeds: 1..{seeds}"))).Scenarios[0];
         RareCauseResult risks = result.RareCause!;
         StratumRisk with = risks.Find("hcu", Stratum.WithCause, RiskOutcome.Divergence)!;
         // From the swap, 20 s after the stop, until the backup is younger than the stop.
@@ -24,12 +25,13 @@ public sealed class RareCauseTests
         Assert.That(truth, Is.InRange(with.Risk.Low!.Value, with.Risk.High!.Value));
         Assert.That(with.Risk.Low, Is.GreaterThan(truth / 10));
         Assert.That(with.Risk.Value, Is.EqualTo(
-            4 * (risks.UntilSeconds - risks.FromSeconds) / (1800 * 3600.0) * with.Events / 16).Within(0.1).Percent);
+            4 * (risks.UntilSeconds - risks.FromSeconds) / (1800 * 3600.0) * with.Events / seeds).Within(0.1).Percent);
         Assert.That(risks.Find("hcu", Stratum.WithCause, RiskOutcome.AttributedDivergence)!.Events,
             Is.EqualTo(with.Events));
         StratumRisk without = risks.Find("hcu", Stratum.WithoutCause, RiskOutcome.Divergence)!;
-        Assert.That((with.Runs, without.Events, without.Runs, risks.IsTruncated), Is.EqualTo((16, 0, 4, false)));
-        Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 1.0 / 4)).Within(1e-3));
+        Assert.That((with.Runs, without.Events, without.Runs, risks.IsTruncated),
+            Is.EqualTo((seeds, 0, seeds / 4, false)));
+        Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 4.0 / seeds)).Within(1e-3));
         Assert.That(result.Findings.Select(one => one.Code), Does.Contain("verifiers-stop"));
         Assert.That(new object?[] { result.Divergence, result.DivergenceRates }, Has.All.Null);
         Assert.That(ResultText.Of(result).Details[0], Does.Contain(
@@ -61,7 +63,7 @@ public sealed class RareCauseTests
     {
         IReadOnlyList<PlannedRun> runs = Runs("strategies: protocol-version, rollout: { waves: 1, over: 1m, across: "
             + $"epoch-switchover }}, {key}: {{ every: 100h }}, operators: {{ downtime: 1s }}, "
-            + $"rare-cause: {{ event: {cause}, role: {role}, seeds-without: 2 }}", Tiniest, "seeds: 1..3");
+            + $"rare-cause: {{ event: {cause}, role: {role}, seeds-without: 2 }}", Tiniest, LightLoad, "seeds: 1..3");
         Assert.That(runs, Has.Count.EqualTo(5));
         foreach (PlannedRun run in runs)
         {
@@ -86,7 +88,7 @@ public sealed class RareCauseTests
     public void Reports_weight_the_strata_keep_halts_and_say_what_diverges_anyway()
     {
         const string Anyway = @"rolling\s+diverges\s+anyway";
-        string study = Text($"strategies: [hcu, rolling], {Restores}", Tiniest, "seeds: 1..3");
+        string study = Text($"strategies: [hcu, rolling], {Restores}", Tiniest, LightLoad, "seeds: 1..3");
         using Tiny tiny = new(study);
         string folder = Path.Combine(tiny.Results, "s", "study");
         Directory.CreateDirectory(folder);
@@ -142,7 +144,7 @@ public sealed class RareCauseTests
     public void A_window_that_misses_dangerous_restarts_gives_a_lower_bound(string window, bool isTruncated)
     {
         string study = Text("strategies: hcu, rollout: { waves: 1, over: 1d, staged: 1d }, restarts: { every: 3000d }, "
-            + "rare-cause: { event: restart }", Tiniest, "seeds: 1..2", window);
+            + "rare-cause: { event: restart }", Tiniest, LightLoad, window);
         Assert.That(Simulate.Yaml(study).Scenarios[0].RareCause!.IsTruncated, Is.EqualTo(isTruncated));
     }
 
@@ -150,12 +152,12 @@ public sealed class RareCauseTests
     public void A_compressed_study_marks_biased_risks_and_its_weights_go_with_the_rare_cause()
     {
         const string Study = "strategies: hcu, rollout: { waves: 1, over: 1d }, restarts: { every: 3000d }";
-        using Tiny tiny = new(Text($"{Study}, rare-cause: {{ event: restart }}", Tiniest, "seeds: 1..1"));
+        using Tiny tiny = new(Text($"{Study}, rare-cause: {{ event: restart }}", Tiniest, LightLoad));
         string folder = Path.Combine(tiny.Results, "s", "study");
         Assert.That(tiny.Run().Output, Does.Contain("incorrect seal ‡").And.Contain("time compressed 144x"));
         Assert.That(Directory.GetFiles(folder, "rare-cause*"), Has.Length.EqualTo(2));
 
-        File.WriteAllText(tiny.Scenario, Text(Study, Tiniest, "seeds: 1..1"));
+        File.WriteAllText(tiny.Scenario, Text(Study, Tiniest, LightLoad));
         Assert.That(tiny.Run().Code, Is.Zero);
         Assert.That(Directory.GetFiles(folder, "rare-cause*"), Is.Empty);
     }

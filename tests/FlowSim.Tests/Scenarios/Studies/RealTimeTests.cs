@@ -61,6 +61,6 @@ public sealed class RealTimeTests
 
         static double Halts(string key) => Simulate.Yaml(Text("strategies: [hcu], rollout: { waves: 1, over: 10h }, "
             + $"verifiers: by-operator, verifier-restarts: {{ before: 0s, after: 10s }}, time-compression: 300, {key}",
-            "seeds: 1..4")).Scenarios[0].Samples[0].Runs.Average(run => run["halted"]!.Value);
+            LightLoad, "seeds: 1..4")).Scenarios[0].Samples[0].Runs.Average(run => run["halted"]!.Value);
     }
 }

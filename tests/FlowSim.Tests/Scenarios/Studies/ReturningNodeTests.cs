@@ -78,7 +78,7 @@ public sealed class ReturningNodeTests
     public void A_return_during_the_planned_pause_does_not_stretch_it()
     {
         var file = ScenarioFile.Of("s.yaml", Text("strategies: hcu, rollout: { roles: execution-and-verification }, "
-            + $"restarts: {{ every: upgrade, for: 1h, {One} }}", Nodes));
+            + $"restarts: {{ every: upgrade, for: 1h, {One} }}", Nodes, LightLoad));
         ulong height = ActivationOf(Plan.Of(file)[0]);
         string tenBlocksLate = ExpandedFile.TextOf(file, file.Scenarios).Replace(
             FormattableString.Invariant($"upgrade-height: {height}"),
@@ -102,7 +102,7 @@ public sealed class ReturningNodeTests
     }
 
     private static ScenarioResult Result(string study, params string[] keys) =>
-        Simulate.Yaml(Text(study, [.. keys, Nodes])).Scenarios.Single();
+        Simulate.Yaml(Text(study, [.. keys, Nodes, LightLoad])).Scenarios.Single();
 
     private static IEnumerable<WindowedCase> Cases(ScenarioResult result) =>
         result.Divergence!.Arms.SelectMany(arm => arm.Cases).Where(one => one.Case.Role is Role.Execution);

@@ -5,6 +5,9 @@ internal static class SomeStudy
 {
     public const string Small = "nodes: { consensus: 5, collection: 3, execution: 4, verification: 5, access: 2 }";
 
+    /// <summary>A tenth of the profile's transactions, which take most of a run's CPU time.</summary>
+    public const string LightLoad = "pipeline: { workload: { rate: 0.5 } }";
+
     /// <summary>A file with the study in line 6 and the other keys from line 7 on.</summary>
     public static string Text(string study, params string[] keys) =>
         "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"

@@ -155,7 +155,8 @@ public sealed class StudyArmTests
     [TestCase("none", 19)]
     public void A_failed_execution_canary_stops_the_rollout_in_every_role(string bug, int upgraded)
     {
-        PlannedRun run = Runs($"strategies: [protocol-version], change: {{ bug: {bug} }}, rollout: {{ canary: 1 }}")[0];
+        PlannedRun run = Runs($"strategies: [protocol-version], change: {{ bug: {bug} }}, rollout: {{ canary: 1 }}",
+            LightLoad)[0];
         SimTime end = run.Scenario.StudyActivation!.Value - SimDuration.FromSeconds(10);
         RunSpec spec = run.Spec with { Stop = run.Spec.Stop with { Time = end, Awaited = null } };
         RunObserver observer = new(run.Key, spec, 0);
@@ -228,7 +229,7 @@ public sealed class StudyArmTests
     [Test]
     public void The_window_covers_the_activation_of_when_ready()
     {
-        PlannedRun run = Runs("strategies: [when-ready], rollout: { waves: 1 }")[0];
+        PlannedRun run = Runs("strategies: [when-ready], rollout: { waves: 1 }", LightLoad)[0];
         RunSpec spec = run.Spec with
         {
             Stop = run.Spec.Stop with { Time = run.Scenario.DivergenceWindow!.Until, Awaited = null },

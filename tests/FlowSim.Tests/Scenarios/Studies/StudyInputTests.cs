@@ -70,21 +70,27 @@ public sealed class StudyInputTests
         InputsOf($"strategies: [hcu, protocol-version], {Minutes}", RestoreRate).Reversals.Select(one => one.Variant),
         Does.Contain("restore-rate=rare"));
 
-    [TestCase(Direct, ExitCode.Ok), Long]
-    [TestCase("assumed: [ { name: staging, because: no operator publishes it, instead: "
-        + "[ { name: 40s, upgrade-study: { rollout: { staged: 40s } } } ] } ]", ExitCode.ExpectationMissed)]
-    public void A_reversal_by_an_input_sets_the_exit_code_only_if_it_is_listed(string key, int expected)
+    [Test, Long]
+    public void A_reversal_by_an_input_sets_the_exit_code_only_if_it_is_listed()
     {
-        using Tiny tiny = new(SomeStudy.Text(
-            "strategies: hcu, change: { chunks-affected: 0% }, rollout: { waves: 1, over: 40s }",
-            "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }", Direct, key,
-            "seeds: 1..8", "decides: [execution-pause]", "margins: { execution-pause: 1s }",
-            "sets: [ { name: ours }, { name: fixed, upgrade-study: { operators: { swap-delay: 40s } } } ]")
-            .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
-        (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
-        Assert.That(output, Does.Match(@"but\s+identical\s+with\s+staging=40s"));
-        Assert.That(output, Does.Match(@"\nswap-delay=x3 +\+60.0 s .* worse\n"), "3 x (40 s - 20 s)");
-        Assert.That(code, Is.EqualTo(expected), error);
+        const string Listed = "assumed: [ { name: staging, because: no operator publishes it, instead: "
+            + "[ { name: 10s, upgrade-study: { rollout: { staged: 10s } } } ] } ]";
+        using Tiny tiny = new();
+        foreach ((string key, int expected) in new[] { (Direct, ExitCode.Ok), (Listed, ExitCode.ExpectationMissed) })
+        {
+            // A downtime of zero has no variants to simulate.
+            File.WriteAllText(tiny.Scenario, SomeStudy.Text("strategies: hcu, change: { chunks-affected: 0% }, rollout:"
+                    + " { roles: execution-and-verification, over: 10s }, operators: { downtime: 0s, swap-delay: 5s }",
+                "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }", Direct, key,
+                "pipeline: { workload: { rate: 0 } }",
+                "seeds: 1..8", "decides: [execution-pause]", "margins: { execution-pause: 1s }",
+                "sets: [ { name: ours }, { name: fixed, upgrade-study: { operators: { swap-delay: 10s } } } ]")
+                .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
+            Assert.That(output, Does.Match(@"but\s+identical\s+with\s+staging=10s"), error);
+            Assert.That(output, Does.Match(@"\nswap-delay=x3 +\+15.0 s .* worse\n"), "3 x (10 s - 5 s)");
+            Assert.That(code, Is.EqualTo(expected), error);
+        }
     }
 
     [TestCase("strategies: [hcu, rolling]", Direct)]
@@ -126,10 +132,10 @@ public sealed class StudyInputTests
     public void A_listed_restore_rate_is_simulated_and_ranked_with_the_other_inputs()
     {
         using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Minutes}", Tiniest, Direct,
-            "seeds: 1..2", RestoreRate).Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            SomeStudy.LightLoad, RestoreRate).Replace("mainnet-2025", Plain, StringComparison.Ordinal));
         (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
-        Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 8 runs in 2 cases.*runs simulated"));
+        Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs in 2 cases.*runs simulated"));
         JsonElement result = tiny.Result("study");
         Assert.That(result.GetProperty("sensitivity").All("answers")[0].All("variants").Select(one => one.Text("name")),
             Is.EqualTo((string[])["restore-rate=rare"]));

@@ -6,14 +6,16 @@ namespace FlowSim.Tests.Scenarios.Studies;
 /// <summary>Properties of the plans of random upgrade studies, without simulating them.</summary>
 public sealed class StudyPlanTests
 {
+    private static IEnumerable<int> Seeds => Enumerable.Range(1, Sizes.Of(25, full: 60));
+
     [TestCase(2, 2, false), TestCase(150, 2, true), TestCase(150, 64, false)]
     public void Only_workers_with_minutes_of_work_profile_their_code(int seeds, int workers, bool isLong) =>
         Assert.That(Execution.IsLong(SomeStudy.Runs(
             "strategies: hcu, rollout: { over: 2d }, restores: { every: 30d, backup-age: 1d }",
             FormattableString.Invariant($"seeds: 1..{seeds}")), workers), Is.EqualTo(isLong));
 
-    [Test]
-    public void Every_accepted_study_has_a_sound_plan([Range(1, 60)] int seed)
+    [TestCaseSource(nameof(Seeds))]
+    public void Every_accepted_study_has_a_sound_plan(int seed)
     {
         (string study, string[] keys) = RandomStudy(new Random(seed));
         IReadOnlyList<PlannedRun> runs;

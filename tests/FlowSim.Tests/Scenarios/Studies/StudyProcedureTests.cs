@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Tidy;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
@@ -149,7 +150,7 @@ public sealed class StudyProcedureTests
     public void The_real_causes_halt_sealing_and_refute_no_zero(string keys, bool halts)
     {
         PlannedRun run = Runs($"{keys}, change: {{ chunks-affected: 100%, release: patch }}, "
-            + "rollout: { over: 1m }, restarts: { every: 5m }")[0];
+            + "rollout: { over: 1m }, restarts: { every: 5m }", LightLoad)[0];
         Measurement measured = Simulate(run);
         Assert.That(measured.UnsealedSince is not null, Is.EqualTo(halts));
         Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null && StructuralZeros.Of(
@@ -160,8 +161,9 @@ public sealed class StudyProcedureTests
     [Test, Long]
     public void The_recorded_forks_halt_the_chain_and_recover([Values("june-2024", "february-2026")] string name)
     {
-        IEnumerable<PlannedRun> runs = Plan.Of(ShippedFile.Load(
-                Path.Combine(Repository.Root, "Scenarios", "Library", "Studies", "recorded-forks.yaml")))
+        string text = Repository.Text("Scenarios/Library/Studies/recorded-forks.yaml");
+        IEnumerable<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml",
+                Sizes.Of(text.But(("recovery: runbook", "recovery: { diagnosis: 5m }")), full: text)))
             .Where(run => run.Scenario.Name.Equals(name, StringComparison.Ordinal));
         Upgrades.RunbookWorld world = runs.Select(run => new Upgrades.RunbookWorld(run))
             .First(one => one.Measured["execution-forks"] > 0);

@@ -61,7 +61,7 @@ public sealed class StudyRecoveryTests
     [Test, Long]
     public void A_run_without_trouble_ends_as_planned()
     {
-        PlannedRun run = Runs("strategies: hcu, rollout: { over: 1m }, recovery: runbook")[0];
+        PlannedRun run = Runs("strategies: hcu, rollout: { over: 1m }, recovery: runbook", LightLoad)[0];
         Measurement measured = new RunbookWorld(run).Measured;
         Assert.That(measured.Upgrade!.End - run.Spec.Stop.Time, Is.LessThan(DivergenceWindow.FollowUp));
         Assert.That((measured["noticed-incidents"], measured["outage-time"]), Is.EqualTo((0, 0)));
@@ -131,7 +131,7 @@ public sealed class StudyRecoveryTests
             Any("", "restarts: { every: 10m }"), Any("", "restores: { every: 10m, backup-age: 1m..3m }"),
         ];
         string study = string.Join(", ", keys.Where(key => key.Length > 0));
-        RunbookWorld world = RunbookWorld.OfStudy(study, $"seeds: [{seed}]");
+        RunbookWorld world = new(Runs(study, $"seeds: [{seed}]", RunbookWorld.Nodes, Sizes.Of(LightLoad, full: ""))[0]);
         TestContext.Out.WriteLine($"RECOVERY bug={bug.Length > 0} outages={world.Measured["recovered-outages"]} "
             + $"sporks={world.Measured["recovery-sporks"]} off={world.Measured["called-off"]} {study}");
         world.AssertRecovered(study);

@@ -100,9 +100,9 @@ public sealed class UnfinishedObservationTests
     public void A_compressed_study_names_its_duration_in_real_time()
     {
         const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% } }, "
-            + $"rollout: {{ over: 2d }}, restarts: {{ every: 1d, of: {One} }}";
-        string[] loading =
-            ["pipeline: { switches: { ledger: in-process } }", "processing: { load-state: 5m }", "seeds: 1..3"];
+            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12";
+        string[] loading = ["pipeline: { workload: { rate: 0 }, switches: { ledger: in-process } }",
+            "processing: { load-state: 5m }", "seeds: 1..3"];
         ScenarioResult brief = Result(Study, loading);
         double seconds = Finding(brief)!.Evidence.Value!.Value;
         Assert.That(seconds, Is.GreaterThan(brief.Divergence!.Window.Until.TotalSeconds));
@@ -184,7 +184,7 @@ public sealed class UnfinishedObservationTests
         result.Findings.SingleOrDefault(one => one.Code is "early-end");
 
     private static ScenarioResult Result(string study, params string[] keys) =>
-        Simulate.Yaml(Text(study, [Nodes, .. keys])).Scenarios.Single();
+        Simulate.Yaml(Text(study, [Nodes, .. keys, LightLoad])).Scenarios.Single();
 
     private static ScenarioResult Plain(string keys, int seconds) => Simulate.Yaml(
         "format: 2\nscenarios:\n  - name: plain\n    question: Why?\n    profile: mainnet-2026\n    seeds: [1]\n"

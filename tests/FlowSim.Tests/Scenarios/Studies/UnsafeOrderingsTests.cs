@@ -43,7 +43,8 @@ public sealed class UnsafeOrderingsTests
     public void Orderings_at_their_actual_times_predict_which_execution_nodes_diverge(int seeds)
     {
         List<(bool Predicted, bool Diverged)> nodes = [];
-        foreach (PlannedRun run in Runs(Mixed, Tiniest, FormattableString.Invariant($"seeds: 1..{seeds}")))
+        foreach (PlannedRun run in Runs(Mixed, Tiniest, Sizes.Of(LightLoad, full: ""),
+            FormattableString.Invariant($"seeds: 1..{seeds}")))
         {
             RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             Measurement measured = observer.Measure(Simulation.Run(run.Spec, [observer]));
@@ -114,7 +115,7 @@ public sealed class UnsafeOrderingsTests
     {
         RareCauseResult risks = Simulate.Yaml(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { "
             + $"waves: 1, over: 1m }}, restores: {{ every: 1h, backup-age: 2m }}, rare-cause: {{ {ByWeight} }}",
-            Tiniest, "seeds: 1..5")).Scenarios[0].RareCause!;
+            Tiniest, LightLoad, "seeds: 1..5")).Scenarios[0].RareCause!;
         ulong[][] seeds = [.. risks.Samples.Select(sample => sample.Runs.Select(run => run.Seed).ToArray())];
         Assert.That(seeds.SelectMany(one => one).Where(seed => seed < SeedScreening.Stride),
             Is.EquivalentTo((ulong[])[1, 2, 3, 4, 5]));
@@ -134,7 +135,7 @@ public sealed class UnsafeOrderingsTests
     public void Shards_of_a_study_with_real_durations_give_the_total_and_its_parts()
     {
         using Tiny tiny = new(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, "
-            + $"over: 4h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, "seeds: 1..1"));
+            + $"over: 4h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, LightLoad));
         foreach (string shard in (string[])["1/2", "2/2"]) Assert.That(tiny.Run("--shard", shard).Code, Is.Zero);
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
