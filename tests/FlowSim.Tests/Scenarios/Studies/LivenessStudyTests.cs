@@ -45,7 +45,7 @@ public sealed class LivenessStudyTests
         ScenarioResult result = Simulate.Yaml(Text(
             $"{Version}, rollout: {{ over: 1d, waves: 1, wait-for: caught-up, phase: staking, late: {{ by: 1d }} }}",
             "nodes: { consensus: 20, collection: 1, execution: 2, verification: 3, access: 1 }", "seeds: [2]",
-            "sweep: { late: [25%, 40%] }")).Scenarios.Single();
+            LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
         Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Bound),
             Has.All.EqualTo(Bound.AtLeast));
         Assert.That(ResultText.Of(result).Details,

@@ -17,7 +17,8 @@ public sealed class OneByOneTests
     {
         foreach (PlannedRun run in Runs(
             $"{Unchanged}, rollout: {{ roles: [execution], {Careful}, soak: 5m, gate: own-result }}", Idle,
-            "nodes: { consensus: 4, collection: 1, execution: 7, verification: 3, access: 1 }", "seeds: 1..2"))
+            "nodes: { consensus: 4, collection: 1, execution: 7, verification: 3, access: 1 }",
+            Sizes.Of("seeds: [1]", full: "seeds: 1..2")))
         {
             double[] times = UpgradeTimes(new RunbookWorld(run), Role.Execution);
 

@@ -135,7 +135,7 @@ public sealed class UnsafeOrderingsTests
     public void Shards_of_a_study_with_real_durations_give_the_total_and_its_parts()
     {
         using Tiny tiny = new(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, "
-            + $"over: 4h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, LightLoad));
+            + $"over: 2h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, LightLoad));
         foreach (string shard in (string[])["1/2", "2/2"]) Assert.That(tiny.Run("--shard", shard).Code, Is.Zero);
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
