@@ -3,17 +3,22 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>Tests of nights after one that was accepted.</summary>
 public abstract class AcceptedNight
 {
+    /// <summary>The files that the first night leaves, by relative path. Each test gets a copy.</summary>
+    private static readonly Lazy<(string Name, byte[] Bytes)[]> Accepted = new(AcceptTheFirstNight);
+
     protected Tiny Night { get; private set; } = null!;
 
     protected string Baseline => Night.PathOf("s.baseline");
 
     [SetUp]
-    public void AcceptTheFirstNight()
+    public void CopyTheFirstNight()
     {
         Night = new Tiny();
-        Assert.That(Check("--night", "2026-12-23").Code, Is.EqualTo(ExitCode.ExpectationMissed),
-            "nothing is accepted yet");
-        Assert.That(Check("--accept", "first night", "--night", "2026-12-23").Code, Is.EqualTo(ExitCode.Ok));
+        foreach ((string name, byte[] bytes) in Accepted.Value)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Night.PathOf(name))!);
+            File.WriteAllBytes(Night.PathOf(name), bytes);
+        }
     }
 
     [TearDown]
@@ -30,5 +35,17 @@ public abstract class AcceptedNight
         string text = File.ReadAllText(path);
         Assert.That(text, Does.Contain(before));
         File.WriteAllText(path, text.Replace(before, after, StringComparison.Ordinal));
+    }
+
+    private static (string Name, byte[] Bytes)[] AcceptTheFirstNight()
+    {
+        using Tiny first = new();
+        Assert.That(first.Call("check", "--night", "2026-12-23").Code, Is.EqualTo(ExitCode.ExpectationMissed),
+            "nothing is accepted yet");
+        Assert.That(first.Call("check", "--accept", "first night", "--night", "2026-12-23").Code,
+            Is.EqualTo(ExitCode.Ok));
+        string root = Path.GetDirectoryName(first.Scenario)!;
+        return [.. Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories)
+            .Select(path => (Path.GetRelativePath(root, path), File.ReadAllBytes(path)))];
     }
 }

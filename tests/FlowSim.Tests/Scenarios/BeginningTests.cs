@@ -12,6 +12,9 @@ public sealed class BeginningTests
         "leader-only-finality", "collection-outage", "overload", OverrideText.Code,
     ];
 
+    /// <summary>Of these templates, the usual size simulates only the first scenario's first set.</summary>
+    private static readonly string[] Large = ["divergence", "bugs", "cruise", "procedures", "rollout", "safeguards"];
+
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
     [Long]
     public void Every_file_to_begin_with_plans_without_a_note_and_answers_in_25_lines(string kind)
@@ -26,16 +29,14 @@ public sealed class BeginningTests
         (code, string plan, error) = Call("plan", path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
-        // The whole table of limitations is in scenarios.yaml.
-        string[] part = kind is "limitations" ? ["--set", "hcu-today+as-planned+1"] : [];
-        part = Environment.GetEnvironmentVariable("FLOWSIM_WHOLE_TEMPLATES") is "1" ? [] : ["--seed", "1", .. part];
-        (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. part]);
+        PlannedRun first = Plan.Of(ShippedFile.Load($"Scenarios/Templates/{kind}.yaml"))[0];
+        (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. PartOf(kind, first)]);
         ShortAnswerTests.AssertFits(answer);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
         Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)),
             kind is "load" ? Is.EqualTo(["overload"]) : Is.Empty, answer);
-        var baseline = Plan.Of(ScenarioFile.Load(path))[0].Spec.Upgrade?.Strategy as HeightCoordinatedUpgrade;
+        var baseline = first.Spec.Upgrade?.Strategy as HeightCoordinatedUpgrade;
         Assert.That(baseline?.Others?.Verification, Is.Null, "flow-go's verifiers do not stop");
     }
 
@@ -51,7 +52,7 @@ public sealed class BeginningTests
         string?[] Run(string file, int expectedCode)
         {
             (int code, string json, _) = Call("run", files.PathOf(file), "--scenario", "upgrade", "--seed", "1",
-                "--json", "--out", files.PathOf("results"));
+                "--json", "--workers", "1", "--out", files.PathOf("results"));
             Assert.That(code, Is.EqualTo(expectedCode), file);
             return [.. JsonNode.Parse(json)!["scenarios"]![0]!["findings"]!.AsArray()
                 .Select(finding => (string?)finding!["code"]).Where(name => name is not "missing-runs")];
@@ -77,6 +78,17 @@ public sealed class BeginningTests
         (int code, _, string error) = Call("new", "map", files.PathOf("nowhere/mine.yaml"));
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
         Assert.That(error, Does.Match("^[^\n]*mine.yaml: cannot be written [^\n]+\n$"));
+    }
+
+    /// <summary>The options that select the runs to simulate.</summary>
+    private static string[] PartOf(string kind, PlannedRun first)
+    {
+        if (Environment.GetEnvironmentVariable("FLOWSIM_WHOLE_TEMPLATES") is "1") return [];
+        string[] seed = ["--seed", "1", "--workers", "1"];
+        // The whole table of limitations is in scenarios.yaml.
+        if (kind is "limitations") return [.. seed, "--set", "hcu-today+as-planned+1"];
+        if (Sizes.AreFull || !Large.Contains(kind, StringComparer.Ordinal)) return seed;
+        return [.. seed, "--scenario", first.Scenario.Name, "--set", first.Set.Name];
     }
 
     /// <summary>That flow-go lacks a strategy is said with every run of it.</summary>

@@ -19,7 +19,7 @@ public sealed class BriefPlanTests
         Random random = new(41);
         using Written files = new();
         HashSet<string> seen = new(StringComparer.Ordinal);
-        for (int round = 0; round < 160; round++)
+        for (int round = 0; round < Sizes.Of(40, full: 160); round++)
         {
             Node[] fleet = RandomFleet(random);
             BriefOrder order = OrderOf(files, fleet, Playbook.All[round % Playbook.All.Count].Name);

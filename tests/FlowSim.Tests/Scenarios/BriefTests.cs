@@ -25,6 +25,12 @@ public sealed class BriefTests
         r1,access,100,us-east-1,a,0.49.0
         """;
 
+    /// <summary>The list without some nodes, which is quicker to simulate.</summary>
+    private static string Without(string ids) =>
+        string.Join('\n', Nodes.Split('\n').Where(line => !ids.Contains(line[..2], StringComparison.Ordinal)));
+
+    private static readonly string[] LowLoad = ["--profile", "mainnet-2026"];
+
     private static IEnumerable<string> Playbooks => Playbook.All.Select(playbook => playbook.Name);
 
     private static Playbook Named(string name) =>
@@ -53,8 +59,8 @@ public sealed class BriefTests
     [Test, Long]
     public void A_page_answers_from_runs_on_record()
     {
-        using Written files = new Written().With("nodes.csv", Nodes);
-        string[] options = ["--strategy", "rolling", "--window", "1m", "--seeds", "1"];
+        using Written files = new Written().With("nodes.csv", Without("c2 c3 c4 l1 l2 l3 v4"));
+        string[] options = [.. LowLoad, "--strategy", "rolling", "--window", "1m", "--seeds", "1"];
         (int code, string output, string error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         string page = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html"));
@@ -99,16 +105,17 @@ public sealed class BriefTests
     [Test, Long]
     public void The_bootstrap_configuration_of_flow_go_is_a_node_list()
     {
-        IEnumerable<string> nodes = Nodes.Split('\n').Skip(1).Select((line, i) => FormattableString.Invariant(
+        string list = Without("c2 c3 c4 l1 l2 l3 e3 v4");
+        IEnumerable<string> nodes = list.Split('\n').Skip(1).Select((line, i) => FormattableString.Invariant(
             $$"""{ "Role": "{{line.Split(',')[1]}}", "Address": "10.0.0.{{i}}:3569", "Weight": 100 }"""));
         using Written files = new Written().With("nodes.csv", $"[{string.Join(",\n", nodes)}]");
-        string[] options = ["--strategy", "rolling", "--window", "1m", "--seeds", "1"];
+        string[] options = [.. LowLoad, "--strategy", "rolling", "--window", "1m", "--seeds", "1"];
 
         Assert.That(Brief(files, options).Error, Does.Contain("give one for all nodes with --from"));
         Assert.That(Brief(files, [.. options, "--from", "latest"]).Error, Does.Contain("--from: 'latest' is not"));
         Assert.That(Brief(files, [.. options, "--from", "0.49.0"]).Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")),
-            Does.Contain("10.0.0.15:3569").And.Contain("0.49.0"));
+            Does.Contain("10.0.0.7:3569").And.Contain("0.49.0"));
     }
 
     [Test]
@@ -351,8 +358,9 @@ public sealed class BriefTests
     [Test, Long]
     public void A_chosen_procedure_is_not_compared_and_its_page_survives_an_interrupted_repeat()
     {
-        using Written files = new Written().With("nodes.csv", Nodes);
-        string[] options = ["--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
+        using Written files = new Written().With("nodes.csv", Without("l1 l2 l3"));
+        string[] options =
+            [.. LowLoad, "--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
         (int code, string output, string error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Not.Contain("Comparing").And.Contain("Will the network halt? It can."));

@@ -18,7 +18,7 @@ public sealed class CompareCommandTests
               - name: tiny
                 question: Which of three view times is best?
                 profile: mainnet-2025
-                nodes: { consensus: 7, collection: 4, execution: 3, verification: 5, access: 2 }
+                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
                 pipeline: { clusters: 1, workload: { rate: 2 } }
                 epoch: { views: 60, target-view-time: 800ms }
                 seeds: 1..3

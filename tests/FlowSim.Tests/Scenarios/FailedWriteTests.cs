@@ -34,9 +34,10 @@ public sealed class FailedWriteTests
         (null, $"robustness @varied.yaml --json {Out}", 75),
         (null, $"audit @many.yaml --studies 10 --seeds 8 {Out}", 75),
         (null, $"check @s.yaml --accept first --new-seeds 1 --night 2026-12-01 {Out}", 75),
-        (null, $"brief @nodes.csv --to 0.50.0 --strategy rolling --window 2m --seeds 1 {Out}", 75),
+        (null, $"brief @nodes.csv --to 0.50.0 --strategy rolling --window 2m --seeds 1 --profile mainnet-2026 {Out}",
+            75),
         (null, $"brief @nodes.csv --to 0.49.0 --strategy protocol-version {Out}", 75),
-        (null, $"recover --view 1000 --final-view 90000 --seeds 1 {Out}", 75),
+        (null, $"recover --snapshot @now.json --seeds 1 {Out}", 75),
         ("replay @long.yaml --headers @h.csv", "fit @h.csv --profile @world.yaml --seeds 2 --flags profile "
             + $"--gains profile {Out}", 75),
         ("replay @long.yaml --headers @h.csv", $"relive @h.csv --seeds 1 {Out}", 75),
@@ -120,10 +121,11 @@ public sealed class FailedWriteTests
         const string Decides = "    decides: [wait-to-finality-p50]\n";
         string nodes = string.Concat(
             from role in (string[])["consensus", "collection", "execution", "verification", "access"]
-            from number in "1234"
+            from number in role is "execution" or "verification" ? "123" : "1"
             select $"{role}-{number},{role},100,us-east-1,Op{number},0.49.0\n");
         return new Written().With("s.yaml", Head).With("world.yaml", FitTests.World)
             .With("nodes.csv", "id,role,weight,region,operator,version\n" + nodes)
+            .With("now.json", SomeSnapshot.Small.Json)
             .With("many.yaml", Head.Replace("1..2", "1..20", StringComparison.Ordinal))
             .With("varied.yaml", Head.Replace("mainnet-2026", "world.yaml", StringComparison.Ordinal) + Decides)
             .With("tune.yaml", Head + Decides + "    tune: { runs: 800, ranges: { KI: [0.1, 0.6] } }")

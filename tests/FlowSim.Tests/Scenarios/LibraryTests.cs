@@ -62,7 +62,11 @@ public sealed class LibraryTests
         Assert.That(named, Is.EquivalentTo(Documented.Keys));
     }
 
-    [TestCaseSource(nameof(All))]
+    /// <summary>Only the full size has the variant of a halt that lasts three hours.</summary>
+    private static IEnumerable<TestCaseData> Simulated =>
+        All.Where(one => Sizes.AreFull || one.Arguments[1] is not "mainnet-halt-asleep");
+
+    [TestCaseSource(nameof(Simulated))]
     [Long]
     public void An_incident_goes_as_the_rules_have_it(string path, string scenario) => Run(path, scenario, "1");
 

@@ -82,8 +82,11 @@ public sealed class LiveInputTests
                from value in all.Count > 5 ? [all[0], all[1], all[^2], all[^1]] : all
                select new ControlValue(control, value),
         ];
+        IEnumerable<ControlValue> extremes = moves.GroupBy(move => move.Control)
+            .SelectMany(own => (ControlValue[])[own.First(), own.Last()])
+            .Where(move => !string.Equals(move.Text, move.Control.Read(Valid(session).Now), StringComparison.Ordinal));
         Assert.That(
-            from move in moves
+            from move in Sizes.Of(extremes, full: moves)
             let error = ErrorOf(move)
             where error is not null && moves.All(other => other.Control == move.Control || ErrorOf(move, other) != null)
             select $"{move.Control.Id}={move.Text}: {error}", Is.Empty);

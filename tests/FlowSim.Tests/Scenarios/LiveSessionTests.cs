@@ -320,7 +320,7 @@ public sealed class LiveSessionTests
         {
             using LiveSession session = Open(text);
             IReadOnlyList<LiveControl> controls = session.State.Scenario!.Controls;
-            for (int i = 0; i < 150; i++)
+            for (int i = 0; i < Sizes.Of(2 * controls.Count, full: 150); i++)
             {
                 LiveControl control = controls[i % controls.Count];
                 string value = string.Concat(random.GetItems(parts, random.Next(1, 4)));

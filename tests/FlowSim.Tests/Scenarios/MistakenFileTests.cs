@@ -123,6 +123,6 @@ public sealed class MistakenFileTests
                 }
 
                 return true;
-            }, iter: 3000);
+            }, iter: Sizes.Of(500, full: 3000));
     }
 }

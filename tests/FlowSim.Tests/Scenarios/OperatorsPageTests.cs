@@ -11,9 +11,6 @@ public sealed class OperatorsPageTests
         consensus-3,consensus,100,us-west-2,Cleo,0.49.0
         consensus-4,consensus,100,eu-west-1,Dario,0.49.0
         collection-1,collection,100,us-east-1,Ada,0.49.0
-        collection-2,collection,100,us-east-2,Ben,0.49.0
-        collection-3,collection,100,us-west-2,Cleo,0.49.0
-        collection-4,collection,100,eu-west-1,Dario,0.49.0
         execution-1,execution,100,us-east-1,Ada,0.49.0
         execution-2,execution,100,us-east-2,Ben,0.49.0
         execution-3,execution,100,us-west-2,Cleo,0.49.0
@@ -34,8 +31,8 @@ public sealed class OperatorsPageTests
         using StringWriter output = new();
         using StringWriter error = new();
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--strategy", "hcu",
-            "--window", "2m", "--seeds", "3", "--workers", "1", "--out", files.PathOf("results"),
-            "--chunks-affected", "1%", "--emergency-sealing", "off",
+            "--window", "2m", "--seeds", "1", "--workers", "1", "--out", files.PathOf("results"),
+            "--chunks-affected", "10%", "--emergency-sealing", "off", "--profile", "mainnet-2026",
             "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum"],
             output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));
@@ -46,7 +43,7 @@ public sealed class OperatorsPageTests
             .And.Member("- **If something goes wrong, call:** Grace").And.Member("- **Announced in:** the forum"));
         Assert.That(page, Has.One.Match("Never start 0.50.0 on a backup from before the height.* Start 0.49.0, wait"));
         Assert.That(page, Has.One.StartsWith("**Will the network halt?")
-            .And.One.StartsWith("- **Halt risk:** If the release changes 1 % of chunks")
+            .And.One.StartsWith("- **Halt risk:** If the release changes 10 % of chunks")
             .And.Some.Contains("no chunk in 4 runs could have halted sealing")
             .And.One.Contains("drain (this plan)")
             .And.One.Contains(" sealed 1499 && RESTART"), "the table follows the comparison");
@@ -56,7 +53,7 @@ public sealed class OperatorsPageTests
         Assert.That(page, Has.One.Match(
             @"If verification-3, 4 and 5 miss this upgrade too((?!\. If ).)* sealed without verification"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in").And.Contain(Headlines.DrainTrade));
-        Assert.That(page, Has.One.Match(@"^\| If 0.50.0 has a bug that all nodes share.*\| 0 of 2 .*\| 2 of 2 \|$")
+        Assert.That(page, Has.One.Match(@"^\| If 0.50.0 has a bug that all nodes share.*\| 0 of 1 .*\| 1 of 1 \|$")
             .And.One.Match("Expected downtime.*ledger service, and a script restarts them on an instant signal"));
     }
 

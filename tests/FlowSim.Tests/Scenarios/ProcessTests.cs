@@ -50,10 +50,10 @@ public sealed class ProcessTests
         Assert.That(there.DerivedFiles(), Is.EqualTo(here.DerivedFiles()));
     }
 
-    [TestCase("INT", 1)]
-    [TestCase("TERM", 1)]
-    [TestCase("INT", 2)]
-    [TestCase("TERM", 2)]
+    private static TestCaseData[] SignalsAndWorkers => Sizes.Of<TestCaseData[]>([new("TERM", 1), new("INT", 2)],
+        full: [new("INT", 1), new("TERM", 1), new("INT", 2), new("TERM", 2)]);
+
+    [TestCaseSource(nameof(SignalsAndWorkers))]
     [Long]
     public void A_signal_ends_it_orderly(string signal, int workers)
     {
@@ -224,8 +224,8 @@ public sealed class ProcessTests
     public void Output_is_utf8_whatever_the_system_writes()
     {
         using Tiny tiny = new();
-        Assert.That(Start("export LC_ALL=en_US.ISO-8859-1;", "compare s.yaml --out results --all-metrics", tiny).Output,
-            Does.Contain("≥, ≤"));
+        Assert.That(Start("export LC_ALL=en_US.ISO-8859-1;", "compare s.yaml --out results --all-metrics --workers 1",
+            tiny).Output, Does.Contain("≥, ≤"));
     }
 
     /// <remarks>Without a host on the path nobody else could start its workers.</remarks>
@@ -260,7 +260,7 @@ public sealed class ProcessTests
     }
 
     /// <inheritdoc cref="Reports_that_do_not_fit_cost_the_exit_code"/>
-    [Test]
+    [Test, Long]
     public void A_disk_that_is_full_ends_it_in_one_line()
     {
         const int kibibytes = 1;
@@ -312,7 +312,7 @@ public sealed class ProcessTests
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
     }
 
-    [Test]
+    [Test, Long]
     public void Output_that_nobody_can_take_is_one_line()
     {
         using Tiny tiny = new();

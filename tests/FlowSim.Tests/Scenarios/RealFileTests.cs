@@ -101,11 +101,11 @@ public sealed class RealFileTests
     [TestCase(Grid)]
     public void Mutated_files_are_planned_or_refused(string sample)
     {
-        const int Rounds = 500;
+        int rounds = Sizes.Of(150, full: 500);
         using Written files = new Written().With("s.yaml", Scenario("profile: mainnet-2024",
             sample is Config ? "nodes: f.json" : $"network: {{ rtt: f.json, {Measured} }}"));
         int planned = 0;
-        for (int seed = 0; seed < Rounds; seed++)
+        for (int seed = 0; seed < rounds; seed++)
         {
             Random random = new(seed);
             StringBuilder text = new(sample);
@@ -133,7 +133,7 @@ public sealed class RealFileTests
             }
         }
 
-        Assert.That(planned, Is.InRange(Rounds / 50, Rounds - (Rounds / 50)));
+        Assert.That(planned, Is.InRange(rounds / 50, rounds - (rounds / 50)));
     }
 
     private static IReadOnlyList<PlannedRun> Runs(string table, string network, string key = "")

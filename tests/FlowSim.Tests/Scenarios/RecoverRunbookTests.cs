@@ -63,9 +63,12 @@ public sealed class RecoverRunbookTests
         Assert.That(order.Recovery.AheadOfSchedule(order.At), Is.EqualTo(300));
     }
 
+    private static TestCaseData[] Networks => Sizes.Of<TestCaseData[]>([new(true, 0), new(false, 21_600)],
+        full: [new(true, 0), new(true, 21_600), new(false, 0), new(false, 21_600)]);
+
     /// <summary>Submits the runbook's arguments at its deadline, with unchanged flags.</summary>
-    [Test, Long]
-    public void Following_the_runbook_recovers_the_network([Values] bool isMainnet, [Values(0, 21_600)] int behind)
+    [TestCaseSource(nameof(Networks)), Long]
+    public void Following_the_runbook_recovers_the_network(bool isMainnet, int behind)
     {
         using Written files = new();
         SomeSnapshot snapshot = (isMainnet ? SomeSnapshot.Mainnet : SomeSnapshot.Testnet) with

@@ -7,10 +7,20 @@ public sealed class RecoverTests
 {
     private static readonly string[] Testnet = ["--view", "137,142,984", "--final-view", "137,220,565"];
 
+    /// <summary>One cache for the tests that simulate the same network.</summary>
+    private Written shared = null!;
+
+    [OneTimeSetUp]
+    public void Create() => shared = new Written();
+
+    [OneTimeTearDown]
+    public void Delete() => shared.Dispose();
+
     private static (int Code, string Output, string Error) Recover(Written files, params string[] options)
     {
         using StringWriter output = new(), error = new();
-        int code = CommandLine.Run(["recover", .. options, "--out", files.PathOf("results")], output, error);
+        int code = CommandLine.Run(
+            ["recover", .. options, "--workers", "1", "--out", files.PathOf("results")], output, error);
         return (code, output.ToString(), error.ToString());
     }
 
@@ -22,8 +32,7 @@ public sealed class RecoverTests
     [Test, Long]
     public void Blocks_run_away_as_they_did_and_the_advice_holds_them()
     {
-        using Written files = new();
-        (int code, string output, string error) = Recover(files, [.. Testnet, "--counter", "2718", "--seeds", "1"]);
+        (int code, string output, string error) = Recover(shared, [.. Testnet, "--counter", "2718", "--seeds", "1"]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Match away = Regex.Match(output, "Yes, unless you update the timing config: up to ([0-9.]+) blocks/s");
         const double sending = 3.5 * 0.16, latency = 4.92 / 2 * 1.04, validation = 10.46, signatures = 4 * 1.5;
@@ -33,17 +42,16 @@ public sealed class RecoverTests
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
         Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
             .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
-        string page = File.ReadAllText(files.PathOf("results/recover/recover.html"));
+        string page = File.ReadAllText(shared.PathOf("results/recover/recover.html"));
         Assert.That(page, Does.Contain("Does the block rate surge afterwards?")
             .And.Not.Match("<script|<img|<link|https?:"));
-        Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
+        Assert.That(File.ReadAllText(shared.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
     }
 
     [Test, Long]
     public void Times_of_the_day_follow_from_the_time_of_the_reading()
     {
-        using Written files = new();
-        (int code, string output, _) = Recover(files, [.. Testnet, "--counter", "3277", "--seeds", "1",
+        (int code, string output, _) = Recover(shared, [.. Testnet, "--counter", "3277", "--seeds", "1",
             "--at", "2026-11-25 20:00", "--target-end", "1795675640", "--end", "2026-11-26 20:00",
             "--extensions", "38"]);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));

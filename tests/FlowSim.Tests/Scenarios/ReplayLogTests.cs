@@ -178,7 +178,7 @@ public sealed class ReplayLogTests
     public void Interleaved_workers_are_counted_exactly_and_damage_never_crashes()
     {
         Random random = new(1);
-        for (int round = 0; round < 1_000; round++)
+        for (int round = 0; round < Sizes.Of(200, full: 1_000); round++)
         {
             string[] blocks = [.. Enumerable.Range(0, random.Next(1, 9))
                 .Select(_ => random.GetString("oox", random.Next(1, 5)))];

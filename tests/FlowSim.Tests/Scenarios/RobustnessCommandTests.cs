@@ -70,10 +70,12 @@ public sealed class RobustnessCommandTests
     [Test, Long]
     public void Every_primary_metric_counts_in_any_order()
     {
+        using Tiny tiny = new();
         foreach (string decides in (string[])
             ["wait-to-finality-p50, local-timeouts", "local-timeouts, wait-to-finality-p50"])
         {
-            using Tiny tiny = new(Text.Replace("[local-timeouts]", $"[{decides}]", StringComparison.Ordinal));
+            File.WriteAllText(tiny.Scenario,
+                Text.Replace("[local-timeouts]", $"[{decides}]", StringComparison.Ordinal));
             Assert.That(tiny.Call("robustness", "--workers", "1").Code, Is.EqualTo(ExitCode.Ok));
             JsonElement robustness = tiny.Result().GetProperty("robustness");
             Assert.That(robustness.Texts("robust"), Is.EqualTo(new[] { "slow" }));

@@ -274,8 +274,8 @@ public sealed class RunCommandTests
     {
         using Tiny tiny = new();
         using StringWriter output = new();
-        int code = CommandLine.Run(
-            ["run", tiny.Scenario, "--out", tiny.Results, "--details"], output, TextWriter.Null, columns);
+        int code = CommandLine.Run(["run", tiny.Scenario, "--out", tiny.Results, "--details", "--workers", "1"],
+            output, TextWriter.Null, columns);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         string[] lines = Wording.Of(output.ToString().Split("\u001b[K")[^1]).Split('\n');
         Assert.That(lines, Has.Some.StartWith("mean view time").And.All.Length.LessThanOrEqualTo(widest));

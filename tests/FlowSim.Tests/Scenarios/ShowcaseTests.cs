@@ -29,8 +29,9 @@ public sealed class ShowcaseTests
     {
         using Tiny tiny = new(Text);
         List<ScenarioResult> results = [];
-        RunOptions options = new(tiny.Scenario, new Selection(name, null, null), tiny.Results, 1, IsFresh: false,
-            IsWatched: false);
+        // CI runs the whole file with its first seed.
+        Selection selection = new(name, null, Sizes.AreFull ? null : 2);
+        RunOptions options = new(tiny.Scenario, selection, tiny.Results, 1, IsFresh: false, IsWatched: false);
         new RunCommand(options with { OnResult = results.Add }, TextWriter.Null, TextWriter.Null, null).Run(default);
         Assert.That(results.Single().Problems, Is.Empty);
         DivergenceArm arm = results.Single().Divergence!.Arms.Single();

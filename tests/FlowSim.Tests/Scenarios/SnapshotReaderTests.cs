@@ -136,8 +136,8 @@ public sealed class SnapshotReaderTests
         using Written files = new();
         Random random = new(41);
         int read = 0;
-        const int Rounds = 300;
-        for (int round = 0; round < Rounds; round++)
+        int rounds = Sizes.Of(100, full: 300);
+        for (int round = 0; round < rounds; round++)
         {
             string json = (SomeSnapshot.Small with
             {
@@ -162,7 +162,7 @@ public sealed class SnapshotReaderTests
             Accepts(() => new RecoverInput { Snapshot = path, Profile = "testnet-2026" }.ToOrder().Later, json);
         }
 
-        Assert.That(read, Is.InRange(Rounds / 10, Rounds * 9 / 10), "both outcomes occur");
+        Assert.That(read, Is.InRange(rounds / 10, rounds * 9 / 10), "both outcomes occur");
     }
 
     [Test]

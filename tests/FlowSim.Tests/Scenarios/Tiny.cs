@@ -43,8 +43,7 @@ public sealed class Tiny : IDisposable
     public string Derived => Path.Combine(Results, "s", "tiny");
 
     /// <summary>Runs the scenario in this process, alone unless told otherwise.</summary>
-    public (int Code, string Output, string Error) Run(params string[] more) =>
-        Call("run", more.Contains("--workers") ? more : ["--workers", "1", .. more]);
+    public (int Code, string Output, string Error) Run(params string[] more) => Call("run", more);
 
     /// <summary>Calls a verb on the scenario in this process, with <c>--details</c> if it has that option.</summary>
     public (int Code, string Output, string Error) Call(string verb, params string[] more) => AsTyped(verb,
@@ -52,8 +51,11 @@ public sealed class Tiny : IDisposable
 
     /// <summary>Calls a verb with only these options. Checks that no short answer of <c>run</c> loses a warning.
     /// </summary>
+    /// <remarks>It starts no worker process unless told to, as that takes longer than the runs.</remarks>
     public (int Code, string Output, string Error) AsTyped(string verb, params string[] more)
     {
+        if (verb is "run" or "compare" or "check" or "sensitivity" or "robustness" && !more.Contains("--workers"))
+            more = ["--workers", "1", .. more];
         using StringWriter output = new();
         using StringWriter error = new();
         List<ScenarioResult> results = [];

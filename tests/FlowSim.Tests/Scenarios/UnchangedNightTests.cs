@@ -31,7 +31,7 @@ public sealed class UnchangedNightTests
     [Test]
     public void Unchanged_nights_are_silent()
     {
-        int nights = TestContext.Parameters.Get("nights", 4);
+        int nights = TestContext.Parameters.Get("nights", Sizes.Of(2, full: 4));
         DateOnly first = new(2027, 1, 1);
         using Tiny tiny = new(Worlds);
         Assert.That(tiny.Call("check", "--workers", "1", "--accept", "first night").Code, Is.EqualTo(ExitCode.Ok));
