@@ -9,6 +9,8 @@ public static class JsonSchema
     private static readonly JsonSerializerOptions Plain =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    private static readonly Lazy<string> Formatted = new(() => TextOf(Document(), "") + "\n");
+
     /// <summary>The schema (draft 2020-12), with repeated parts in <c>$defs</c>.</summary>
     public static JsonObject Document()
     {
@@ -24,7 +26,7 @@ public static class JsonSchema
     }
 
     /// <summary>The schema as text, with one line per leaf key.</summary>
-    public static string Text() => TextOf(Document(), "") + "\n";
+    public static string Text() => Formatted.Value;
 
     /// <summary>Formats JSON compactly: with standard pretty-printing, 40 % would be indentation.</summary>
     private static string TextOf(JsonNode node, string indent, bool isTable = false)
@@ -86,12 +88,9 @@ internal sealed class SharedSchemas
     }
 
     /// <summary>The schema's text without its description, which belongs to the enclosing key.</summary>
-    private static string TextOf(JsonObject schema)
-    {
-        var bare = (JsonObject)schema.DeepClone();
-        bare.Remove("description");
-        return bare.ToJsonString();
-    }
+    private static string TextOf(JsonObject schema) => "{" + string.Join(',', schema
+        .Where(rule => rule.Key is not "description")
+        .Select(rule => $"\"{rule.Key}\":{rule.Value?.ToJsonString() ?? "null"}")) + "}";
 
     /// <summary>Copies a schema, applying a function to each direct subschema.</summary>
     private static JsonObject Inside(JsonObject schema, string key, Func<JsonObject, string, JsonObject> replace)

@@ -116,6 +116,8 @@ public static class Distributions
         "a number such as 0.02, or one of {uniform}, {exponential}, {lognormal}",
         Scalars.Millionths(LargestRatio));
 
+    internal static Quantiles Constant(long value) => Shared("constant", value, 0, () => Quantiles.Constant(value));
+
     private static MappedShape<SimDuration, long> Nanoseconds(SimDuration most) => new(
         Scalars.Duration(SimDuration.Zero, most), (time, _) => time.Nanoseconds, count => new SimDuration(count));
 
@@ -135,7 +137,7 @@ public static class Distributions
                 : at.Has(exponential) ? at.Get(exponential) : at.Get(lognormal),
             uniform, exponential, lognormal);
         MappedShape<long, Quantiles> constant = new(amount,
-            (value, _) => Shared("constant", value, 0, () => Quantiles.Constant(value)),
+            (value, _) => Constant(value),
             cost => cost.IsConstant ? cost.Least : throw new NotSupportedException("this is no constant"));
         return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
     }

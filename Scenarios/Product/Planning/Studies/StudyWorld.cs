@@ -43,13 +43,15 @@ internal sealed class StudyWorld
         PipelineSpec = merged.Spec;
         HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
             .Any(one => OwnSwitchesFormat.ReaderOf(one) is Role.Collection or Role.Execution);
+        (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(Yaml.Mapping(), set, study);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
         [
-            .. text.Conditions.SelectMany(one => CostsIn(one.World, Overrides.Under(set, one), study)),
-            .. CostsIn(Yaml.Mapping(), set, study),
+            .. text.Conditions.Where(ChangesCosts)
+                .SelectMany(one => CostsIn(one.World, Overrides.Under(set, one), study)),
+            .. inBaseCase,
         ];
         LoadState = costs.Max(one => Long(one.Pipeline.LoadTime(one.Work)));
-        Ledgers = [.. CostsIn(Yaml.Mapping(), set, study).Select(one => one.Spec.Execution.Ledger).Distinct()];
+        Ledgers = [.. inBaseCase.Select(one => one.Pipeline.Execution.Ledger).Distinct()];
         ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work, TargetView));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
@@ -154,6 +156,10 @@ internal sealed class StudyWorld
 
         return ([.. early], [.. outdated]);
     }
+
+    private static bool ChangesCosts(OtherWorld condition) =>
+        condition.World.Find(WorldFormat.Processing.Key) is not null
+        || condition.World.Find(WorldFormat.Pipeline.Key) is not null;
 
     /// <summary>The execution nodes' settings under a condition, with the processing times of either image.</summary>
     private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
