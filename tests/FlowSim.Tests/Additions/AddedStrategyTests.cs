@@ -47,9 +47,9 @@ public sealed class AddedStrategyTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        sources.AddSample("Simulator/Upgrades/ByOwnHeight.cs");
+        sources.AddSample("Simulator/Upgrades/FromOwnHeight.cs");
         sources.AddLine("Scenarios/Product/Format/StrategyFormat.cs", below: "Rolling,",
-            "new(\"by-own-height\", \"images change at a height that they know\", new ByOwnHeight(new Height(40))),");
+            "new(\"by-own-height\", \"images change at a known height\", new FromOwnHeight(new Height(40))),");
     }
 
     [Test]

@@ -2,7 +2,7 @@ namespace FlowSim.Tests.Additions;
 
 /// <summary>One build of the product with an addition of every kind and a slip, for all tests of changed sources.
 /// </summary>
-[SetUpFixture]
+[SetUpFixture, Parallelizable(ParallelScope.Self | ParallelScope.Fixtures)]
 public sealed class AdditionsBuild
 {
     /// <summary>The changed sources with the program that they build.</summary>

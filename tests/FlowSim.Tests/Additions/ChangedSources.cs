@@ -7,9 +7,12 @@ namespace FlowSim.Tests.Additions;
 /// <summary>A copy of the product's sources, to be changed, built and run as somebody would who adds to it.</summary>
 public sealed class ChangedSources : IDisposable
 {
+    private const string Output = "bin/changed";
+
     private static readonly string[] Copied = ["Simulator/", "Analysis/", "Scenarios/"];
 
-    private readonly string root = Directory.CreateTempSubdirectory("flowsim-").FullName;
+    /// <summary>The compiler's path map must cope with the punctuation in this name.</summary>
+    private readonly string root = Directory.CreateTempSubdirectory("flowsim copy, a=b ").FullName;
 
     public ChangedSources()
     {
@@ -20,6 +23,9 @@ public sealed class ChangedSources : IDisposable
                 Write(path, File.ReadAllBytes(Path.Combine(Repository.Root, path)));
         }
     }
+
+    /// <summary>The folder of the program.</summary>
+    public string Built => PathOf($"Scenarios/{Output}");
 
     /// <summary>Adds a file.</summary>
     public void Add(string path, string text)
@@ -58,18 +64,19 @@ public sealed class ChangedSources : IDisposable
     public void Build(bool isStrict = true)
     {
         (int code, string output) = Start("build", "Scenarios/Scenarios.csproj", "--configuration", "Debug",
-            "--output", PathOf("built"), "--nologo", "--verbosity", "quiet", "-nodeReuse:false",
-            "-p:NuGetAudit=false", $"-p:TreatWarningsAsErrors={isStrict}");
+            $"-p:OutputPath={Output}/", "--nologo", "--verbosity", "quiet", "-nodeReuse:false",
+            "-p:NuGetAudit=false", $"-p:TreatWarningsAsErrors={isStrict}",
+            "-p:GenerateDocumentationFile=false", "-p:Features=run-nullable-analysis=never");
         Assert.That(code, Is.Zero, output);
     }
 
     /// <summary>Runs the program in the folder of the sources.</summary>
     public (int Code, string Output) Run(params string[] arguments) =>
-        Start(["exec", Path.Combine(PathOf("built"), "flowsim.dll"), .. arguments]);
+        Start(["exec", Path.Combine(Built, "flowsim.dll"), .. arguments]);
 
     /// <summary>Starts the program, for the caller to stop.</summary>
     public Process Begin(params string[] arguments) =>
-        Launch(["exec", Path.Combine(PathOf("built"), "flowsim.dll"), .. arguments]);
+        Launch(["exec", Path.Combine(Built, "flowsim.dll"), .. arguments]);
 
     public string PathOf(string path) => Path.Combine(root, path);
 

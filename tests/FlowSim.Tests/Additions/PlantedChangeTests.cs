@@ -46,6 +46,16 @@ public sealed class PlantedChangeTests
     }
 
     [Test]
+    public void A_changed_build_uses_no_cached_run_of_this_one()
+    {
+        using Tiny tiny = new();
+        tiny.Run("--shard", "1/1");
+        (_, string output) = AdditionsBuild.Sources.Run("run", tiny.Scenario, "--out", tiny.Results, "--workers", "1");
+        Assert.That(output, Does.Match("(?m)^4 runs simulated"));
+        Assert.That(tiny.Run().Output, Does.Match("(?m)^0 runs simulated"));
+    }
+
+    [Test]
     public void Figures_are_named_if_all_messages_agree()
     {
         using Tiny tiny = new();
@@ -91,7 +101,7 @@ public sealed class PlantedChangeTests
     {
         using StringWriter output = new();
         using StringWriter error = new();
-        int code = CommandLine.Run(["diff", scenario, "--older", older.PathOf("built")], output, error);
+        int code = CommandLine.Run(["diff", scenario, "--older", older.Built], output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));
         return output.ToString();
     }

@@ -1,4 +1,6 @@
 using System.Reflection;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Tidy;
@@ -71,6 +73,18 @@ public sealed class RecordSourceTests
         Assert.That(Sources.Where(path => path.StartsWith("Simulator/", StringComparison.Ordinal) && !IsHashed(path)),
             Is.Empty);
         Assert.That(Hashed, Is.SupersetOf(["Directory.Build.props", "Directory.Packages.props"]).And.Unique);
+    }
+
+    [Test]
+    public void The_build_lists_the_hash_of_each_source_once()
+    {
+        string[] ofRecords = [.. SourceHashes.Listed(SourceHashes.OfRecords).Select(line => line.Split(' ')[0])];
+        string[] ofProgram = SourceHashes.Listed(SourceHashes.OfProgram);
+        Assert.That(ofRecords, Is.EqualTo(Hashed.Select(HashOf)));
+        Assert.That(ofProgram, Is.Unique.And.SupersetOf(Sources.Union(Hashed, StringComparer.Ordinal).Select(HashOf)));
+
+        static string HashOf(string path) =>
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Repository.Text(path))));
     }
 
     [TestCase("Scenarios/Commands/")]
