@@ -9,15 +9,12 @@ namespace FlowSim.Tests.Browser;
 [Long]
 public sealed class LimitationsTests
 {
-    private Tiny tiny = null!;
     private JsonElement column;
 
+    private static Tiny Study => SmallStudies.Of("orderings");
+
     [OneTimeSetUp]
-    public void Run()
-    {
-        tiny = SmallStudies.Of("orderings");
-        column = tiny.Result().GetProperty("limitations").All("mechanisms").Single();
-    }
+    public void Run() => column = Study.Result().GetProperty("limitations").All("mechanisms").Single();
 
     [Test]
     public void Every_unsafe_ordering_counts_against_a_limitation_that_the_mechanism_has()
@@ -36,7 +33,7 @@ public sealed class LimitationsTests
     [Test]
     public void The_csv_file_has_every_ordering_with_the_outcome_of_a_single_simulation()
     {
-        string[] rows = File.ReadAllLines(Path.Combine(tiny.Derived, "orderings.csv"))[1..];
+        string[] rows = File.ReadAllLines(Path.Combine(Study.Derived, "orderings.csv"))[1..];
         Assert.That(rows, Has.Length.EqualTo(Ordering.All.Count));
         OrderingArm arm = new(StrategySetup.Hcu) { SwapsVerifiers = true, ForgetsBeacons = true };
         foreach ((Ordering one, string row) in Ordering.All.Zip(rows)
@@ -48,7 +45,7 @@ public sealed class LimitationsTests
     public async Task A_cell_opens_the_node_timeline_of_its_run()
     {
         await using IBrowser browser = await Chromium.Start();
-        await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
+        await using OpenReport report = await OpenReport.Open(browser, Path.Combine(Study.Results, "s.html"));
         Assert.That(await report.Scrolling(), Is.Empty);
         await report.Page.ClickAsync(".mechanisms tr:nth-child(3) button");
         Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),

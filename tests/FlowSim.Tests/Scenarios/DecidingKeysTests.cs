@@ -37,7 +37,7 @@ public sealed class DecidingKeysTests
     ];
 
     /// <summary>Accepted values after which a key is believed to decide nothing.</summary>
-    private const int Enough = 6;
+    private static readonly int Enough = Sizes.Of(3, full: 6);
 
     private const int MostTries = 3000;
 

@@ -66,7 +66,7 @@ public sealed class FailedWriteTests
         string[] outputs = [.. FilesIn(files).Except(inputs, StringComparer.Ordinal).Where(path =>
             !path.StartsWith(Path.Combine(files.Root, "results", RecordStore.Name), StringComparison.Ordinal))];
         Assert.That(outputs, Is.Not.Empty);
-        foreach (string path in outputs)
+        foreach (string path in Sizes.Of(outputs.DistinctBy(Path.GetExtension, StringComparer.Ordinal), full: outputs))
         {
             File.Delete(path);
             Directory.CreateDirectory(path);

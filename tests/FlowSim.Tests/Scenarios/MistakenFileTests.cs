@@ -58,7 +58,7 @@ public sealed class MistakenFileTests
     [Long]
     public void An_endless_word_is_cut(string from, string to, string start)
     {
-        string word = new('m', 1_000_000);
+        string word = new('m', Sizes.Of(100_000, full: 1_000_000));
         using Written files = new Written().With("s.yaml",
             Written.Edited(from, to.Replace("LONG", word, System.StringComparison.Ordinal)));
         Assert.That(files.Mistake(), Does.StartWith(start).And.EndsWith(" …"));
