@@ -16,12 +16,9 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - tests long
-          - layout javascript lint api one-program
-          - determinism large
-          - native manual slurm findings
-          - platforms
-          - scenarios
+          - lint tests long api
+          - layout javascript one-program determinism platforms
+          - native large slurm manual scenarios findings
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Chromium, Node.js, a C compiler and Slurm only as root, and by Debian's package names.

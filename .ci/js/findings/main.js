@@ -7,14 +7,14 @@ import { read, root, write } from './files.js';
 import { differenceOf, messageOf } from './page.js';
 import { pages } from './pages/all.js';
 import { Program, children } from './program.js';
-import { staleness, update } from './rerun.js';
+import { onePerFile, staleness, update } from './rerun.js';
 import { studies } from './studies.js';
 import { DATA } from './study.js';
 
 /** @import { Part } from './page.js' */
 /** @import { Study } from './study.js' */
 
-const USAGE = `usage: .ci/findings ACTION [STUDY...] [--program FILE] [--workers N] [--out FOLDER]
+const USAGE = `usage: .ci/findings ACTION [STUDY...] [--program FILE] [--workers N] [--out FOLDER] [--quick]
 
   update  Run the studies, store their results in docs/data, and rewrite the pages.
           All studies take hours. After an interruption, repeat the command to resume.
@@ -24,7 +24,8 @@ const USAGE = `usage: .ci/findings ACTION [STUDY...] [--program FILE] [--workers
   STUDY      A folder in docs/data, such as latency or latency/ranking (default: all).
   --program  A build of this checkout (default: ./flowsim). The installed flowsim is faster.
   --workers  Number of studies that run at once (default: one per processor).
-  --out      Where update caches its runs, about 4 GB (default: results/findings).`;
+  --out      Where update caches its runs, about 4 GB (default: results/findings).
+  --quick    Let check repeat a run per scenario file instead of per study. It still compares all inputs and pages.`;
 
 /** @param {string} name */
 function studiesNamed(name) {
@@ -39,7 +40,7 @@ function readArguments() {
     allowPositionals: true,
     options: {
       program: { type: 'string' }, workers: { type: 'string' }, out: { type: 'string' },
-      help: { type: 'boolean', short: 'h' },
+      quick: { type: 'boolean' }, help: { type: 'boolean', short: 'h' },
     },
   });
   if (values.help) return null;
@@ -50,6 +51,7 @@ function readArguments() {
   return {
     action,
     workers,
+    isQuick: values.quick ?? false,
     chosen: names.length === 0 ? studies : [...new Set(names.flatMap(studiesNamed))],
     program: new Program(program.includes('/') ? path.resolve(program) : program),
     out: path.resolve(values.out ?? path.join(root, 'results', 'findings')),
@@ -105,8 +107,11 @@ async function updateStudies(order) {
 async function check(order) {
   const out = fs.mkdtempSync(path.join(os.tmpdir(), 'flowsim-findings-'));
   process.on('exit', () => fs.rmSync(out, { recursive: true, force: true }));
-  const stale = await eachStudy(order, async study =>
-    (await staleness(study, order.program, path.join(out, study.name))).map(why => `${study.name} is stale: ${why}`));
+  const repeated = order.isQuick ? onePerFile(order.chosen) : order.chosen;
+  const stale = await eachStudy(order, async study => {
+    const reasons = await staleness(study, order.program, path.join(out, study.name), repeated.includes(study));
+    return reasons.map(why => `${study.name} is stale: ${why}`);
+  });
   const parts = pages.flatMap(page => page.render(read(page.file)));
   const problems = parts.flatMap(part => located(part,
     [...[...part.studies].flatMap(study => stale.get(study) ?? []), ...differenceOf(part), ...part.problems]));

@@ -62,13 +62,24 @@ async function changesInOneRun(study, program, out) {
     .map(metric => `${run} has ${metric} ${now[metric]}, and not ${stored[metric]}`);
 }
 
+/** A study of each scenario file: one that repeats all its runs, or else the first that repeats any.
+ * @param {Study[]} studies */
+export function onePerFile(studies) {
+  const files = new Set(studies.map(study => path.dirname(study.name)));
+  return [...files].flatMap(file => {
+    const own = studies.filter(study => path.dirname(study.name) === file && study.options.repeats !== 'none');
+    return own.find(study => study.options.repeats === 'all') ?? own.slice(0, 1);
+  });
+}
+
 /** Why a study's stored results are stale; nothing if no difference shows.
  * @param {Study} study
  * @param {Program} program
- * @param {string} out An empty folder, so that no run is cached. */
-export async function staleness(study, program, out) {
+ * @param {string} out An empty folder, so that no run is cached.
+ * @param {boolean} isRepeated Whether to simulate, besides comparing the inputs. */
+export async function staleness(study, program, out, isRepeated) {
   if (study.files[INPUTS] !== await inputsOf(study, program)) return ['its command or inputs changed'];
-  if (study.options.repeats === 'none') return [];
+  if (!isRepeated || study.options.repeats === 'none') return [];
   const changes = study.options.repeats === 'all' ? changesInAllRuns : changesInOneRun;
   return changes(study, program, out);
 }

@@ -11,4 +11,9 @@ public sealed class WorkflowTests
         Match jobs = Regex.Match(Repository.Text(".github/workflows/ci.yml"), @"parts:\n(?: +- (.+)\n)+");
         Assert.That(jobs.Groups[1].Captures.SelectMany(job => job.Value.Split(' ')), Is.EquivalentTo(parts));
     }
+
+    [Test]
+    public void A_scheduled_job_runs_every_part_at_its_full_size() =>
+        Assert.That(Repository.Text(".github/workflows/full.yml"),
+            Does.Contain("\n  schedule:\n").And.Contain("- run: .ci/run full\n"));
 }

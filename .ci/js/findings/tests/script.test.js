@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import { read, readFolder, root, write } from '../files.js';
+import { onePerFile } from '../rerun.js';
 import { Study } from '../study.js';
 
 const PROGRAM = process.env.FLOWSIM_PROGRAM ?? path.join(root, 'flowsim');
@@ -71,6 +72,12 @@ test('another value with the same digest makes a table stale', t => {
   const stored = Object.assign(new Study(STUDY), { folder: copy.at(`docs/data/${STUDY}`) });
   stored.store({ ...stored.files, 'runs.csv': stored.files['runs.csv'].replace(/[^,]+\n$/, '0.5\n') });
   assertFails(copy.call('check'), `${SECTION}.* has history-wrong .*, and not 0.5`);
+});
+
+test('a quick check repeats one study of each file that has a repeatable one', () => {
+  const kinds = { 'a/1': 'none', 'a/2': undefined, 'a/3': 'one', 'b/1': 'one', 'b/2': 'all', 'c/1': 'none' };
+  const studies = Object.entries(kinds).map(([name, repeats]) => new Study(name, null, { repeats }));
+  assert.deepEqual(onePerFile(studies).map(study => study.name), ['a/2', 'b/2']);
 });
 
 test('edited results are not published', t => {
