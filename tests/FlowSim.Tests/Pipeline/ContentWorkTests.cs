@@ -73,8 +73,8 @@ public sealed class ContentWorkTests
               - name: chunks
                 question: How long does sealing take if some chunks are heavy?
                 profile: testnet-2026
-                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
-                pipeline: { clusters: 1 }
+                {{Sizes.Of("nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }", "")}}
+                {{Sizes.Of("pipeline: { clusters: 1 }", "")}}
                 network: { broadcast: gossip }
                 processing: { verify-chunk: {{verify}} }
                 epoch: { views: 4000, target-view-time: 500ms }

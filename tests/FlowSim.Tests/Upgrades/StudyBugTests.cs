@@ -133,7 +133,7 @@ public sealed class StudyBugTests
     [Test, Long]
     public void The_table_and_the_report_show_each_plan_under_each_bug()
     {
-        ScenarioResult result = Result(Study(null, "[1]", "rollout: { over: 1m }", "rolling") + """
+        ScenarioResult result = Result(Study(null, "1..2", "rollout: { over: 1m }", "rolling") + """
                 decides: [halt-or-incorrect-seal]
                 conditions:
                   - { name: change, upgrade-study: { change: { bug: { chunks-affected: 100% } } } }
@@ -145,8 +145,8 @@ public sealed class StudyBugTests
 
         Assert.That(statement.Key!.Header, Is.EqualTo(["", "no bug", "change", "cache"]));
         Assert.That(statement.Key.Rows[1], Is.EqualTo(["canary", "0, 0, 0", "0, 0, 1.0", "0, 0, 1.0"]));
-        Assert.That(new BugOverview(result).Numbers.Select(one => one.Value), Is.EquivalentTo(["1 of 1", "0 of 1"]));
-        Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 1 of 1 run"));
+        Assert.That(new BugOverview(result).Numbers.Select(one => one.Value), Is.EquivalentTo(["2 of 2", "0 of 2"]));
+        Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
         Assert.That(statement.Notes, Has.Some.Contain("only if it runs for longer than its memory (7.2 s)"));
     }
 

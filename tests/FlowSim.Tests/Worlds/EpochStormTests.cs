@@ -13,13 +13,14 @@ public sealed class EpochStormTests
     public void Oracles_are_silent_and_equal_specs_are_equal_runs()
     {
         (int tried, int switchovers, int extended, int recovered, int joined) = (0, 0, 0, 0, 0);
+        int begun = 0;
         StormyEpochs.Any.Sample(world =>
         {
             RunSpec spec = world.Spec();
             var seen = new Seen();
             RunResult once = Simulation.Run(spec, [seen, .. OracleCatalogue.All(spec)]);
-            if (world.Seed % 8 == 0 && !Simulation.Run(world.Spec(), []).Digest.Equals(once.Digest,
-                StringComparison.Ordinal))
+            bool isRepeated = Interlocked.Increment(ref begun) == 1 || world.Seed % 8 == 0;
+            if (isRepeated && !Simulation.Run(world.Spec(), []).Digest.Equals(once.Digest, StringComparison.Ordinal))
                 throw new InvalidOperationException("equal specs gave different runs");
             Interlocked.Increment(ref tried);
             Interlocked.Add(ref switchovers, seen.Switchovers);

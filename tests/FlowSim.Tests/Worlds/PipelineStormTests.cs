@@ -16,13 +16,14 @@ public sealed class PipelineStormTests
     public void Oracles_are_silent_equal_specs_are_equal_runs_and_calm_brings_seals()
     {
         (int owed, int wrong) = (0, 0);
+        int begun = 0;
         StormyPipeline.Any.Sample(world =>
         {
             RunSpec spec = world.Spec();
             var seen = new Seen();
             RunResult once = Simulation.Run(spec, [seen, .. OracleCatalogue.All(spec)]);
-            if (world.Seed % 8 == 0 && !Simulation.Run(world.Spec(), []).Digest.Equals(once.Digest,
-                StringComparison.Ordinal))
+            bool isRepeated = Interlocked.Increment(ref begun) == 1 || world.Seed % 8 == 0;
+            if (isRepeated && !Simulation.Run(world.Spec(), []).Digest.Equals(once.Digest, StringComparison.Ordinal))
                 throw new InvalidOperationException("equal specs gave different runs");
             if (seen.Complaints > 0) Interlocked.Increment(ref wrong);
             if (world.IsRight && seen.Complaints > 0)
