@@ -38,7 +38,7 @@ internal static class FilesPage
             ["`ROLE-nodes`, `ROLE-nodes-diverged`", "The nodes of a role, and those that diverged in the window."],
             ["`ROLE-CASES`, `ROLE-CASES-diverged`, `ROLE-CASES-censored`", "The [cases](../divergence.md#cases) that "
                 + "a rate counts, those that diverged, and those that still might have. `CASES` is "
-                + DivergenceText.Joined(RateMetrics.PerCase.Select(rate => $"`{rate.Column}`"), "or")
+                + Strings.Joined(RateMetrics.PerCase.Select(rate => $"`{rate.Column}`"), "or")
                 + ". Cases of one image and state, such as `restores-new-image-old-state`, have columns if any "
                 + "diverged, or if the scenario names their rate. A rate is the sum of the second column over the sum "
                 + "of the first. With censored cases it is a "

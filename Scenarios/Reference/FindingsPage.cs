@@ -12,7 +12,7 @@ internal static class FindingsPage
             sentence. See also [Warnings](../read-results.md#warnings).
             """);
         page.Table(["code", "severity", "meaning"], FindingCatalogue.All.Select(IReadOnlyList<string> (rule) =>
-            [$"`{rule.Code}`", DivergenceText.NameOf(rule.Severity), rule.Meaning]));
+            [$"`{rule.Code}`", Strings.NameOf(rule.Severity), rule.Meaning]));
         return page.ToString();
     }
 }

@@ -22,7 +22,7 @@ internal static class DrawbackSummary
         var ranked = sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text)))
             .OrderBy(one => one.i);
         (string Set, Prose Text)[] all = [.. ranked.GroupBy(one => one.text, one => one.set)
-            .Select(same => (DivergenceText.Capped(same.Distinct(StringComparer.Ordinal), "and"), same.Key))];
+            .Select(same => (Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same.Key))];
         if (all.Length == 0) return null;
         int width = StatementWriter.WidthFor(null);
         Prose[] lines = [.. Enumerable.Range(1, Math.Min(all.Length, width)).Select(count =>
@@ -52,7 +52,7 @@ internal static class DrawbackSummary
         {
             { Kind: DrawbackKind.RareHarm } => $"worse {amounts.Called} in rare runs",
             { Kind: DrawbackKind.MoreBlocks } => DrawbackText.MoreBlocks(contrast)
-                + (DivergenceText.Same(contrast.Reference, result.Sets[0]) ? "" : $" than with {contrast.Reference}"),
+                + (Strings.Same(contrast.Reference, result.Sets[0]) ? "" : $" than with {contrast.Reference}"),
             { IsOffSchedule: true, Contrast.SetValue: { } error } =>
                 Say($"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}"),
             { Contrast.Compared: ({ } value, { } reference) } =>

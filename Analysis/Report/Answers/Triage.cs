@@ -98,7 +98,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
         return sets.Length switch
         {
             0 => "",
-            1 or 2 => $" with {DivergenceText.Joined(sets, "and")}",
+            1 or 2 => $" with {Strings.Joined(sets, "and")}",
             _ => Invariant($" with {sets.Length} of {result.Sets.Count} sets"),
         };
     }

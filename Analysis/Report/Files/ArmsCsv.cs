@@ -22,7 +22,7 @@ public static class ArmsCsv
         new("metric", "The metric.", row => row.Of.Metric),
         new("unit", "Its unit.", row => row.Of.Unit),
         new("statistic", "`share`, `mean` or `median`.",
-            row => row.Of.Estimate is { } estimate ? DivergenceText.NameOf(estimate.Statistic) : null),
+            row => row.Of.Estimate is { } estimate ? Strings.NameOf(estimate.Statistic) : null),
         new("runs", "Runs in which it was measured.", row => row.Of.Estimate?.Runs ?? 0),
         new("value", "The estimate. With chances, `expected-downtime` is the weighted sum, in the row of `calm`.",
             row => row.Of.Estimate?.Value),
@@ -33,7 +33,7 @@ public static class ArmsCsv
         new("difference-low", "Lower end of its confidence interval.", row => row.Of.VersusBaseline?.Difference?.Low),
         new("difference-high", "Upper end.", row => row.Of.VersusBaseline?.Difference?.High),
         new("verdict", "The verdict on that difference, as in result.json.",
-            row => row.Of.VersusBaseline is { } contrast ? DivergenceText.NameOf(contrast.Verdict) : null),
+            row => row.Of.VersusBaseline is { } contrast ? Strings.NameOf(contrast.Verdict) : null),
     ];
 
     /// <summary>The columns that follow all others.</summary>

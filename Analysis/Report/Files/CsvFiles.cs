@@ -112,7 +112,7 @@ public static class CsvFormat
             ];
         }
 
-        static string Names(Qualifier[] some) => string.Join(' ', some.Select(DivergenceText.NameOf));
+        static string Names(Qualifier[] some) => string.Join(' ', some.Select(Strings.NameOf));
     }
 
     /// <summary>Writes only the given columns, without the provenance columns.</summary>

@@ -17,13 +17,13 @@ public static class DivergenceCasesCsv
     [
         .. Column<WindowedCase>.OfRun(row => row.Run),
         new("node", "The node.", row => row.Case.Node),
-        new("role", "Its role.", row => DivergenceText.NameOf(row.Case.Role)),
-        new("kind", $"What happened to it: {Names<CaseKind>()}.", row => DivergenceText.NameOf(row.Case.Kind)),
+        new("role", "Its role.", row => Strings.NameOf(row.Case.Role)),
+        new("kind", $"What happened to it: {Names<CaseKind>()}.", row => Strings.NameOf(row.Case.Kind)),
         new("image", "The image that it ran from then on.", row => row.Case.Image),
         new("began-at [s]", "When its process started; for `old-version`, the activation.",
             row => row.Case.BeganAt.TotalSeconds),
         new("outcome", $"How the case stood when the window closed: {Names<CaseOutcome>()}.",
-            row => DivergenceText.NameOf(row.Outcome)),
+            row => Strings.NameOf(row.Outcome)),
         new("counted", "1 if the case is in the denominator of its rate: its outcome is one of the first three.",
             row => row.IsCounted),
         new("diverged", "1 if it has a divergence in the window. A rate is the mean of this over the counted rows.",
@@ -75,7 +75,7 @@ public static class DivergenceCasesCsv
 
     private static string Names<T>()
         where T : struct, Enum =>
-        DivergenceText.Joined(Enum.GetValues<T>().Select(one => $"`{DivergenceText.NameOf(one)}`"), "or");
+        Strings.Joined(Enum.GetValues<T>().Select(one => $"`{Strings.NameOf(one)}`"), "or");
 }
 
 /// <summary><c>divergence-rates.csv</c>: a row per rate of a divergence result.</summary>
@@ -98,9 +98,9 @@ public static class DivergenceRatesCsv
         new("measure", "`cases` or `nodes` that diverged, `nodes-exposed`, `runs-diverged`, `runs-with-wrong-seal`, "
             + "`runs-halted`, `runs-in-fallback`, or `runs-with-unplanned-change` if any set has one.",
             row => row.Measure),
-        new("role", "The role; empty for runs.", row => row.Role is { } role ? DivergenceText.NameOf(role) : null),
+        new("role", "The role; empty for runs.", row => row.Role is { } role ? Strings.NameOf(role) : null),
         new("kind", "The kind of case; empty for nodes and runs.",
-            row => row.Kind is { } of ? DivergenceText.NameOf(of.Kind) : null),
+            row => row.Kind is { } of ? Strings.NameOf(of.Kind) : null),
         new("events", "The numerator.", row => row.Frequency.Events),
         new("total", "The denominator.", row => row.Frequency.Total),
         new("rate", "Their ratio.", row => row.Frequency.Rate?.Value),
@@ -119,7 +119,7 @@ public static class DivergenceRatesCsv
         new("by-construction", "Why the rate [must be zero](../divergence.md#zeros-by-construction) without a "
             + "bug; empty if it is measured.",
             row => (row.Kind is { } of ? of.ByConstruction : row.OfNodes?.ByConstruction) is { } reason
-                ? DivergenceText.NameOf(reason) : null),
+                ? Strings.NameOf(reason) : null),
         new("repeats-upgrades", "1 for `old-version` cases that only led to swaps, which `upgrade` counts too.",
             row => row.Kind?.RepeatsUpgrades == true),
     ];

@@ -23,7 +23,7 @@ internal static class EstimatesCsv
     [
         new("metric", "The [metric](metrics.md), or a symptom as `all-runs.csv` names it.", row => row.Of.Metric),
         new("unit", "Its unit; a `share` is from 0 to 1.", row => row.Of.Unit),
-        new("statistic", "`share`, `mean` or `median`.", row => DivergenceText.NameOf(row.Estimate.Statistic)),
+        new("statistic", "`share`, `mean` or `median`.", row => Strings.NameOf(row.Estimate.Statistic)),
         new("runs", "Runs that contribute to the value.", row => row.Estimate.Runs),
         new("value", "The estimate. If it is only a bound, `qualifiers` says so.", row => row.Estimate.Value),
         new("low", "The lower end of its confidence interval; empty if there is none.", row => row.Estimate.Low),
@@ -73,7 +73,7 @@ internal static class EstimatesCsv
                where result.Conditions.Contains(condition, StringComparer.Ordinal)
                    && (affected > 0 || sample.Runs.All(Symptoms.AreStored))
                let count = Frequency.OfRuns(sample.Runs.Select((_, i) => i < affected))
-               select new Row(result, new MetricEstimate($"symptom-{DivergenceText.NameOf(kind)}", "share",
+               select new Row(result, new MetricEstimate($"symptom-{Strings.NameOf(kind)}", "share",
                    sample.Scope.Set!, condition, IntervalEstimate.OfShare(count.Rate)), count)
                { IsSymptom = true },
             .. Rows(Unnamed(ExposureMetrics.All)),

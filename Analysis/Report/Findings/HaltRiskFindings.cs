@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
 using MathNet.Numerics.Distributions;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 

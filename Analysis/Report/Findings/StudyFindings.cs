@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 

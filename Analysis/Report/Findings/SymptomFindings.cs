@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,7 +1,8 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -148,7 +149,7 @@ internal static class UpgradeFindings
             Evidence = arm.Place.Evidence with { Runs = runs.Count, Count = nodes.Length },
             IsIn = run => runs.Contains(run.Key),
             Detail = Joined(nodes.CountBy(one => one.Case.Role).OrderBy(role => role.Key)
-                .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and")
+                .Select(role => Count(role.Value, $"{Strings.NameOf(role.Key)} node")), "and")
                 + (late > 0 ? Invariant($", {late} after the counted period") : ""),
         };
 

@@ -38,12 +38,12 @@ internal sealed class BugOverview(ScenarioResult result)
         Comparison.DivergenceArm arm = ArmTable.ArmOf(result, set, condition)!;
         string harms = string.Join(", ", ((string?[])
         [
-            arm.RunsHalted.Events > 0 ? DivergenceText.Count(arm.RunsHalted.Events, "halt") : null,
+            arm.RunsHalted.Events > 0 ? Strings.Count(arm.RunsHalted.Events, "halt") : null,
             arm.RunsWithWrongSeal.Events > 0 ? Invariant($"{arm.RunsWithWrongSeal.Events} incorrect") : null,
         ]).OfType<string>());
         return new HeatCell((double)(runs - harmed) / runs, Invariant($"{runs - harmed}/{runs}"), harms,
             Invariant($"{Name(set)}, {Digits.Heading(condition)}: {arm.RunsHalted.Events} of ")
-            + $"{DivergenceText.Count(runs, "run")} halted, and "
+            + $"{Strings.Count(runs, "run")} halted, and "
                 + Invariant($"{arm.RunsWithWrongSeal.Events} sealed an incorrect result."));
     }
 }

@@ -51,7 +51,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
             + (lead.Condition.Equals(time.Condition, StringComparison.Ordinal) ? "" : $" {Where(lead)}");
         return Compared(time, Versus(time), overshoot, Where(time),
-            open == 0 ? null : Invariant($"{open} of {DivergenceText.Count(runs.Length, "run")} did not recover"),
+            open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
             Limit(time.Metric) ?? Limit(Recovery.Overshoot.Name));
 
         MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(one => one.Estimate!.Value);

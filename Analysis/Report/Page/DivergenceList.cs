@@ -75,7 +75,7 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
     public static DrawnDivergence Of(DivergenceCase one)
     {
         NodeDivergence divergence = one.Divergence!;
-        return new DrawnDivergence(one.Node, DivergenceText.NameOf(one.Role), DivergenceTable.Label(one.Kind),
+        return new DrawnDivergence(one.Node, Strings.NameOf(one.Role), DivergenceTable.Label(one.Kind),
             Short(one.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
             Short(divergence.RepairedAt))

@@ -1,8 +1,9 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -270,7 +271,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
-            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? NameOf(one) : null,
+            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? Strings.NameOf(one) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);

@@ -125,7 +125,7 @@ internal sealed record LaneHalt(double From, string Text)
         return halts.Length == 0 ? null : new LaneHalt(halts.Min(halt => halt.Seconds),
             string.Join(", ", halts.CountBy(halt => halt.What, StringComparer.Ordinal).Select(kind =>
                 FormattableString.Invariant($"{kind.Key} in {kind.Value} of ")
-                + DivergenceText.Count(set.Runs.Count, "run"))));
+                + Strings.Count(set.Runs.Count, "run"))));
     }
 }
 

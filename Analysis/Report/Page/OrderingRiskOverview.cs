@@ -26,7 +26,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         {
             yield return new KeyNumber(
                 $"Part of it: {(text.Losing(halts) is { } lost ? $"losing {lost}" : "the strata with a halt")}",
-                FigureOf(halts).Amount.Text, $"from {DivergenceText.Count(halts.Events, "halted run")}"
+                FigureOf(halts).Amount.Text, $"from {Strings.Count(halts.Events, "halted run")}"
                 + (text.Parts(strategy, RiskOutcome.Halt).Where(part => part.Events > 0).ToArray() is [var only]
                     ? $"; 95% CI {Ends(only)}"
                     : ""))

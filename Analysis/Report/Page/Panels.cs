@@ -154,7 +154,7 @@ public sealed record MarginRow(
                         + (other is { Claim: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } }
                             ? $" ({InconclusiveText.Hint(of.Name, metric.Margin, other.SeedsNeeded, other.Sample!.N)})"
                             : ""),
-                    Claim = DivergenceText.NameOf(other.Claim),
+                    Claim = Strings.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,
                     Value = ValueOf(other.Figure),
                 })])

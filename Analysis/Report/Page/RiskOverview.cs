@@ -26,7 +26,7 @@ internal static class RiskOverview
 
     private static IEnumerable<KeyNumber> Numbers(RareCauseResult result)
     {
-        string name = DivergenceText.NameOf(result.Event);
+        string name = Strings.NameOf(result.Event);
         foreach (StratumRisk risk in RisksOf(result, Stratum.WithCause))
         {
             (string arm, string label) = (Qualified(result, risk.Strategy), $"risk of {name} and divergence");
@@ -67,5 +67,5 @@ internal static class RiskOverview
     }
 
     private static string Runs(RareCauseResult result, StratumRisk risk) =>
-        Invariant($"{risk.Events} of {DivergenceText.Count(risk.Runs, "run")} {Where(result, risk.Stratum)}");
+        Invariant($"{risk.Events} of {Strings.Count(risk.Runs, "run")} {Where(result, risk.Stratum)}");
 }

@@ -3,8 +3,8 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -385,9 +385,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         : null;
 
     private static string Uncertainty(MetricEstimate one, Digits amounts) =>
-        one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {DivergenceText.Count(any.Total, "run")}")
+        one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
         : one.Estimate!.Censoring is not Bound.None ? "censored: runs halted or ended first"
-        : $"median of {DivergenceText.Count(one.Estimate.Runs, "run")}"
+        : $"median of {Strings.Count(one.Estimate.Runs, "run")}"
             + (amounts.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (one.SkewedMean is { } mean ? $" · mean {amounts.Text(mean)}" : "");
 

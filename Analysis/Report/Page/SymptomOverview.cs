@@ -75,7 +75,7 @@ internal sealed class SymptomOverview(ScenarioResult result, IReadOnlyList<strin
         string place = Place(same[0].Scope) + (same.Length > 1 ? Invariant($", and {same.Length - 1} more") : "");
         string also = string.Join(", ", others.Select(kind => SymptomLabel.InFull(kind)));
         return new KeyNumber(Digits.Capitalized(SymptomText.Clause(symptom).Text),
-            Invariant($"{symptom.Each.Count} of {DivergenceText.Count(symptom.OfRuns, "run")}"),
+            Invariant($"{symptom.Each.Count} of {Strings.Count(symptom.OfRuns, "run")}"),
             $"{place}\n{(others.Length > 0 ? $"also {also}" : "")}".Trim())
         { Tone = Tone.Bad, Tells = symptom.Kind };
     }

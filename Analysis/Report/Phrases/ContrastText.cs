@@ -162,7 +162,7 @@ internal static class DrawbackText
             foreach (Drawback drawback in told)
             {
                 Prose unnamed = Line(result, drawback, "");
-                string sets = DivergenceText.Capped(sharing[unnamed].Distinct(StringComparer.Ordinal), "and");
+                string sets = Strings.Capped(sharing[unnamed].Distinct(StringComparer.Ordinal), "and");
                 if (said.Add(unnamed)) yield return Line(result, drawback, sets);
             }
 
@@ -172,12 +172,12 @@ internal static class DrawbackText
                 string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
                     .Select(one => ContrastText.Called(one.Contrast))];
                 if (more.Length == 0) continue;
-                yield return $"Vs {set.Key.Reference}, {set.Key.Set} {what} {DivergenceText.Joined(more, "and")}.";
+                yield return $"Vs {set.Key.Reference}, {set.Key.Set} {what} {Strings.Joined(more, "and")}.";
             }
         }
 
         if (untold.Length > 0)
-            yield return $"The Markdown report also has drawbacks of {DivergenceText.Joined(untold, "and")}.";
+            yield return $"The Markdown report also has drawbacks of {Strings.Joined(untold, "and")}.";
     }
 
     /// <summary>The work that a higher block rate adds.</summary>

@@ -23,7 +23,7 @@ internal static class RiskText
     /// <summary>What a mark stands for.</summary>
     public static string Story(RiskCurve curve, RiskBin bin) =>
         Invariant($"{(bin.Censored > 0 ? "At least " : "")}{bin.Diverged.Events} of ")
-        + $"{DivergenceText.Count(bin.Diverged.Total, "exposed start")} diverged, at a median of "
+        + $"{Strings.Count(bin.Diverged.Total, "exposed start")} diverged, at a median of "
         + $"{ExposureFigures.Time(bin.SecondsBehind)} behind. The formula gives "
         + $"{Percent(curve.At(bin.SecondsBehind))} there, with "
         + $"{Notation.ChunkRate.Text(curve.ChunksPerSecond)}.";

@@ -58,5 +58,5 @@ internal sealed record StageText(LatencyStage Stage, StageKind Kind, string Labe
 
     public string Name => SampleBudget.Names[Index];
 
-    public string KindName { get; } = DivergenceText.NameOf(Kind);
+    public string KindName { get; } = Strings.NameOf(Kind);
 }

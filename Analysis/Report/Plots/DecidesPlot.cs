@@ -50,7 +50,7 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
             _ => "median and 90% CI",
         };
         PlotFrame.Apply(plot, Judged.Study.Scenario, string.Create(CultureInfo.InvariantCulture,
-            $"{Metric.Called}: {statistic} over {DivergenceText.Count(Judged.Study.Seeds, "seed")}"),
+            $"{Metric.Called}: {statistic} over {Strings.Count(Judged.Study.Seeds, "seed")}"),
             $"{Metric.Called} ({Metric.Unit})", "");
         plot.Axes.Left.TickGenerator = ticks;
         plot.HideGrid();

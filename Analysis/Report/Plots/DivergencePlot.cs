@@ -65,17 +65,17 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         if (DivergenceTable.IsByArm(result))
         {
             return arms.Select(arm => new Band(
-                $"{Labelled(arm)}, {DivergenceText.NodesOf(result.MainRole)}", [OfNodes(arm.Of(result.MainRole))]));
+                $"{Labelled(arm)}, {Strings.NodesOf(result.MainRole)}", [OfNodes(arm.Of(result.MainRole))]));
         }
 
         return
         [
             .. DivergenceRows.Of(result, arms, isWhole: false).SelectMany(shown => shown.Rows
                 .Where(row => !IsPooled(row))
-                .Select(row => new Band(row.GroupLabel is null ? $"{DivergenceText.NameOf(row.Role)}: {row.Label}"
-                    : $"{DivergenceText.NameOf(row.Role)}: {row.KindLabel}\n({row.GroupLabel})",
+                .Select(row => new Band(row.GroupLabel is null ? $"{Strings.NameOf(row.Role)}: {row.Label}"
+                    : $"{Strings.NameOf(row.Role)}: {row.KindLabel}\n({row.GroupLabel})",
                     [.. arms.Select(arm => row.In(arm) is { } rate ? OfCases(rate) : null)]))
-                .Append(new Band($"{DivergenceText.NameOf(shown.Role)}: distinct nodes",
+                .Append(new Band($"{Strings.NameOf(shown.Role)}: distinct nodes",
                     [.. arms.Select(arm => OfNodes(arm.Of(shown.Role)))]))),
             new("runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),
         ];

@@ -65,7 +65,7 @@ public sealed record ForestPlot(
     }
 
     private string Subtitle() => string.Create(CultureInfo.InvariantCulture,
-        $"paired difference from {Sets[0]}: median and 90% CI over {DivergenceText.Count(Judged.Study.Seeds, "seed")}")
+        $"paired difference from {Sets[0]}: median and 90% CI over {Strings.Count(Judged.Study.Seeds, "seed")}")
         + (Shown.Any(metric => metric.Metric.CountsCases) ? ", unless marked" : "");
 
     private static void DrawDifference(Plot plot, JudgedMetric metric, int set, double y)

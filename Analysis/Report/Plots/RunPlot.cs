@@ -61,7 +61,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         double y = Paragraph(canvas, Played.Story!.Headline, Edge, 22, Width - 2 * Edge, Large, Ink);
         y = 26 + Paragraph(canvas, $"{key.Scenario}, {Played.Label ?? key.Set}"
             + (Played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo) + Invariant($", seed {key.Seed}: one simulated run of ")
-            + DivergenceText.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}",
+            + Strings.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}",
             Edge, y + 2, Width - 2 * Edge, Small, Soft);
         NodeGlyphs glyphs = new(canvas, Played.Images);
         y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
@@ -100,7 +100,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
             foreach (Role role in roles)
             {
                 if (i == 0)
-                    canvas.Write(Invariant($"{Members(role, null, 0).Count()} {DivergenceText.NameOf(role)}"),
+                    canvas.Write(Invariant($"{Members(role, null, 0).Count()} {Strings.NameOf(role)}"),
                         Left - 14, y + size / 2, Alignment.MiddleRight, Small, Soft);
                 Cells(glyphs, moment, size, [.. columns.SelectMany((count, side) => Members(role, cuts[i], side)
                     .Select((node, k) => (node, lefts[side] + (k % count + 0.5) * size,

@@ -68,7 +68,7 @@ public static class ScenarioPlots
     private static string SeedsText(SetOfRuns[] sets)
     {
         (int fewest, int most) = (sets.Min(set => set.Runs.Count), sets.Max(set => set.Runs.Count));
-        return (fewest == most ? "" : FormattableString.Invariant($"{fewest}–")) + DivergenceText.Count(most, "seed");
+        return (fewest == most ? "" : FormattableString.Invariant($"{fewest}–")) + Strings.Count(most, "seed");
     }
 }
 

@@ -178,7 +178,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             { IsPooled: true } => "Rates pooled",
             { Marks: [{ Estimate.Statistic: Statistic.Median }, ..] } => "Medians",
             _ => "Means",
-        } + $" over {DivergenceText.Count(Result.Seeds, "seed")}"
+        } + $" over {Strings.Count(Result.Seeds, "seed")}"
         + (panel.Marks.Max(mark => mark.Estimate.Level) is { } level
             ? Invariant($"; bars are {100 * level:0}% confidence intervals.")
             : ", without confidence intervals.");

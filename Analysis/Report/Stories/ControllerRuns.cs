@@ -145,7 +145,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
                 : fault.During.Until == SimTime.Never ? Invariant($" from {start:0.#} s")
                 : Invariant($", {start:0.#} to {stop:0.#} s")));
 
-        static string Nodes(NodeSet nodes) => DivergenceText.Count(nodes.Members.Length, "node");
+        static string Nodes(NodeSet nodes) => Strings.Count(nodes.Members.Length, "node");
     }
 
     private IEnumerable<FaultSpan> Outages()

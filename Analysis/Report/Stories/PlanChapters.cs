@@ -49,7 +49,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
             : [.. (spec.Upgrade?.Rollouts ?? []).Select(rollout => rollout.Image).Distinct()
                 .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name}, each at its own time")];
         return new Chapter(SimTime.Zero, ChapterKind.Plan,
-            $"The run starts with {DivergenceText.Count(spec.Nodes.Count, "node")}"
+            $"The run starts with {Strings.Count(spec.Nodes.Count, "node")}"
             + (spec.Protocol is { BeginsInFallback: true } ? ", in epoch fallback mode." : ".")
             + (plans.Length == 0 ? "" : $" Plan: {string.Join("; ", plans)}."));
     }

@@ -92,7 +92,7 @@ internal sealed record EpochPeriod(SimTime From, ulong Epoch, EpochPhase? Phase)
     {
         null => Invariant($"epoch {Epoch}"),
         EpochPhase.Fallback => "EFM",
-        { } phase => DivergenceText.NameOf(phase),
+        { } phase => Strings.NameOf(phase),
     };
 
     public string Text => Invariant($"Epoch {Epoch}")

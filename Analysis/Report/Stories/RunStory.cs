@@ -91,7 +91,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
 
         lines.AddRange(shown.SelectMany(i => texts[i]));
         if (texts.Length - shown.Count is > 0 and var omitted)
-            lines.Add($"{new string(' ', margin + 2)}({DivergenceText.Count(omitted, "more event")} omitted)");
+            lines.Add($"{new string(' ', margin + 2)}({Strings.Count(omitted, "more event")} omitted)");
         return lines;
     }
 
@@ -165,15 +165,15 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         NodeSpec[] nodes = [.. names.Select(name => indexes[name]).Distinct().Order().Select(node => spec.Nodes[node])];
         bool isOneRole = nodes.All(node => node.Role == nodes[0].Role);
         NodeSpec[] all = [.. spec.Nodes.Where(node => !isOneRole || node.Role == nodes[0].Role)];
-        string kind = isOneRole ? DivergenceText.NodesOf(nodes[0].Role) : "nodes";
+        string kind = isOneRole ? Strings.NodesOf(nodes[0].Role) : "nodes";
         if (nodes.Length == all.Length && all.Length > 2) return Invariant($"all {all.Length} {kind}");
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
-        string place = DivergenceText.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
+        string place = Strings.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
         bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MostRegions, nodes.Length - 1)
             && nodes.Length < all.Length && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
         if (nodes.Length <= MostNamed)
-            return DivergenceText.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
+            return Strings.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
         if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
         return Invariant($"{nodes.Length} of {all.Length} {kind}")
             + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");

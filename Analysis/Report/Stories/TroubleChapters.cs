@@ -4,9 +4,10 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.StoryWords;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -144,7 +145,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         return disagree ? "Nodes disagreed on execution results." : null;
     }
 
-    private static string Stage(RunSymptom stall) => NameOf(stall.Kind).Split('-')[0];
+    private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
 
     private static string Plain(RunSymptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1)).Text;
 

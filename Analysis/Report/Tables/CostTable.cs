@@ -41,7 +41,7 @@ public static class CostTable
                     + (isShort ? "; in parentheses: not significant" : "")
             : isShort ? "in parentheses: the 90% CI includes 0; conditions.md has all CIs"
             : "median [90% CI]; changes are paired by seed";
-        return new SummaryTable($"{study.Metric.Heading}{what} ({DivergenceText.Count(study.Seeds, "seed")})",
+        return new SummaryTable($"{study.Metric.Heading}{what} ({Strings.Count(study.Seeds, "seed")})",
             ["set", Digits.Heading(study.Here), .. study.Conditions, .. shortlist is null ? (string[])[] : ["limits"]],
             [
                 .. InOrder(study, shortlist).Select(IReadOnlyList<string> (set) =>

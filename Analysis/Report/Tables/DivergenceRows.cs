@@ -93,7 +93,7 @@ internal static class DivergenceRows
         group one.Name by one.Reason into names
         orderby names.Key
         select (namesArms
-            ? $"Under {DivergenceText.Joined(names.Distinct(StringComparer.Ordinal), "and")}, "
+            ? $"Under {Strings.Joined(names.Distinct(StringComparer.Ordinal), "and")}, "
                 + Explained(names.Key)
             : Digits.Capitalized(Explained(names.Key))) + ".";
 

@@ -52,7 +52,7 @@ public static class DivergenceTable
     internal static bool HasRates(DivergenceResult result) => result.Arms.Max(arm => arm.Runs) >= FewestRuns;
 
     /// <summary>The row label for a kind of node event, such as <c>old version</c>.</summary>
-    internal static string Label(CaseKind kind) => DivergenceText.NameOf(kind).Replace('-', ' ');
+    internal static string Label(CaseKind kind) => Strings.NameOf(kind).Replace('-', ' ');
 
     private static string Title(DivergenceResult result) => HasRates(result)
         ? "Diverged / all cases, rate (95% CI in %, clustered by run)"
@@ -65,7 +65,7 @@ public static class DivergenceTable
         (Role Role, CaseRow[] Rows)[] shown = [.. DivergenceRows.Of(result, arms, isWhole)];
         foreach ((Role role, CaseRow[] cases) in shown)
         {
-            string group = DivergenceText.NodesOf(role) + PlainTable.GroupMark;
+            string group = Strings.NodesOf(role) + PlainTable.GroupMark;
             foreach (CaseRow row in cases)
             {
                 string mark = role is Role.Verification && row.Kinds.Contains(CaseKind.Restore)
@@ -112,7 +112,7 @@ public static class DivergenceTable
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Where(IsClean)];
         if (clean.Length > 0)
         {
-            notes.Add($"No {DivergenceText.Joined(clean.Select(DivergenceText.NameOf), "or")} node diverged"
+            notes.Add($"No {Strings.Joined(clean.Select(Strings.NameOf), "or")} node diverged"
                 + (arms.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window." : "."));
         }
 
@@ -129,7 +129,7 @@ public static class DivergenceTable
     private static SummaryTable ByArm(DivergenceResult result) => new(
         HasRates(result) ? "Distinct nodes that diverged, rate (95% CI in %, clustered by run)" : "Nodes that diverged",
         [
-            "", DivergenceText.NodesOf(result.MainRole), "others", "runs with any", "halted",
+            "", Strings.NodesOf(result.MainRole), "others", "runs with any", "halted",
             .. IfStuck(result, "stuck nodes"),
         ],
         [
@@ -223,10 +223,10 @@ public static class DivergenceTable
         if (stalls is null || !IsStalled(stalls)) return Invariant($"none over {Layer.Tolerance.TotalSeconds:0} s");
         return Prose.Join(", ", ((Prose?[])
         [
-            stalls.Unresolved > 0 ? $"to the end in {DivergenceText.Count(stalls.Unresolved, "run")}" : null,
+            stalls.Unresolved > 0 ? $"to the end in {Strings.Count(stalls.Unresolved, "run")}" : null,
             stalls.Resumed.Count > 0 && (isWhole || stalls.Unresolved == 0)
                 ? Range([.. stalls.Resumed.Select(time => time.TotalSeconds)])
-                    + $" in {DivergenceText.Count(stalls.Resumed.Count, "run")}"
+                    + $" in {Strings.Count(stalls.Resumed.Count, "run")}"
                 : null,
         ]).OfType<Prose>());
     }

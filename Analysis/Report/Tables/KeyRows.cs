@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -84,7 +84,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             })],
             [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
             Omitted.Length is > 0 and <= MostNamed && Factors.Length == 0
-                ? [$"The report also has {DivergenceText.Joined(Omitted, "and")}."]
+                ? [$"The report also has {Strings.Joined(Omitted, "and")}."]
                 : KeyTable.More(Omitted.Length, "set"))
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
     }

@@ -73,7 +73,7 @@ internal sealed record KeyTable(
 
     /// <summary>A note on omitted rows; none if there are none.</summary>
     public static string[] More(int count, string what) =>
-        count > 0 ? [$"The report has {DivergenceText.Count(count, $"more {what}")}."] : [];
+        count > 0 ? [$"The report has {Strings.Count(count, $"more {what}")}."] : [];
 
     private static KeyTable Of(
         SummaryTable table, ScenarioResult result, Statement statement, SetDescriptions descriptions)

@@ -36,12 +36,12 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             ])]);
 
         string Caption() =>
-            (result is { Nodes: > 0, Committees: null } ? $"{DivergenceText.Count(result.Nodes, "node")}, " : "")
+            (result is { Nodes: > 0, Committees: null } ? $"{Strings.Count(result.Nodes, "node")}, " : "")
             + (result.Seeds > 1 && !metrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? "medians of "
                 : "")
             + (metrics.SelectMany(metric => PeriodText.Of(result, metric)).ToArray() is [_, ..] periods
-                ? $"{DivergenceText.Count(result.Seeds, "run")} of {PeriodText.Length(periods)}"
-                : DivergenceText.Count(result.Seeds, "seed"))
+                ? $"{Strings.Count(result.Seeds, "run")} of {PeriodText.Length(periods)}"
+                : Strings.Count(result.Seeds, "seed"))
             + (result.Divergence is { } rates ? CompressionText.Size(rates) : "");
     }
 

@@ -2,9 +2,9 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -239,7 +239,7 @@ internal static class ResultTables
     public static string Interval(ScenarioResult result) => result.Seeds < Median.Fewest ? "" : " (90% CI)";
 
     private static string Title(string start, ScenarioResult result, MetricEstimate[] shown) =>
-        $"{start} of {DivergenceText.Count(result.Seeds, "run")}"
+        $"{start} of {Strings.Count(result.Seeds, "run")}"
         + (shown.Any(one => one.RunsWithAny is not null) ? " unless marked" : "")
         + (shown.Any(one => (one.VersusBaseline?.Difference ?? one.VersusBaseCase) is not null)
             ? ", paired by seed"

@@ -53,7 +53,7 @@ public sealed record SummaryTable(
         }
 
         string title = string.Create(CultureInfo.InvariantCulture,
-            $"{study.Scenario}: all metrics, median [90% CI] ({DivergenceText.Count(study.Seeds, "seed")})");
+            $"{study.Scenario}: all metrics, median [90% CI] ({Strings.Count(study.Seeds, "seed")})");
         return new SummaryTable(title, ["metric", "unit", .. study.Sets], rows, NotesOf(study));
     }
 
@@ -257,7 +257,7 @@ public static class CompareTable
 
     internal static string TitleOf(JudgedStudy judged) =>
         $"{judged.Study.Scenario}: sets compared with {judged.Study.Sets[0]}, median [90% CI] "
-        + $"({DivergenceText.Count(judged.Study.Seeds, "seed")})";
+        + $"({Strings.Count(judged.Study.Seeds, "seed")})";
 
     /// <summary>The printed verdict; if inconclusive, with the reason or the seeds needed.</summary>
     public static string VerdictText(JudgedMetric metric, Judged judged)
@@ -265,7 +265,7 @@ public static class CompareTable
         if (judged.Claim is Claim.Incomplete)
         {
             return judged.Unpaired > 0
-                ? $"censored: {DivergenceText.Count(judged.Unpaired, "seed")} not measured in both"
+                ? $"censored: {Strings.Count(judged.Unpaired, "seed")} not measured in both"
                 : "censored: runs ended first";
         }
 

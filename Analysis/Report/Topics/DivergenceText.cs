@@ -1,8 +1,7 @@
-using System.Runtime.CompilerServices;
-using System.Text.Json;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.Prose;
 
@@ -247,13 +246,7 @@ public static class DivergenceText
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
     public static string NameOf<T>(T value)
-        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
-
-    internal static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
-
-    internal static string NodesOf(Role role) => $"{NameOf(role)} nodes";
-
-    internal static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
+        where T : struct, Enum => Strings.NameOf(value);
 
     internal static string Seconds(SimTime at) => Notation.Seconds.Number(at.TotalSeconds);
 
@@ -323,20 +316,4 @@ public static class DivergenceText
         Invariant($"{count ?? result.Arms.Count} ") + (result.Arms.Count > 1
             && result.Arms.All(arm => arm.Set.Equals(result.Arms[0].Set, StringComparison.Ordinal)) ? "conditions"
             : result.ComparesStrategies ? "strategies" : "sets");
-
-    internal static string Joined(IEnumerable<string> names, string word) =>
-        Joined(names.Select(name => (Prose)name), word).Text;
-
-    [OverloadResolutionPriority(-1)]
-    internal static Prose Joined(IEnumerable<Prose> phrases, string word)
-    {
-        Prose[] all = [.. phrases];
-        if (all is [var only]) return only;
-        return $"{Prose.Join(", ", all[..^1])} {word} {all[^1]}";
-    }
-
-    /// <summary>Joins the names of sets. Of a large sweep's, it names the first ten and counts the rest.</summary>
-    internal static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
-        ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
-        : Joined(names, word);
 }

@@ -91,7 +91,7 @@ internal static class ExposureText
             .Distinct(StringComparer.Ordinal)];
         if (causes.Length > 0)
         {
-            yield return $"Exposure never ends {DivergenceText.Joined(causes, "or")}, so those counts hold only for "
+            yield return $"Exposure never ends {Strings.Joined(causes, "or")}, so those counts hold only for "
                 + $"{observed}.";
         }
 

@@ -74,7 +74,7 @@ internal static class ImpactText
         string[] shrinking = [.. arms.Where(arm => arm.Impact!.LagTrend <= 0).Select(arm =>
             Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}"))];
         if (shrinking.Length == 0) yield break;
-        yield return $"Sealing is still catching up: its lag shrinks by {DivergenceText.Joined(shrinking, "and")}. "
+        yield return $"Sealing is still catching up: its lag shrinks by {Strings.Joined(shrinking, "and")}. "
             + "Extend divergence-window to see it settle.";
     }
 
@@ -100,9 +100,9 @@ internal static class ImpactText
         if (all.Any(one => !one.HasInterval))
             notes.Add(Invariant($"A confidence interval takes {Median.Fewest} runs."));
         string[] diverged = [.. arms.Where(arm => arm.Impact!.DivergedRuns > 0)
-            .Select(arm => DivergenceText.Count(arm.Impact!.DivergedRuns, "run") + Under(arm, isNamed))];
+            .Select(arm => Strings.Count(arm.Impact!.DivergedRuns, "run") + Under(arm, isNamed))];
         if (diverged.Length > 0)
-            notes.Add($"Divergence can delay sealing too, and occurred in {DivergenceText.Joined(diverged, "and")}.");
+            notes.Add($"Divergence can delay sealing too, and occurred in {Strings.Joined(diverged, "and")}.");
         return new SummaryTable(
             Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
             ["", "before", "after", ResultTables.Change],
@@ -132,9 +132,9 @@ internal static class ImpactText
         }
 
         string? Runs(Func<RolloutImpact, int> count) => arms.Where(arm => count(arm.Impact!) > 0)
-            .Select(arm => DivergenceText.Count(count(arm.Impact!), "run") + Under(arm, isNamed))
+            .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, isNamed))
             .ToArray() is [_, ..] some
-            ? DivergenceText.Joined(some, "and")
+            ? Strings.Joined(some, "and")
             : null;
     }
 

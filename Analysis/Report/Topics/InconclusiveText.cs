@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.ContrastText;
-using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 

@@ -27,7 +27,7 @@ internal static class LimitText
         string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
         if (met.Length == 0) return null;
         string limits = met.Any(set => RarelyBroken(result, set).Any()) ? "the limits in typical runs" : "the limits";
-        string start = $"{DivergenceText.Capped(met, "and")} {(met.Length == 1 ? "meets" : "meet")} {limits}";
+        string start = $"{Strings.Capped(met, "and")} {(met.Length == 1 ? "meets" : "meet")} {limits}";
         return Statement.Fitting(start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
                 + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
                 + Others(SetPlace.Halts, "halts", "halt")
@@ -36,7 +36,7 @@ internal static class LimitText
             Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet {limits}."));
 
         string Others(SetPlace place, string singular, string plural) => decision.At(place) is { Count: > 0 } sets
-            ? $"; {DivergenceText.Capped(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
+            ? $"; {Strings.Capped(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
             : "";
     }
 
@@ -44,7 +44,7 @@ internal static class LimitText
     public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
         if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
-            yield return $"Ruled out by significantly more incorrect seals: {DivergenceText.Capped(names, "and")}.";
+            yield return $"Ruled out by significantly more incorrect seals: {Strings.Capped(names, "and")}.";
         foreach ((SetPlace place, string label) in ((SetPlace, string)[])
             [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
         {
@@ -54,7 +54,7 @@ internal static class LimitText
                 yield return $"{label}: {Sentence(result, limit)}";
             if (isShort && limits.Length > MostNamed)
                 yield return
-                    $"{label}: {DivergenceText.Count(limits.Length - MostNamed, "more set")}; see conditions.md.";
+                    $"{label}: {Strings.Count(limits.Length - MostNamed, "more set")}; see conditions.md.";
         }
     }
 
@@ -117,7 +117,7 @@ internal static class LimitText
         if (first.State is LimitState.Met)
         {
             LimitResult most = limits.MaxBy(one => (double)one.Runs / one.OfRuns)!;
-            return Invariant($"met in {most.OfRuns - most.Runs} of {DivergenceText.Count(most.OfRuns, "run")}")
+            return Invariant($"met in {most.OfRuns - most.Runs} of {Strings.Count(most.OfRuns, "run")}")
                 + (isShort ? "" : $": {most.InPercent}{Where(most)}");
         }
 

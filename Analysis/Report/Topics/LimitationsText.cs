@@ -19,8 +19,8 @@ internal static class LimitationsText
         return new Claims(Topic.Study)
         {
             Conclusion = Answer(result),
-            Size = Invariant($"{scenario.Nodes} nodes, {DivergenceText.Count(result.Mechanisms.Count, "mechanism")} x ")
-                + Invariant($"{Ordering.All.Count} orderings x {DivergenceText.Count(scenario.Seeds, "seed")}"),
+            Size = Invariant($"{scenario.Nodes} nodes, {Strings.Count(result.Mechanisms.Count, "mechanism")} x ")
+                + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
             Details = [.. Details(result)],
             Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
             Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
@@ -104,5 +104,5 @@ internal static class LimitationsText
             ], []);
     }
 
-    private static string Listed(string[] words) => DivergenceText.Joined(words, "and");
+    private static string Listed(string[] words) => Strings.Joined(words, "and");
 }

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Comparison.LivenessValues;
-using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 

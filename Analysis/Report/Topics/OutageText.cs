@@ -13,7 +13,7 @@ internal static class OutageText
     public static Claims? Of(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
         : new Claims(Topic.Outages)
         {
-            Qualifiers = [Invariant($"{seeds} of {DivergenceText.Count(result.Seeds, "run")}")
+            Qualifiers = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")
                 + $"{(result.Sets.Count > 1 ? " per set" : "")} had node outages."],
         };
 }

@@ -1,9 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -74,10 +75,10 @@ public static class RareCauseText
     }
 
     internal static string Where(RareCauseResult result, Stratum? stratum) => stratum is null ? "not screened"
-        : $"{(stratum == Stratum.WithCause ? "with" : "without")} the {NameOf(result.Event)}";
+        : $"{(stratum == Stratum.WithCause ? "with" : "without")} the {Strings.NameOf(result.Event)}";
 
     private static string Happens(CaseKind kind, Role role) =>
-        $"{(role is Role.Execution or Role.Access ? "an" : "a")} {NameOf(role)} node "
+        $"{(role is Role.Execution or Role.Access ? "an" : "a")} {Strings.NameOf(role)} node "
         + (kind == CaseKind.Restore ? "is restored" : "restarts");
 
     /// <summary>
@@ -99,7 +100,7 @@ public static class RareCauseText
             : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
         StratumRisk worst = risks.MaxBy(risk => (risk.Risk.Value, risk.Risk.High))!;
         return Statement.Fitting($"{what}{each}{others}.",
-            $"Risk per upgrade of {NameOf(result.Role)} node {NameOf(result.Event)} and divergence: {each}{others}.",
+            $"Risk per upgrade of {Strings.NameOf(result.Role)} node {Strings.NameOf(result.Event)} and divergence: {each}{others}.",
             Say($"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} with {Qualified(result, worst.Strategy)}")
                 + (anyway.Length == 0 ? "." : "; others diverge anyway."));
 
@@ -148,7 +149,7 @@ public static class RareCauseText
         foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
         {
             yield return Invariant($"Under {risk.Strategy}, nodes diverged in {risk.Events} of ")
-                + $"{Count(risk.Runs, "run")} {without}: the {NameOf(result.Event)} is not its only risk.";
+                + $"{Count(risk.Runs, "run")} {without}: the {Strings.NameOf(result.Event)} is not its only risk.";
         }
 
         StratumRisk[] clean = [.. result.Risks.Where(risk =>
@@ -176,7 +177,7 @@ public static class RareCauseText
         (RiskOutcome Outcome, string Label)[] rows =
         [
             (RiskOutcome.Divergence, "any divergence" + ofCause),
-            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {NameOf(result.Event)}{ofCause}")]
+            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}{ofCause}")]
                 : ((RiskOutcome, string)[])[],
             (RiskOutcome.IncorrectSeal, "incorrect seal" + CompressionText.MarkOf(sample, TimedFigure.IncorrectSeals)),
             (RiskOutcome.Halt, "halted"),
@@ -194,7 +195,7 @@ public static class RareCauseText
 
     private static IEnumerable<string> Notes(RareCauseResult result)
     {
-        string name = NameOf(result.Event);
+        string name = Strings.NameOf(result.Event);
         DivergenceWindow window = result.Samples[0].Result.Window;
         yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, from "
             + CompressionText.Range(window.From, window.LastEntry) + " of a run. A risk is the share of runs "

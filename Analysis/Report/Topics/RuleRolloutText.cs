@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -109,7 +109,7 @@ internal sealed class SweepText(ScenarioResult result)
                     + $"{Factor}; the table has lower bounds.";
             }
 
-            string seeds = DivergenceText.Count(result.Seeds, "seed");
+            string seeds = Strings.Count(result.Seeds, "seed");
             string levels = $"{Factor} {line[0].Factors[0].Text} and {line[^1].Factors[0].Text}";
             return (lines.SelectMany(AllEnds).All(one => one.IsEqual) ? $"With {seeds}, {subject} the same at {levels}"
                     : $"Inconclusive with {seeds}: no change in {Called} was seen between {levels}")

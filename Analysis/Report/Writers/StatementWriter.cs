@@ -103,7 +103,7 @@ public static class StatementWriter
     }
 
     private static string More(FirstScreen screen) => screen.MoreWarnings == 0 ? ""
-        : $"See below the tables for {DivergenceText.Count(screen.MoreWarnings, "more warning")}.";
+        : $"See below the tables for {Strings.Count(screen.MoreWarnings, "more warning")}.";
 
     private static string Literal(string text) => Quote.Markdown(text);
 }

@@ -113,7 +113,7 @@ public sealed partial record CheckJson(
         Story = check.Story?.Lines ?? [],
         HistoryNotes = check.HistoryNotes,
         Findings = [.. check.Findings.Select(one => new Warned(one.Scenario, one.Finding.Scope.Set, one.Finding.Code,
-            DivergenceText.NameOf(one.Finding.Severity), one.Finding.Message))],
+            Strings.NameOf(one.Finding.Severity), one.Finding.Message))],
     };
 
     /// <summary>A finding of one scenario's current runs.</summary>

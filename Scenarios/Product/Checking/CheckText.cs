@@ -64,7 +64,7 @@ public static class CheckText
             .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
             .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key, StringComparer.Ordinal)
         let names = same.Count() > MostLeading ? Invariant($"{same.Count()} scenarios")
-            : DivergenceText.Joined(same, "and")
+            : Strings.Joined(same, "and")
         let verb = same.Count() == 1 ? "is" : "are"
         select same.Key is { } tag ? $"; {names} lost the tag '{tag}'" : $"; {names} {verb} no longer in the file");
 

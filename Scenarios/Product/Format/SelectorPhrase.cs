@@ -1,5 +1,5 @@
 using FlowSim.Scenarios.Reading;
-using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Scenarios.Format;
 

@@ -85,7 +85,7 @@ internal sealed class DivergenceMarks : IProbe
     private bool IsShown(DivergenceCase one) => node is null || string.Equals(node, one.Node, StringComparison.Ordinal);
 
     private static string CaseOf(DivergenceCase one) => FormattableString.Invariant(
-        $"(case: {DivergenceText.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
+        $"(case: {Strings.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
 
     private sealed class Relay(DivergenceObserver observer) : IProbe
     {

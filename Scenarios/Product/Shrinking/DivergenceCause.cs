@@ -17,7 +17,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// <summary>
     /// The cause in words: <c>role execution, case restore, new image, state from before the activation</c>.
     /// </summary>
-    public string Text => $"role {DivergenceText.NameOf(Role)}, case {DivergenceText.NameOf(Kind)}"
+    public string Text => $"role {Strings.NameOf(Role)}, case {Strings.NameOf(Kind)}"
         + (Group is { IsStateOld: { } isOld, IsImageNew: var isNew }
             ? $", {(isNew ? "new" : "old")} image, state from {(isOld ? "before" : "after")} the activation"
             : "");

@@ -161,6 +161,6 @@ internal sealed class PrintedStalls(RenderedStudy study)
         public bool IsExact => Json.Text("bound") is "none";
 
         public CauseRow Why => Enum.GetValues<StallCause>()
-            .FirstOrDefault(cause => Same(DivergenceText.NameOf(cause), Json.At("cause")?.GetString())).Row();
+            .FirstOrDefault(cause => Same(Strings.NameOf(cause), Json.At("cause")?.GetString())).Row();
     }
 }

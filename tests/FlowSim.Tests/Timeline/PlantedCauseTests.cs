@@ -304,7 +304,7 @@ public sealed class PlantedCauseTests
                 && one.Text.Contains(CauseText.Because(found.Obstacle), StringComparison.Ordinal));
             IEnumerable<string> bystanders =
                 found.Obstacle.Nodes.Where(node => node.How is Involvement.Result).Select(node => node.Name);
-            Assert.That((DivergenceText.NameOf(found.Obstacle.Cause), chapter.Block!.Value,
+            Assert.That((Strings.NameOf(found.Obstacle.Cause), chapter.Block!.Value,
                     string.Join(", ", chapter.Nodes.Except(bystanders, StringComparer.Ordinal))),
                 Is.EqualTo((cause, block.Value, nodes)));
             foreach (string node in chapter.Nodes) Assert.That(chapter.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));

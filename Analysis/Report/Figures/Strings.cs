@@ -1,0 +1,35 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Names, counts and lists in words.</summary>
+internal static class Strings
+{
+    /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
+    public static string NameOf<T>(T value)
+        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+
+    public static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+
+    public static string NodesOf(Role role) => $"{NameOf(role)} nodes";
+
+    public static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
+
+    public static string Joined(IEnumerable<string> names, string word) =>
+        Joined(names.Select(name => (Prose)name), word).Text;
+
+    [OverloadResolutionPriority(-1)]
+    public static Prose Joined(IEnumerable<Prose> phrases, string word)
+    {
+        Prose[] all = [.. phrases];
+        if (all is [var only]) return only;
+        return $"{Prose.Join(", ", all[..^1])} {word} {all[^1]}";
+    }
+
+    /// <summary>Joins the names of sets. Of a large sweep's, it names the first ten and counts the rest.</summary>
+    public static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
+        ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
+        : Joined(names, word);
+}
