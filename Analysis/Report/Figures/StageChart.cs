@@ -21,7 +21,7 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
         StageText[] ranked = [.. differing.Union(budget.Stages.OrderByDescending(budget.Longest))];
         string sets = string.Join(" → ", budget.Compared.Select(set => set.Set));
         string lacking = budget.Sets.All(set => set.LeftOut is 0) ? "No transaction is left out as unsealed."
-            : "Unsealed transactions are left out.";
+            : "The means cover only sealed transactions, so a set that seals fewer can look faster.";
         return new StageChart(budget.Title, Digits.Heading(budget.Condition), [.. budget.Sets.Select(BarOf)],
             sets is "" ? "Stages" : $"Seconds in {sets}", [.. budget.Stages.Select(KeyOf)],
             [.. budget.Notes(budget.Sets.Count), lacking]);
@@ -33,14 +33,16 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
         StageBar BarOf(SampleBudget set) => new(budget.NameOf(set),
             set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])],
             StageBudget.Total(set).Text
-                + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} left out" : ""),
-            budget.Compared.Contains(set));
+                + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} not sealed" : ""),
+            budget.Compared.Contains(set), set.LeftOut ?? 0);
     }
 }
 
 /// <param name="Seconds">The mean of each stage; empty if the set has no budget.</param>
 /// <param name="Text">The total, and the share of transactions that it lacks.</param>
-internal sealed record StageBar(string Set, IReadOnlyList<double> Seconds, string Text, bool IsCompared);
+/// <param name="Unsealed">That share.</param>
+internal sealed record StageBar(
+    string Set, IReadOnlyList<double> Seconds, string Text, bool IsCompared, double Unsealed);
 
 /// <param name="Rank">0 for the stage that matters most. A small chart lists only the first.</param>
 /// <param name="Differs">Whether it is among those in which the compared sets differ most.</param>

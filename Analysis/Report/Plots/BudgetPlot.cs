@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>The time to seal by stage: a stacked bar per set, above a key to its numbered segments.</summary>
 internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
 {
-    private const double Edge = 24, BarHeight = 52, Row = 36, Swatch = 44, Column = (Width - 2 * Edge) / 2;
+    private const double Edge = 24, BarHeight = 72, Row = 36, Swatch = 44, Column = (Width - 2 * Edge) / 2;
 
     /// <summary>The colours of each <see cref="StageKind"/>, which also differ in greyscale.</summary>
     private static readonly (Color Fill, Color Ink)[] Styles =
@@ -16,7 +16,9 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
 
     public override int Height => PlotCanvas.HeightOf(Paint);
 
-    private protected override IEnumerable<string> Footnotes => Chart.Notes;
+    private protected override IEnumerable<string> Footnotes => Chart.Bars.Any(bar => bar.Unsealed > 0)
+        ? [.. Chart.Notes, "Red arrow: transactions that were not sealed. Its part of the bar's height is their share."]
+        : Chart.Notes;
 
     protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Paint);
 
@@ -37,15 +39,25 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
 
     private double PaintBar(PlotCanvas canvas, StageBar bar, double top)
     {
-        double scale = 2 * Column / Chart.Bars.Max(one => one.Seconds.Sum()), x = Edge;
+        double scale = 2 * (Column - Swatch) / Chart.Bars.Max(one => one.Seconds.Sum()), x = Edge;
         double y = Paragraph(canvas, $"{Described(bar.Set)}: {bar.Text}", top) + 6;
+        double high = BarHeight * (1 - bar.Unsealed);
+        if (bar.Unsealed > 0) Arrow(canvas, y + high, y + BarHeight);
         foreach ((int i, double seconds) in bar.Seconds.Index().Where(one => one.Item > 0))
         {
-            Segment(canvas, Chart.Stages[i].Kind, NumberOf(i), (x, y, scale * seconds, BarHeight));
+            Segment(canvas, Chart.Stages[i].Kind, NumberOf(i), (x, y, scale * seconds, high));
             x += scale * seconds;
         }
 
         return y + BarHeight;
+    }
+
+    /// <summary>Unsealed transactions have no time to seal, so they reach past the end of every bar.</summary>
+    private static void Arrow(PlotCanvas canvas, double top, double bottom)
+    {
+        const double Tip = Width - Edge, Neck = Tip - Edge;
+        canvas.Shape([(Edge, top), (Neck, top), (Tip, (top + bottom) / 2), (Neck, bottom), (Edge, bottom)],
+            NodeGlyphs.Bad, NodeGlyphs.Bad, 1);
     }
 
     private double PaintKey(PlotCanvas canvas, double top)
@@ -73,7 +85,7 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
         (double x, double y, double wide, double high) = box;
         (Color fill, Color ink) = Styles[(int)kind];
         canvas.Shape([(x, y), (x + wide, y), (x + wide, y + high), (x, y + high)], fill, Colors.Gray, 1);
-        if (number.Length > 0 && PlotCanvas.WidthOf(number) + 4 < wide)
+        if (number.Length > 0 && PlotCanvas.WidthOf(number) + 4 < wide && PlotCanvas.TextSize < high)
             canvas.Write(number, x + wide / 2, y + high / 2, Alignment.MiddleCenter, color: ink);
     }
 }

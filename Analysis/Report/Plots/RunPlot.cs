@@ -58,7 +58,10 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     private int Draw(PlotCanvas canvas)
     {
         RunKey key = Played.Run.Key;
-        double y = Paragraph(canvas, Played.Story!.Headline, Edge, 22, Width - 2 * Edge, Large, Ink);
+        string headline = Played.Story!.Headline;
+        int end = $"{headline} ".IndexOf(". ", StringComparison.Ordinal) + 1;
+        double y = Paragraph(canvas, headline[..end], Edge, 22, Width - 2 * Edge, Large, Ink);
+        y = Paragraph(canvas, headline[end..].TrimStart(), Edge, y + 2, Width - 2 * Edge, Small, Ink);
         y = 26 + Paragraph(canvas, $"{key.Scenario}, {Played.Label ?? key.Set}"
             + (Played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo) + Invariant($", seed {key.Seed}: one simulated run of ")
             + Strings.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}",

@@ -16,7 +16,7 @@ internal static class ArmTable
     ];
 
     /// <summary>Builds the table.</summary>
-    /// <param name="isExplained">Whether a later table's notes explain the asterisk on lower bounds.</param>
+    /// <param name="isExplained">Whether a later table's notes explain the mark on lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
         string[] shown = [.. result.PrimaryMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
@@ -27,6 +27,8 @@ internal static class ArmTable
         (string Condition, string Set)[] rows =
             [.. result.Conditions.SelectMany(condition => result.Sets.Select(set => (condition, set)))];
         (string Heading, Func<ArmRecovery, Prose> Cell)[] recovery = RecoveryText.Columns(result);
+        bool hasBounds = rows.Any(row =>
+            shown.Any(metric => IsLowerBound(result.Find(metric, row.Set, row.Condition))));
         bool isPaired = result.Sets.Count > 1;
         string level = MetricCatalogue.Named(main).IsOfWindow ? "95%" : "90%";
         return new SummaryTable(
@@ -41,9 +43,9 @@ internal static class ArmTable
             [
                 (result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark : "") + row.Set
                     + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo),
-                Marked(main, row.Set, row.Condition),
+                WideCell(result, main, row.Set, row.Condition),
                 .. isPaired ? [Difference(result.Find(main, row.Set, row.Condition)?.VersusBaseline)] : (Prose[])[],
-                .. others.Select(metric => Marked(metric, row.Set, row.Condition)
+                .. others.Select(metric => WideCell(result, metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
                 .. recovery.Select(column =>
@@ -51,36 +53,32 @@ internal static class ArmTable
             ])],
             isExplained ? [] :
             [
-                .. result.Estimates.Any(one => Mark(one).Length > 0) ? [DivergenceTable.Censored] : (string[])[],
+                .. hasBounds ? [DivergenceTable.Censored] : (string[])[],
                 .. RecoveryText.Legend(result.Divergence?.Arms ?? []),
             ]);
-
-        Prose Marked(string metric, string set, string condition) =>
-            Cell(result, metric, set, condition, isStarred: true);
 
         string Heading(string metric) =>
             (Usual.FirstOrDefault(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Heading
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
-    /// <summary>
-    /// An asterisk if halts cut the observation window short, so the estimate is a lower bound; otherwise empty.
-    /// </summary>
-    public static string Mark(MetricEstimate? one) =>
-        one?.Estimate?.Censoring is Bound.AtLeast && MetricCatalogue.Named(one.Metric).IsOfWindow ? "*" : "";
+    public static bool IsLowerBound(MetricEstimate? one) => one?.Estimate?.Censoring is Bound.AtLeast;
+
+    /// <summary>The <see cref="Cell"/> of a table, in which an uncensored downtime has its interval.</summary>
+    public static Prose WideCell(ScenarioResult result, string metric, string set, string? condition = null) =>
+        MetricCatalogue.Named(metric) == WindowMetrics.Downtime
+        && result.Find(metric, set, condition)?.Estimate is { Censoring: Bound.None } mean
+            ? Figure.Of(metric, mean).Wide
+            : Cell(result, metric, set, condition);
 
     /// <summary>
     /// Formats an arm's estimate as a cell, marked if censored. A share of nodes or runs includes its counts.
     /// </summary>
     /// <param name="condition">The condition; null for the base case.</param>
-    /// <param name="isStarred">Whether a note explains <see cref="Mark"/>.</param>
-    public static Prose Cell(
-        ScenarioResult result, string metric, string set, string? condition = null, bool isStarred = false)
+    public static Prose Cell(ScenarioResult result, string metric, string set, string? condition = null)
     {
-        if (result.Find(metric, set, condition) is not { Estimate: { } mean } one) return "-";
+        if (result.Find(metric, set, condition)?.Estimate is not { } mean) return "-";
         var figure = Figure.Of(metric, mean);
-        if (isStarred && MetricCatalogue.Named(metric) == WindowMetrics.Downtime && figure.Bound is Bound.None)
-            return figure.Wide;
         Prose value = figure.Amount;
         if (mean.Statistic is Statistic.Share && MetricCatalogue.Named(metric) != WindowMetrics.HaltRisk)
         {
@@ -92,7 +90,7 @@ internal static class ArmTable
                 value = $"{DivergenceTable.Counts(count)} = {value}";
         }
 
-        return isStarred && Mark(one) is { Length: > 0 } mark ? value + mark : figure.Marked(value);
+        return figure.Marked(value);
     }
 
     /// <summary>Formats a difference, as in <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>

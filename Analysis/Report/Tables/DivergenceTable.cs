@@ -10,10 +10,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The tables of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceTable
 {
-    internal const string Censored = $"Values with * {AreBounds}";
-
-    internal const string AreBounds =
-        "are lower bounds: a halt, or the end of the run or window, cut the observation short.";
+    internal const string Censored =
+        "Values with ≥ are lower bounds: a halt, or the end of the run or window, cut the observation short.";
 
     /// <summary>Above this many arms (compared strategies or sets), each gets a row instead of a column.</summary>
     private const int MostColumns = 6;
@@ -106,8 +104,7 @@ public static class DivergenceTable
         notes.AddRange(RecoveryText.Legend(arms));
         if (result.Compression is { } compression)
             notes.AddRange(CompressionText.Notes(compression, arms.All(arm => arm.Recovery is not null)));
-        if (HasLowerBounds(arms) || all.Any(row => arms.Any(arm =>
-            row.In(arm) is { Censored: > 0, RepeatsUpgrades: false, ByConstruction: null }))) notes.Add(Censored);
+        notes.AddRange(BoundsLegend(rows));
 
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Where(IsClean)];
         if (clean.Length > 0)
@@ -137,18 +134,20 @@ public static class DivergenceTable
             [
                 arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main) : None,
                 Invariant($"{arm.Roles.Where(role => role.Role != result.MainRole).Sum(role => role.Nodes.Events)}"),
-                Counts(arm.RunsWithDivergence) + Star(arm.RunsWithDivergence), Counts(arm.RunsHalted),
+                MarkedCounts(arm.RunsWithDivergence), Counts(arm.RunsHalted),
                 .. IfStuck(result, Invariant($"{arm.Roles.Sum(role => role.Stuck?.Events)}")),
             ]),
         ],
         ["Rates by role and kind of case are in divergence.md.",
             .. result.Arms.Any(arm => arm.Of(result.MainRole)?.ByConstruction is not null)
                 ? [$"These zeros hold {DivergenceRows.ByConstruction}."] : (string[])[],
-            .. HasLowerBounds(result.Arms) ? [Censored] : (string[])[]]);
+            .. result.Arms.Any(arm => arm.RunsWithDivergence.Censored > 0
+                || arm.Of(result.MainRole) is { ByConstruction: null, Nodes.Censored: > 0 })
+                ? [Censored] : (string[])[]]);
 
-    /// <summary>Whether a halt censored a run in any of the arms.</summary>
-    internal static bool HasLowerBounds(IEnumerable<DivergenceArm> arms) =>
-        arms.Any(arm => arm.Halts.Any(halt => halt.CutsWindowShort));
+    /// <summary>Explains the mark of a lower bound, if a cell has one.</summary>
+    internal static string[] BoundsLegend(IEnumerable<IEnumerable<Prose>> rows) =>
+        rows.SelectMany(row => row).Any(cell => cell.Text.Contains('≥', StringComparison.Ordinal)) ? [Censored] : [];
 
     private static string[] IfStuck(DivergenceResult result, string cell) =>
         result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck?.Events > 0)) ? [cell] : [];
@@ -171,7 +170,7 @@ public static class DivergenceTable
         if (rate.Stuck > 0 && (rate.Diverged.Total == 0 || rate.RepeatsUpgrades)) return Stuck(rate);
         if (rate.RepeatsUpgrades) return DivergenceRows.SeeUpgrade;
         return (rate is { ByConstruction: not null, Diverged.Total: > 0 } ? Structural(rate.Diverged)
-                : Cell(result, rate.Diverged) + (rate.Censored > 0 ? "*" : ""))
+                : Cell(result, rate.Diverged with { Censored = rate.Censored }))
             + (rate.Stuck > 0 && !row.IsSplit ? $", {Stuck(rate)}" : "");
     }
 
@@ -181,10 +180,10 @@ public static class DivergenceTable
 
     private static Prose Cell(DivergenceResult result, Frequency frequency) =>
         Figure.Of(frequency) is not { } rate ? None
-        : Counts(frequency) + (HasRates(result) ? Say($" = {rate.Amount} ({rate.Ends(between: "-")})") : "")
-            + Star(frequency);
+        : MarkedCounts(frequency) + (HasRates(result) ? Say($" = {rate.Amount} ({rate.Ends(between: "-")})") : "");
 
-    private static string Star(Frequency frequency) => frequency.Censored > 0 ? "*" : "";
+    internal static string MarkedCounts(Frequency frequency) =>
+        Bounded.Sign(frequency.Censored > 0 ? Bound.AtLeast : Bound.None) + Counts(frequency);
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
 
@@ -192,7 +191,7 @@ public static class DivergenceTable
     {
         null => None,
         { Bound: Bound.None, Value: var median } => Say($"median {Notation.FineSeconds.Text(median)}"),
-        { Value: var least } => Say($"median > {Notation.FineSeconds.Text(least)}"),
+        { Value: var least } => Say($"median ≥ {Notation.FineSeconds.Text(least)}"),
     };
 
     private static double[] Undetected(RoleDivergence role) =>

@@ -16,7 +16,7 @@ internal static class DowntimeTable
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
         List<(string Heading, Func<string, Prose> Cell)> columns =
-            [("expected downtime", set => ArmTable.Cell(result, metric, set, isStarred: true))];
+            [("expected downtime", set => ArmTable.WideCell(result, metric, set))];
         if (result.Sets.Count > 1)
         {
             columns.Add(($"vs {result.Sets[0]}, paired",
@@ -54,7 +54,7 @@ internal static class DowntimeTable
                 .. columns.Select(column => column.Cell(set)),
             ])],
             [
-                .. result.Sets.Any(set => ArmTable.Mark(result.Find(metric, set)).Length > 0)
+                .. result.Sets.Any(set => ArmTable.IsLowerBound(result.Find(metric, set)))
                     ? [DivergenceTable.Censored] : (string[])[],
                 .. isExplained ? [] : RecoveryText.Legend(result.Divergence?.Arms ?? []),
             ]);

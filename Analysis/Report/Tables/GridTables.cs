@@ -50,7 +50,7 @@ public static partial class GridTables
     private static SummaryTable Found(GridStudy grid, double sensitivity) => Matrix(grid, "time to detection (s)",
         [
             "from a run's first wrong block to its detection: median over runs [CI of at least 90%]; a run that ends "
-                + "first is censored and ranks last; - where no start diverged",
+                + "first is censored and ranks last; ≥ marks a lower bound; - where no start diverged",
         ],
         (cell, _) => cell.Found is not { } found ? None
             : double.IsInfinity(found.Value) ? $"censored: {CountText.NotDetected} in half of the runs or more"
@@ -61,7 +61,7 @@ public static partial class GridTables
         [
             metric.Meaning,
             $"mean ± half of its 95% CI; in parentheses the difference from the same strategy's '{grid.Cases[0].Name}'"
-                + ", paired by seed; censored: the run ended first, so the mean is a bound",
+                + ", paired by seed; censored: the run ended first, so the mean is a bound (≥ or ≤)",
         ], (cell, _) => LossText(cell, metric), grid.Sensitivities[0]);
 
     private static SummaryTable Matrix(

@@ -18,6 +18,8 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
             ? ByPhase(phases!)
             : BySet();
 
+    private string[] Legend => DivergenceTable.BoundsLegend([rows.Select(Stall)]);
+
     /// <summary>The number of late nodes in some runs, as a value or a range.</summary>
     public static Prose Nodes(Measurement[] runs) =>
         Range(runs, WindowMetrics.LateNodes, Notation.WithDecimals(0, ""));
@@ -36,7 +38,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
         if (rows.Any(row => row.HasSwitchover)) columns.Add(new("next epoch", NextEpoch));
         columns.Add(new(SymptomText.Heading, row => Invariant($"{row.Troubled}/{row.Runs.Length}")));
         return new SummaryTable(Title, [.. columns.Select(column => column.Heading)],
-            [.. rows.Select(row => (Prose[])[.. columns.Select(column => column.Cell(row))])], [])
+            [.. rows.Select(row => (Prose[])[.. columns.Select(column => column.Cell(row))])], Legend)
         { Tones = [.. rows.Select(ToneOf)] };
     }
 
@@ -57,7 +59,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
                     .. line.Select(row => row is null ? "-" : Outcome(row)),
                 ]),
             ],
-            rows.Any(row => row.Fallbacks > 0) ? ["EFM: epoch fallback mode."] : [])
+            rows.Any(row => row.Fallbacks > 0) ? ["EFM: epoch fallback mode.", .. Legend] : Legend)
         { Tones = [.. lines.Select(line => line[^1] is { } last ? ToneOf(last) : Tone.Plain)] };
     }
 

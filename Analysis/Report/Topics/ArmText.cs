@@ -320,7 +320,7 @@ internal sealed class ArmText(ScenarioResult result)
         }
         else if (sweep is { HasLowerBounds: true })
         {
-            yield return $"Values with ≥ {DivergenceTable.AreBounds}"
+            yield return DivergenceTable.Censored
                 + (CompressionText.Hidden(result, MainMetric(result)) is { } why ? $" Also, {why}." : "");
         }
 

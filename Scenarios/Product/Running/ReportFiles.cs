@@ -148,7 +148,7 @@ internal static class ReportFiles
         if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
             reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
         else if (outcome.Rates.Result?.Divergence is { } rates)
-            reports.Figure("divergence", () => new DivergencePlot(rates) { Runs = runs });
+            reports.Figure("divergence", () => new DivergencePlot(rates) { Samples = outcome.Result.Samples });
         if (outcome.Rates.Result?.Divergence is { } starts && RiskCurve.Of(starts) is [_, ..] curves)
             reports.Figure(RiskPlot.Name, () => new RiskPlot(outcome.Result.Scenario, curves));
         else reports.Delete($"{RiskPlot.Name}.png", $"{RiskPlot.Name}.svg");

@@ -73,7 +73,8 @@ public sealed class LatencyBudgetTests
         ScenarioResult half = With(run => run.Budget! with { Transactions = 2 * run.Budget.Sealed });
         Assert.That(Said(half), Does.Contain("50%"));
         Assert.That(StageBudget.Of(half, isShort: true)!.Tables[0].Rows[^1][^1], Is.EqualTo("50%"));
-        Assert.That(StageChart.All(half)[0].Bars[1].Text, Does.EndWith("50% left out"));
+        Assert.That(StageChart.All(half)[0].Bars[1].Text, Does.Contain("50%"));
+        Assert.That(StageChart.All(half)[0].Bars[1].Unsealed, Is.EqualTo(0.5));
         ScenarioResult none = With(run => run.Key.Set is "slow" ? new LatencyBudget(9, 0, []) : run.Budget);
         Assert.That(StageChart.All(none)[0].Bars[1].Text, Is.EqualTo("none sealed"));
         Assert.That(Said(none), Is.Empty);

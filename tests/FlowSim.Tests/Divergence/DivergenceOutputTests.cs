@@ -39,7 +39,7 @@ public sealed class DivergenceOutputTests
         List<string> shown = [];
         foreach (string line in table)
         {
-            string[] cells = Regex.Split(line.Trim(), @" {2,}(?=\d+/|-|see)");
+            string[] cells = Regex.Split(line.Trim(), @" {2,}(?:≥ )?(?=\d+/|-|see)");
             bool isGroup = line.StartsWith("    ", StringComparison.Ordinal);
             if (!isGroup) shown.AddRange(kinds = [.. cells[0].Split(", ").Select(kind => kind.Replace(' ', '-'))]);
             if (cells[0] is "others") continue;

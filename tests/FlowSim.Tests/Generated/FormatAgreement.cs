@@ -178,9 +178,9 @@ internal sealed partial class FormatAgreement
         {
             string? cell = table.All("rows").Where(row => row[0].ValueEquals(label))
                 .Select(row => row[column].GetString()).SingleOrDefault();
-            if (!string.Equals(cell?.Split(' ')[0].TrimEnd('*'), Ratio(rate), StringComparison.Ordinal))
+            if (!string.Equals(cell?.TrimStart('≥', ' ').Split(' ')[0], Ratio(rate), StringComparison.Ordinal))
                 yield return $"the HTML report has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
-            if (cell?.Contains('*', StringComparison.Ordinal) != rate?.Number("censored") > 0)
+            if (cell?.StartsWith('≥') != rate?.Number("censored") > 0)
                 yield return $"the HTML report and JSON disagree whether '{cell}' is a bound for {name}, {label}";
         }
 
@@ -212,7 +212,7 @@ internal sealed partial class FormatAgreement
         string number = $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
         string pattern = one.At("estimate.censoring")?.GetString() switch
         {
-            "at-least" => $@"(≥|at least) {number}|{number}%?( s| \([^)]*\))?\*",
+            "at-least" => $@"(≥ ?|at least )(\d+/\d+ = )?{number}",
             "at-most" => $"(≤|at most) {number}",
             "in-part" => $@"{number}( ?\S+){{0,3}} until",
             _ => number,

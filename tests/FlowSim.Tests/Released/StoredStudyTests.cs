@@ -155,7 +155,7 @@ public sealed class StoredStudyTests
         then.Call("unpack", then.PathOf("compressed.zip"), "--to", then.PathOf("un"));
         string[] records = ["records", "--out", then.PathOf("un/results"), "--program", Build030];
         Assert.That(then.Call(records).Output, Does.Contain("From compressed.yaml:")
-            .And.Contain("note: 'time-compression: 720' may bias").And.Contain("with * are lower bounds"));
+            .And.Contain("note: 'time-compression: 720' may bias").And.Contain("with ≥ are lower bounds"));
         File.Delete(then.PathOf("un/compressed.yaml"));
         Directory.Delete(then.PathOf("un/results/.plans"), recursive: true);
         string[] lines = then.Call(records).Output.Split('\n');

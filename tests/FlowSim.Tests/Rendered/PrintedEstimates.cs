@@ -23,7 +23,7 @@ internal sealed class PrintedEstimates(RenderedStudy study)
     private const string Ends =
         $@"(?: [(\[]|, (?=\d+% CI))(?:\d+% CI )?(?<low>{Numeric}){Unit}?(?:-| to |, )(?<high>{Numeric}){Unit}?[)\];]";
 
-    private const string Printed = $@"{Value}(?:{Ends})?(?<bound>\*| until)?";
+    private const string Printed = $"{Value}(?:{Ends})?(?<bound> until)?";
 
     /// <summary>The headings and row labels that name a metric in other words than its catalogue does.</summary>
     private static readonly (string Words, string Metric)[] Aliases =
