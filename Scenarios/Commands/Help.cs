@@ -43,9 +43,12 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
                     [.. group.In(root).Select(verb => (verb.Name.PadRight(longest), CommandGuide.SummaryOf(verb)))]);
         }
 
-        yield return Rows("Environment", [($"{Failure.TraceVariable}=1", "Print the stack trace of internal errors.")]);
-        yield return Rows("Exit codes",
-            [.. ExitCode.All.Select(code => (code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning))]);
+        yield return Rows("Examples",
+        [
+            ("flowsim new compare", "Write compare.yaml, which compares two parameter sets."),
+            ("flowsim run compare.yaml", "Simulate it and print the answer."),
+            ("flowsim run --help", "Show its options, and the exit codes of all commands."),
+        ]);
     }
 
     private IEnumerable<string> Details(Command verb)
@@ -65,6 +68,10 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
         yield return Rows("Arguments", [.. arguments.Select(argument => (argument.Name, argument.Description ?? ""))]);
         yield return Rows("Options",
             [.. verb.Options.Select(option => (UsageOf(option), CommandGuide.TextOf(option)))]);
+        if (verb.Name is not "run") yield break;
+        yield return Rows("Environment", [($"{Failure.TraceVariable}=1", "Print the stack trace of internal errors.")]);
+        yield return Rows("Exit codes of all commands",
+            [.. ExitCode.All.Select(code => (code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning))]);
     }
 
     private static string UsageOf(Argument argument) =>

@@ -92,7 +92,7 @@ public sealed class CommandLineTests
 
     [Test]
     public void Help_tells_how_to_get_a_stack_trace() =>
-        Assert.That(Run("--help").Output, Does.Contain("FLOWSIM_TRACE=1"));
+        Assert.That(Run("run --help").Output, Does.Contain("FLOWSIM_TRACE=1"));
 
     [Test]
     public void A_seed_that_the_file_does_not_name_is_a_run_like_any_other()

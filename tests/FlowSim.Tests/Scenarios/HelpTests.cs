@@ -15,15 +15,22 @@ public sealed class HelpTests
         [.. CommandLine.Verbs.Subcommands.Where(verb => !verb.Hidden).Select(verb => verb.Name)];
 
     [Test]
-    public void The_overview_has_everyday_commands_first_the_self_tests_in_one_line_and_exit_codes_last()
+    public void The_overview_has_everyday_commands_first_the_self_tests_in_one_line_and_examples_last()
     {
         string[][] parts = [.. Help(null).TrimEnd().Split("\n\n").Select(part => part.Split('\n'))];
-        string[] rows = [.. parts[2..^3].SelectMany(group => group[1..])];
+        string[] rows = [.. parts[2..^2].SelectMany(group => group[1..])];
         string[] listed = [.. rows.Select(row => row.Trim().Split(' ')[0])];
-        Assert.That(parts[^3], Is.EqualTo(new[] { "Test FlowSim itself: validate, conform, audit, bench." }));
+        Assert.That(parts[^2], Is.EqualTo(new[] { "Test FlowSim itself: validate, conform, audit, bench." }));
         Assert.That(listed.Concat(["validate", "conform", "audit", "bench"]), Is.EquivalentTo(Commands));
         Assert.That(listed[..6], Is.EqualTo(new[] { "new", "plan", "run", "explain", "watch", "check" }));
-        Assert.That(parts[^1].Select(line => Regex.Match(line, @"^  (\d+) ").Groups[1].Value).Where(code => code != ""),
+        Assert.That(parts[^1][1..].Select(row => CommandLine.Verbs.Parse(row["  flowsim ".Length..].Split("  ")[0]))
+            .Select(parsed => parsed.Errors), Is.Not.Empty.And.All.Empty);
+    }
+
+    [Test]
+    public void The_help_of_run_has_every_exit_code()
+    {
+        Assert.That(Regex.Matches(Help(null, "run"), @"(?m)^  (\d+) ").Select(row => row.Groups[1].Value),
             Is.EqualTo(ExitCode.All.Select(code => code.Code.ToString(CultureInfo.InvariantCulture))));
     }
 
