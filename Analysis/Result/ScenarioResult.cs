@@ -298,8 +298,8 @@ public sealed record ScenarioResult
     /// <summary>Each set's level of each swept factor.</summary>
     internal IReadOnlyList<(string Set, FactorLevel Level)> Levels { get; init; } = [];
 
-    /// <summary>A sentence on the assumptions that set a study's rates; null without a study.</summary>
-    internal string? Premise { get; init; }
+    /// <summary>What the scenario assumes, and what each condition means; empty without its file.</summary>
+    internal IReadOnlyList<Premise> Premises { get; init; } = [];
 
     /// <summary>The operators who alone can cost the quorum, where some operators are late.</summary>
     internal IReadOnlyList<LargeOperators> LargeOperators { get; init; } = [];

@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Report;
 internal static class LoadChapters
 {
     public static IEnumerable<Chapter> Of(RunSpec spec, Measurement run) => run.Health is not { } health ? []
-        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Of)];
+        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Of,
+            (one, chapter) => chapter with { Series = new EventSeries("overloads"), Episode = one })];
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)
@@ -21,7 +22,8 @@ internal static class LoadChapters
         from period in spec.Pipeline?.Workload.Periods().Skip(1) ?? []
         where period.During.From < health.End
         select new Chapter(period.During.From, ChapterKind.Progress,
-            Invariant($"The request rate changes to {period.CallsPerThousandSeconds / 1e3:0.###} per second."));
+            Invariant($"The request rate changes to {period.CallsPerThousandSeconds / 1e3:0.###} per second."))
+        { Series = new EventSeries("changes of the request rate") };
 
     private static IEnumerable<Chapter> Of(Overload one)
     {

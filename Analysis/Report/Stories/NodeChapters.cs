@@ -9,10 +9,12 @@ namespace FlowSim.Analysis.Report;
 /// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
 internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
-    /// <summary>A rollout with more waves is told as one event.</summary>
+    /// <summary>The full story tells a rollout with more waves by role.</summary>
     private const int MostWaves = 3;
 
     private const string Repair = "Repair: ";
+
+    private static readonly EventSeries Waves = new("waves", Most: 6), Restarts = new("groups of restarts", Most: 4);
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
@@ -22,15 +24,36 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
     private bool HasProcedure => spec.Upgrade?.Procedures.Any() is true;
 
-    public IEnumerable<Chapter> All() =>
+    /// <param name="byWave">Whether every wave has a chapter, however many there are.</param>
+    public IEnumerable<Chapter> All(bool byWave) =>
     [
         .. from same in log.Events.GroupBy(Decision, StringComparer.Ordinal)
            where same.Key is not null
            from one in same.Index()
            let kind = one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response
-           select new Chapter(one.Item.At, one.Index > 0 ? ChapterKind.Detail : kind, same.Key),
-        .. Steps().GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
+           select new Chapter(one.Item.At, one.Index > 0 ? ChapterKind.Detail : kind, same.Key)
+           { Series = SeriesOf(one.Item) },
+        .. Steps(byWave).GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
     ];
+
+    /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
+    private EventSeries? SeriesOf(Landmark decision) => decision.Kind switch
+    {
+        _ when OpensIncident(decision) => new EventSeries("responses of operators"),
+        LandmarkKind.IncidentNoticed => null,
+        LandmarkKind.Draining when (DrainStep)decision.Value is DrainStep.Sealed or DrainStep.VerifiersDown => null,
+        _ => new EventSeries("changes of the plan"),
+    };
+
+    private static EventSeries? SeriesOf(Step step, LandmarkKind kind) => step switch
+    {
+        { IsWave: true } => Waves,
+        { Kind: ChapterKind.Detail } => null,
+        { Lead: Repair } => new EventSeries("repairs"),
+        _ when kind is LandmarkKind.Runs or LandmarkKind.Ending => Restarts,
+        { Kind: ChapterKind.Plan or ChapterKind.Progress } => null,
+        _ => EventSeries.Unique,
+    };
 
     private static string? Decision(Landmark entry) => entry.Kind switch
     {
@@ -90,7 +113,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         {
             return new Chapter(first.At, ChapterKind.Cause, "From now on, each leader exits when it builds a block, on "
                 + $"conflicting seals{where}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
-            { Nodes = nodes, Block = step.Block };
+            { Nodes = nodes, Block = step.Block, Series = EventSeries.Unique };
         }
 
         string predicate = where.StartsWith(',') ? step.Predicate.TrimEnd(',') : step.Predicate;
@@ -101,7 +124,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         ChapterKind kind = step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
         return new Chapter(first.At, isAside ? ChapterKind.Progress : kind, Text(Naming.Examples, until))
         {
-            Gist = Text(Naming.Short, step.Kind is ChapterKind.Plan && !HasProcedure ? "" : until),
+            Gist = Text(Naming.Short, until),
+            Series = SeriesOf(step, first.Kind),
             Nodes = nodes,
             Block = step.Block,
         };
@@ -110,7 +134,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
             StoryWords.Sentence(step.Lead + words.Clause(nodes, predicate, naming) + where + end);
     }
 
-    private IEnumerable<(Landmark Entry, Step Step)> Steps()
+    private IEnumerable<(Landmark Entry, Step Step)> Steps(bool byWave)
     {
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
@@ -132,7 +156,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
                         Incident = incident,
                         Role = spec.Nodes[node].Role,
                     }
-                    : Planned(node, value, entry.At),
+                    : Planned(node, value, entry.At, byWave),
                 LandmarkKind.Mended => new Step(
                     (Remedy)value is Remedy.MoreChunkWorkers ? ChapterKind.Detail : repair, Of((Remedy)value))
                 {
@@ -186,15 +210,16 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     };
 
     /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
-    private Step Planned(int node, int image, SimTime at)
+    private Step Planned(int node, int image, SimTime at, bool byWave)
     {
         Step step = new(ChapterKind.Plan, Restart(image));
         var wave = WaveNumbers.Of(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
-        if (wave is (0, _, _)) return step with { Lead = "Canaries: " };
-        if (wave is (var number, > 1 and <= MostWaves, var isApart))
+        if (wave is (0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
+        if (byWave && wave is (_, 1, false)) return step with { Lead = "Rollout: ", IsWave = true };
+        if (wave is (var number, > 1 and var count, var isApart) && (count <= MostWaves || (byWave && !isApart)))
         {
             string name = isApart ? $"{spec.Nodes[node].Role} wave" : "Wave";
-            return step with { Lead = Invariant($"{name} {number}: ") };
+            return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
         }
 
         if (HasProcedure) return step with { Role = spec.Nodes[node].Role, Part = ProcedureChapters.PartAt(log, at) };
@@ -209,6 +234,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     private sealed record Step(ChapterKind Kind, string Predicate, ulong? Block = null)
     {
         public string Lead { get; init; } = "";
+
+        public bool IsWave { get; init; }
 
         public int Incident { get; init; }
 

@@ -14,6 +14,8 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
 
     private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
 
+    private static readonly EventSeries Activations = new("activations");
+
     public IEnumerable<Chapter> All() =>
     [
         Start(), .. Late(),
@@ -22,11 +24,14 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. log.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
         .. log.Events.Where(one => one.Kind is LandmarkKind.CallRejected).Select(one =>
-            new Chapter(one.At, ChapterKind.Cause, $"{Digits.Capitalized(log.Texts[(int)one.Value])}.")),
+            new Chapter(one.At, ChapterKind.Cause, $"{Digits.Capitalized(log.Texts[(int)one.Value])}.")
+            { Series = new EventSeries("rejected governance transactions") }),
         .. from one in log.Events
            let text = OfChain(one)
            where text is not null
-           select new Chapter(one.At, ChapterKind.Detail, text) { Block = one.Block },
+           let isActivation = one.Kind is LandmarkKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
+           select new Chapter(one.At, ChapterKind.Detail, text)
+           { Block = one.Block, Series = isActivation ? Activations : null },
     ];
 
     private IEnumerable<Chapter> Activation(RuleChange change)
@@ -38,7 +43,8 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         string text = spec.Upgrade.HasNetworkReference
             ? Invariant($"Activation: from block {change.Height}, the network follows the rules of image ")
             : Invariant($"Activation: block {change.Height} is finalized under the rules of image ");
-        yield return new Chapter(at, ChapterKind.Plan, $"{text}{change.Image}.") { Block = change.Height };
+        yield return new Chapter(at, ChapterKind.Plan, $"{text}{change.Image}.")
+        { Block = change.Height, Series = Activations };
     }
 
     private Chapter Start()
@@ -60,7 +66,10 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         yield return new Chapter(SimTime.Zero, ChapterKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
         { Nodes = nodes };
         foreach (Landmark back in log.Events.Where(one => one.Kind is LandmarkKind.OperatorReturned).Take(1))
-            yield return new Chapter(back.At, ChapterKind.Response, "The late operators return.") { Nodes = nodes };
+        {
+            yield return new Chapter(back.At, ChapterKind.Response, "The late operators return.")
+            { Nodes = nodes, Series = EventSeries.Unique };
+        }
     }
 
     private IEnumerable<Chapter?> Faults() =>
@@ -69,31 +78,44 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
             OfNodes(Always, liar.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})")),
         OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(one => one.Index).Where((own, node) => own != node)],
             "are Byzantine (twins)"),
-        OfNodes(Always, spec.Outages?.Nodes.Members.ToArray() ?? [], "go offline at random"),
-        spec.Upgrade?.Operators.Restarts is { Lasting: not null } restarts
-            ? OfNodes(Always, restarts.Nodes.Members.ToArray(),
-                restarts.MeanUptime is null ? "go offline once, before the activation" : "go offline at random")
+        spec.Outages is { } outages ? OfOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
+        spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts
+            ? OfOutages(restarts.Nodes, lasting, isRandom: restarts.MeanUptime is not null)
             : null,
-        .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect switch
-        {
-            { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",
-            { Loses: DiskLoss.Everything } => "are offline, with all data lost",
-            { IsDown: true } => "are offline",
-            { IsFrozen: true } => "are paused",
-            { CostPerMillion: not Impairment.UsualCost and var cost } =>
-                Invariant($"take {cost / 1e6:0.##} times the processing time"),
-            { ClockOffset: var offset } => Invariant($"have a clock offset of {offset.TotalSeconds:0.###} s"),
-        })),
+        .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), Effect(fault))),
         .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
             .GroupBy(one => (one.During, Effect: Effect(one))).Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
 
-    private static string Effect(LinkFault fault) => fault switch
+    /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
+    private Chapter? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
+    {
+        if (InjectedOutages.Of(spec, log, nodes, lasting) is not [var first, ..] stops) return null;
+        return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
+            isRandom ? "go offline at random from now on" : "go offline until about the activation");
+    }
+
+    /// <summary>What the nodes of a fault do, in the plural.</summary>
+    public static string Effect(NodeFault fault) => fault.Effect switch
+    {
+        { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",
+        { Loses: DiskLoss.Everything } => "are offline, with all data lost",
+        { IsDown: true } => "are offline",
+        { IsFrozen: true } => "are paused",
+        { CostPerMillion: not Impairment.UsualCost and var cost } =>
+            Invariant($"take {cost / 1e6:0.##} times the processing time"),
+        { ClockOffset: var offset } => Invariant($"have a clock offset of {offset.TotalSeconds:0.###} s"),
+    };
+
+    /// <summary>What happens to the messages of a fault.</summary>
+    public static string Effect(LinkFault fault) => fault switch
     {
         { LosesAll: true } => "are lost",
         LinkFault.Loss loss => $"lose {Digits.Percent(loss.ChancePerMillion / 1e6)} of their packets",
         LinkFault.Slow(_, _, _, 1_000_000, var extra) => Invariant($"take {extra.TotalSeconds:0.###} s longer"),
         LinkFault.Slow(_, _, _, var factor, { Nanoseconds: 0 }) => Invariant($"take {factor / 1e6:0.##} times as long"),
+        LinkFault.Slow(_, _, _, var factor, var extra) =>
+            Invariant($"take {factor / 1e6:0.##} times as long plus {extra.TotalSeconds:0.###} s"),
         LinkFault.Duplicate => "may arrive twice",
         _ => "are delayed",
     };
@@ -125,7 +147,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
 
     private Chapter Injected(Window during, string what, string[] nodes) => new(during.From, ChapterKind.Plan,
         $"Injected fault{(during.Until < log.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
-    { Nodes = nodes };
+    { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
 
     private Chapter Switchover(Landmark one)
     {
@@ -137,6 +159,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         {
             Block = one.Block,
             Marked = [.. joined, .. left],
+            Series = new EventSeries("switchovers", Most: 2),
         };
 
         string[] Become(LandmarkKind kind) =>

@@ -25,8 +25,12 @@ internal static class ProcedureChapters
                 LandmarkKind.PausePlanned => (ChapterKind.Plan, RunCourse.PauseOf(entry)),
                 _ => null,
             };
-            if (told is var (kind, notice))
-                yield return new Chapter(entry.At, kind, Sentence(ProcedureText.Of(notice, spec)));
+            if (told is not var (kind, notice)) continue;
+            string series = entry.Kind is LandmarkKind.ProcedureNote ? "notes" : "steps";
+            yield return new Chapter(entry.At, kind, Sentence(ProcedureText.Of(notice, spec)))
+            {
+                Series = kind is ChapterKind.Trouble ? EventSeries.Unique : new EventSeries($"{series} of procedures"),
+            };
         }
     }
 

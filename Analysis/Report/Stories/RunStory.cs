@@ -28,6 +28,12 @@ internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
     /// <summary>The text without its asides.</summary>
     public string Gist { get; init; } = Text;
 
+    /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
+    public EventSeries? Series { get; init; }
+
+    /// <summary>What it shares with the other chapters of one event, such as a stall and its end.</summary>
+    public object? Episode { get; init; }
+
     public bool IsTrouble => Kind is ChapterKind.Cause or ChapterKind.Trouble;
 
     /// <summary>The nodes that a picture of this chapter highlights.</summary>
@@ -49,6 +55,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public RunClock? Clock { get; private init; }
 
+    /// <summary>The rows of the timeline.</summary>
+    public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
+
     /// <summary>How to read its times; null without time compression.</summary>
     public string? TimeNote => Clock is null ? null
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
@@ -63,22 +72,26 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
         TroubleChapters troubles = new(spec, run, log, words);
-        Chapter[] chapters =
-        [
-            .. new PlanChapters(spec, run, log, words).All(), .. ProcedureChapters.Of(spec, log),
-            .. new NodeChapters(spec, run, log, words).All(), .. troubles.All(),
-        ];
-        // A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
-        chapters = [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
-            .SelectMany(same => same.OrderBy(one => one.ShownAt))];
-        return new RunStory(troubles.Headline, chapters, troubles.View) { Clock = clock };
+        NodeChapters nodes = new(spec, run, log, words);
+        Chapter[] plan = [.. new PlanChapters(spec, run, log, words).All(), .. ProcedureChapters.Of(spec, log)];
+        Chapter[] problems = [.. troubles.All()];
+        Chapter[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
+        return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
+        {
+            Clock = clock,
+            MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
+        };
     }
+
+    /// <summary>The results of a single run: its main events in real time, with repeats merged.</summary>
+    public IEnumerable<(string Time, string Text)> Timeline() =>
+        MainEvents.Select(one => (StoryWords.Time(one.At, Clock), one.Gist));
 
     /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
     public IReadOnlyList<string> Lines(int most)
     {
-        int margin = Margin;
-        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin, Width))];
+        int margin = Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
+        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin))];
         List<string> lines = [.. StatementWriter.Wrapped(Headline, Width, "")];
         if (TimeNote is { } note) lines.Add(note);
         int room = most - lines.Count;
@@ -95,29 +108,14 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         return lines;
     }
 
-    /// <summary>The few lines that follow the headline in an answer: the causes, then one event of each kind.</summary>
-    public IEnumerable<string> Gist(int most, int width)
-    {
-        // The headline tells the stall. If nodes diverged at its block, their chapter names them.
-        Chapter[] events = [.. Chapters.Skip(1).Where(one => !one.IsKey || !Chapters.Any(other =>
-            other.Kind is ChapterKind.Cause && other.At < one.ShownAt && other != one && other.Block == one.Block))];
-        SortedDictionary<int, string[]> shown = [];
-        foreach ((int i, Chapter one) in events.Index().OrderBy(one => Rank(one.Item, one.Index)))
-        {
-            string[] lines = Wrapped(one with { Text = one.Gist }, Margin, width);
-            if (shown.Count == 0 || shown.Values.Sum(other => other.Length) + lines.Length <= most) shown[i] = lines;
-        }
+    /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
+    /// </summary>
+    private static Chapter[] InOrder(IEnumerable<Chapter> chapters, StoryWords words) =>
+        [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
+            .SelectMany(same => same.OrderBy(one => one.ShownAt))];
 
-        return shown.Values.SelectMany(lines => lines).Append(TimeNote).OfType<string>();
-
-        (bool, bool, ChapterKind) Rank(Chapter one, int i) => (one != KeyChapter, one.Kind is ChapterKind.Detail
-            || (one.Kind is not ChapterKind.Cause && events.Take(i).Any(other => other.Kind == one.Kind)), one.Kind);
-    }
-
-    private int Margin => Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
-
-    private string[] Wrapped(Chapter one, int margin, int width) => [.. StatementWriter.Wrapped(
-        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
+    private string[] Wrapped(Chapter one, int margin) => [.. StatementWriter.Wrapped(
+        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", Width, new string(' ', margin + 2))];
 }
 
 /// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>
@@ -146,12 +144,16 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 
     /// <summary>A subject and its verb: <c>execution-001 and -004 stop</c>.</summary>
     /// <param name="predicate">What they do, beginning with a verb in the plural.</param>
-    public string Clause(IReadOnlyList<string> nodes, string predicate, Naming naming = Naming.Examples)
+    public string Clause(IReadOnlyList<string> nodes, string predicate, Naming naming = Naming.Examples) =>
+        $"{Nodes(nodes, naming)} {(nodes.Count > 1 ? predicate : Singular(predicate))}";
+
+    /// <summary>The singular of a predicate that begins with a verb in the plural.</summary>
+    public static string Singular(string predicate)
     {
         string verb = predicate.Split(' ')[0];
-        return $"{Nodes(nodes, naming)} " + verb switch
+        return verb switch
         {
-            _ when nodes.Count > 1 || verb is "cannot" => verb,
+            "cannot" => verb,
             "are" => "is",
             "have" => "has",
             "crash" or "go" => verb + "es",

@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
 internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
-    private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.Of(run);
+    private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.InSet(run with { SetTrend = null });
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
@@ -23,7 +23,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         .DefaultIfEmpty(Harmless)
         .Concat(LoadChapters.Outcome(run))
         .Concat(Disruptions.Where(IsPlanned).Take(IsHalted ? 0 : 1)
-            .Select(pause => $"Sealing paused for {Length(pause)} at the activation.")));
+            .Select(pause => $"{pause.Of} paused for {Length(pause)}"
+                + (IsAtBoundary(pause) ? " at the activation." : ", as planned."))));
 
     /// <inheritdoc cref="RunStory.View"/>
     public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At))
@@ -74,8 +75,19 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     public IEnumerable<Chapter> All() =>
     [
         .. Divergences(), .. Stuck(), .. LoadChapters.Of(spec, run),
-        .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one)).SelectMany(Of), .. Others(), End(),
+        .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one))
+            .SelectMany(Of, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
+        .. Others().Append(End()).Select(one => one with { Series = EventSeries.Unique }),
     ];
+
+    private EventSeries? SeriesOf(Disruption one)
+    {
+        if (IsFurtherCause(one)) return null;
+        if (one == Main || one.During.Until is null) return EventSeries.Unique;
+        if (IsPlanned(one)) return new EventSeries("planned pauses");
+        string what = $"{(one.HasLength ? "stalls" : "disruptions")} of {Strings.NameOf(one.Of)}";
+        return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Most: 2);
+    }
 
     private bool IsToldAsOverload(Disruption one) => one.Of is Progression.Execution && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(one.During));
@@ -180,11 +192,22 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
         && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
-    /// <summary>Whether a stall is no more than the pause in which execution nodes switch images at a boundary.
-    /// </summary>
-    private bool IsPlanned(Disruption one) =>
-        one is { Obstacle.Cause: StallCause.TooFewExecutionNodes, WasDiagnosed: false, During.Until: not null }
-        && !IsGrave(one) && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
+    /// <summary>Whether a stall is a pause that the plan has, and that nothing else prolonged.</summary>
+    private bool IsPlanned(Disruption one)
+    {
+        if (one.WasDiagnosed || one.During.Until is null || IsGrave(one)) return false;
+        Involvement[] nodes = [.. one.Obstacle.Nodes.Select(node => node.How)];
+        if (!IsAtBoundary(one)) return nodes.Contains(Involvement.StoppedByOperator) && IsWithinPlan(one);
+        return IsWithinPlan(one) || nodes.All(how => how is Involvement.Outdated or Involvement.Result);
+    }
+
+    /// <summary>The plan ends when the nodes are back. The stage then needs a moment for its first progress.</summary>
+    private bool IsWithinPlan(Disruption one) => StallOf(one) is { Simulated.Planned: not null } stall
+        && stall.OwnLength.Seconds.Value - RealLengths.PlannedOf(run, stall.Simulated)
+            <= Causes.StallTracker.Onset.TotalSeconds;
+
+    /// <summary>Whether a stall waits for execution nodes after some have stopped at a version boundary.</summary>
+    private bool IsAtBoundary(Disruption one) => one.Obstacle.Cause is StallCause.TooFewExecutionNodes
         && log.Events.Any(entry => entry.At <= one.SeenAt
             && (entry.Kind, entry.Value) is (LandmarkKind.StoppedAtBoundary, _)
                 or (LandmarkKind.OutsideVersionRange, 0) or (LandmarkKind.Draining, (long)DrainStep.Stopped));
@@ -221,11 +244,11 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = one.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
         if (isLater) yield return new Chapter(one.During.From, kind, $"{begins}{planned}.");
-        string cause = IsPlanned(one) ? ", as planned, while execution nodes switch images."
-            : $"{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}";
-        yield return new Chapter(
-            isLater ? one.SeenAt : one.During.From, kind, (isLater ? $"{one.Of} stays stopped" : begins) + cause)
+        string text = (isLater ? $"{one.Of} stays stopped" : begins) + Reason(one);
+        string nodes = IsPlanned(one) ? "" : CauseText.Nodes(one.Obstacle, words);
+        yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind, text + nodes)
         {
+            Gist = text,
             Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
             Block = one.Obstacle.Height,
             Marked = [.. one.Obstacle.Nodes.Where(node => node.How is not Involvement.Result
@@ -233,8 +256,17 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             ShownAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
         };
-        if (one.During.Until is { } until && hasEnd)
-            yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, $"{ends}.");
+        if (one.During.Until is not { } until || !hasEnd) yield break;
+        yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, $"{ends}.")
+        {
+            Gist = one.HasLength ? $"{ends} after {Length(one)}." : $"{ends}.",
+        };
+    }
+
+    private string Reason(Disruption one)
+    {
+        if (!IsPlanned(one)) return $"{CauseText.Because(one.Obstacle)}.";
+        return IsAtBoundary(one) ? ", as planned, while execution nodes switch images." : ", as planned.";
     }
 
     /// <summary>How a disruption begins and ends.</summary>
@@ -273,7 +305,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (same.Key.Role is Role.Verification) detection = "";
         return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
         {
-            Gist = text,
+            Series = new EventSeries($"occasions on which {NodesOf(same.Key.Role)} diverge"),
             Nodes = all,
             Marked = there,
             ShownAt = same.Select(one => one.Divergence!)
@@ -287,7 +319,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).GroupBy(Occasion, StringComparer.Ordinal)
         let nodes = same.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray()
         let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
-        select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text) { Nodes = nodes };
+        select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text)
+        { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };
 
     private IEnumerable<Chapter> Others()
     {

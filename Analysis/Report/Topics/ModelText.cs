@@ -36,7 +36,7 @@ internal static class ModelText
                     ? "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."
                     : null,
                 isIdle ? "No transaction was measured, so the symptoms cover only blocks." : null,
-                result.Premise ?? (result.Divergence?.Assumptions is [var one] ? one : null),
+                .. result.Premises.Select(one => $"{one.Label}: {one.Text}"),
             ],
             Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
         };

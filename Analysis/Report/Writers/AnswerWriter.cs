@@ -10,7 +10,6 @@ namespace FlowSim.Analysis.Report;
 /// <param name="columns">The terminal's width; null if output is redirected, which gets no bars.</param>
 internal sealed class AnswerWriter(TextWriter text, int? columns)
 {
-    private const int StoryLines = 4;
     private const string Indent = "  ";
 
     private readonly int width = StatementWriter.WidthFor(columns);
@@ -38,7 +37,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
             : [story.Headline + string.Concat(symptoms.Select(one => $" [{one.Code}]"))]) Line(line, Tone.Bad, "");
         Line(statement.Conclusion, Tone.Strong, indent: "");
         if (table is not null) KeyTableWriter.Write(text, table, width, hasBars: columns is not null);
-        foreach (string line in story?.Gist(StoryLines, width) ?? []) text.Write($"{line}\n");
+        foreach ((string time, string what) in story?.Timeline() ?? []) Line($"{time}  {what}");
         foreach (string line in statement.At(ClaimRank.Detail, ClaimRank.Caveat, ClaimRank.Outline)) Line(line);
         foreach (Diagnostic one in isError[false]
             .Where(one => !one.IsImplied || (one.IsInAnswer && table is { OmitsDivergence: true })))

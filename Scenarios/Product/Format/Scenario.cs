@@ -69,8 +69,8 @@ public sealed record Scenario
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.SetValues"/>
     internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.Premise"/>
-    internal string? Premise { get; init; }
+    /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
+    internal IReadOnlyList<Analysis.Result.Premise> StudyPremises { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];

@@ -22,8 +22,8 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.Clocks"/>
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
-    /// <inheritdoc cref="Scenario.Premise"/>
-    public string? Premise { get; init; }
+    /// <inheritdoc cref="Scenario.StudyPremises"/>
+    public IReadOnlyList<Analysis.Result.Premise> Premises { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
     public bool ChangesOnlyRules { get; init; }

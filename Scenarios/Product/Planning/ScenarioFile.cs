@@ -261,7 +261,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 usesPlacement: list is null || list.Nodes.Any(node => node.Region is null)),
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Caveats = text.Expanded?.Caveats ?? [],
-            Premise = text.Expanded?.Premise,
+            StudyPremises = text.Expanded?.Premises ?? [],
             Expansion = text.Expanded?.Scenario,
             VariantLayers = (below, above),
             StudyActivation = text.Expanded?.Activation,

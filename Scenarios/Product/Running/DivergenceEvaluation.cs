@@ -44,8 +44,7 @@ internal static class DivergenceEvaluation
             ComparesStrategies = parts is [0],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
-                : AssumptionsOf([.. sets.SelectMany(set => RealImages(set.First().Run))],
-                    [.. sets.SelectMany(set => ConditionsOf(set.First().Run)).Distinct(StringComparer.Ordinal)]),
+                : AssumptionsOf([.. sets.Select(set => set.First().Run)], "Assumes"),
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
@@ -79,8 +78,12 @@ internal static class DivergenceEvaluation
 
     /// <summary>Describes the assumed fraction of chunks on which images differ, because divergence rates scale with
     /// it.</summary>
-    private static string[] AssumptionsOf(Image[] images, string[] conditions)
+    /// <param name="runs">A run of each set.</param>
+    /// <param name="opening">The words before the rules and bugs.</param>
+    public static string[] AssumptionsOf(PlannedRun[] runs, string opening)
     {
+        Image[] images = [.. runs.SelectMany(RealImages)];
+        IEnumerable<string> conditions = runs.SelectMany(ConditionsOf).Distinct(StringComparer.Ordinal);
         string? rules = Shares(images.SelectMany(image => image.Behaviours)
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
         if (images.SelectMany(image => image.Behaviours).Any(entry => entry.Behaviour.ChangesSystemChunk))
@@ -90,7 +93,7 @@ internal static class DivergenceEvaluation
             .Select(effect => $"a bug that {effect.Key} on {Shares(effect)}")];
         return rules is null && bugs is []
             ? ["No image has other rules or a bug."]
-            : [(rules is null ? "Assumes unchanged rules" : $"Assumes rules that change {rules}")
+            : [(rules is null ? $"{opening} unchanged rules" : $"{opening} rules that change {rules}")
                 + $", and {string.Join(", and ", bugs.DefaultIfEmpty("no bug"))}." + string.Concat(conditions)];
 
         static string? Shares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()

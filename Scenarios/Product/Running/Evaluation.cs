@@ -56,7 +56,7 @@ internal static class Evaluation
             Descriptions = frame.Descriptions,
             SetValues = frame.SetValues,
             LargeOperators = frame.LargeOperators,
-            Premise = frame.Premise,
+            Premises = frame.Premises,
             Levels = frame.Levels,
             FaultPeriods = frame.FaultPeriods,
             Nodes = frame.Nodes,
@@ -173,7 +173,7 @@ internal static class Evaluation
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Runs.Select(run => run.Run)))],
-            Premise = scenario.Premise,
+            Premises = PremisesOf(on),
             Levels = [.. (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, Levels: arm.Factors))
                 : PageReport.LevelsOf(on)).SelectMany(one => one.Levels, (one, level) => (one.Set, level))],
             Kind = kind,
@@ -207,6 +207,19 @@ internal static class Evaluation
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
         });
+    }
+
+    /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
+    private static IReadOnlyList<Premise> PremisesOf(OnRecord on)
+    {
+        if (on.Scenario.Inputs is null) return [];
+        IEnumerable<OnRecord> variants = on.In(on.Scenario.Conditions).Concat(on.In(on.Scenario.Challenge)
+            .Where(there => there.Scenario.VariantLayers.Above.Any(one => one.Study is not null)));
+        PlannedRun[] scripted = on.IsStudy ? [] : [.. on.Runs.Select(run => run.Run)
+            .DistinctBy(run => run.Set.Name, StringComparer.Ordinal).Where(run => run.Spec.Upgrade is not null)];
+        return ScenarioPremises.Of(on.Scenario,
+            [.. variants.Select(there => there.Scenario).DistinctBy(there => there.Name, StringComparer.Ordinal)],
+            scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
     }
 
     /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>

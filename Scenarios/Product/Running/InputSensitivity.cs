@@ -78,6 +78,7 @@ internal sealed class InputSensitivity
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
+        Premises = ScenarioPremises.Of(scenario, conditions: [], release: []),
         Kind = StudyKind.Sensitivity,
         Nodes = scenario.Nodes.Count,
         Seeds = 0,

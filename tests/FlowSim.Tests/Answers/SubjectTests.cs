@@ -67,7 +67,7 @@ public sealed class SubjectTests
     }
 
     [TestCase("when: cold", "sweep: { bug-memory: [1, 2, 5, 200] }",
-        "gives incorrect results on 1% of chunks for 1 to 200 blocks after a start (verifiers share it);")]
+        "gives incorrect results on 1% of chunks for 1 to 200 blocks after a start (verifiers share it).")]
     [TestCase("when: cold, effect: crash", "sweep: { bug-memory: [5, 20], bug-share: [10%, 50%] }",
         "crashes nodes on 1% of chunks for 5 or 20 blocks after a start, with a 10% or 50% chance at each node (")]
     [TestCase("effect: crash", "sets: [{ name: a }, { name: b, upgrade-study: { change: { bug: "
@@ -76,7 +76,8 @@ public sealed class SubjectTests
     public void A_bug_is_described_once_with_its_effect(string bug, string sets, string words)
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
-        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].Premise, Does.Contain($"; a bug {words}"));
+        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyPremises
+            .Single(one => one.Label is "bug").Text, Does.StartWith($"A bug {words}"));
     }
 
     private static string File(string keys, int seeds) => "format: 2\nscenarios:\n  - " + FormattableString.Invariant(

@@ -150,7 +150,7 @@ public sealed class StoryCaseTests
         Assert.That(chapter.At, Is.EqualTo(exits[0].At));
         Assert.That(chapter.Text, Does.EndWith(FormattableString.Invariant(
             $"{exits.Length} of 30 consensus nodes by {exits[^1].At.TotalSeconds:0} s.")));
-        Assert.That(string.Concat(told.Story.Gist(6, 500)), Does.Contain(chapter.Text));
+        Assert.That(told.Story.Timeline().Select(row => row.Text), Does.Contain(chapter.Text));
         Assert.That(told.Text, Does.Contain("the network still follows the old rules").And.Not.Contain("pre-act"));
     }
 

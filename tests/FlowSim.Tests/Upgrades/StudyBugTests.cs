@@ -189,7 +189,8 @@ public sealed class StudyBugTests
         "once a process has run for 100 blocks, in both images (verifiers do not share it)")]
     [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance at each node")]
     public void The_answer_states_the_bug(string bug, string expected) =>
-        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.Premise, Does.Contain(expected));
+        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyPremises
+            .Single(one => one.Label is "bug").Text, Does.Contain(expected));
 
     [TestCase("memory: 20", "add 'when: cold' or 'when: warm'")]
     [TestCase("when: hot", "cold")]

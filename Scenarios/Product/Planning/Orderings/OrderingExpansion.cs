@@ -61,6 +61,13 @@ internal static class OrderingExpansion
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
+                Premises =
+                [
+                    new("release", "The release changes the result of every chunk."), StudyPremises.NoBug,
+                    new("nodes", "Each ordering tests one event of one node."),
+                    .. OperatorPremises.Habits(Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
+                        Invariant($"{OrderingGrid.DowntimeSeconds} s")).Under("operators"),
+                ],
             },
         };
 

@@ -52,7 +52,8 @@ internal static class BugText
         StudyBug[] bugs = BugsOf(faulty);
         string effects = Alternatives.Of(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
         string shares = Alternatives.Of(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
-        return $"{effects} on {shares} of chunks{Conditions(faulty)}";
+        string[] kinds = [.. bugs.Select(bug => bug.Difference).Distinct().Select(DifferenceFormat.Text)];
+        return $"{effects} on {shares} of chunks{(kinds is [var kind] ? kind : "")}{Conditions(faulty)}";
     }
 
     private static bool HasEveryCombination(StudyBug[] bugs)

@@ -55,41 +55,7 @@ internal static class StudyBugs
             Invariant($"{Separation} times as long as the bug's memory ({StudyText.Span(memory)})"));
     }
 
-    /// <summary>A clause for each bug of a study, under the conditions that have it; or that there is none.</summary>
-    public static IEnumerable<string> Premises(IReadOnlyList<StudyVariant> all)
-    {
-        if (all.All(one => one.Study.Change.Bug is null)) return ["no bug"];
-        (string Where, string? Text)[] worlds =
-        [
-            .. all.GroupBy(one => string.Join(" and ", one.Overrides.Select(other => other.Name.Text)),
-                StringComparer.Ordinal).Select(same => (same.Key, Premise([.. same]))),
-        ];
-        return worlds.Where((one, i) => i == 0 || !string.Equals(one.Text, worlds[0].Text, StringComparison.Ordinal))
-            .Where(one => one.Text is not null || one.Where is not "")
-            .Select(one => (one.Where is "" ? "" : $"under {one.Where}, ") + (one.Text ?? "no bug"));
-    }
-
-    /// <summary>A sentence on what decides whether a canary finds a warm bug, after a space; empty without both.
-    /// </summary>
-    public static string Canaries(IReadOnlyList<StudyVariant> all) =>
-        all.Where(one => one.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
-            .Select(one => StudyText.Interval(one.World.TargetView.Times(one.Study.Change.Bug!.Memory)))
-            .Distinct(StringComparer.Ordinal).ToArray() is [_, ..] times
-            ? $" A canary finds a warm bug only if it runs for longer than its memory ({string.Join(" or ", times)})."
-            : "";
-
     private static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
-
-    private static string? Premise(StudyVariant[] sets)
-    {
-        StudyVariant[] faulty = [.. sets.Where(one => one.Study.Change.Bug is not null)];
-        string? Where(StudyVariant one) => sets.Length == 1 ? null : StudyArms.SetOf(one.Set);
-        string[] names = [.. faulty.Select(Where).OfType<string>().Distinct(StringComparer.Ordinal)];
-        bool isNamed = names is [not ""]
-            && !sets.Except(faulty).Select(Where).Contains(names[0], StringComparer.Ordinal);
-        string where = isNamed ? $"in {names[0]}, " : "in some sets, ";
-        return faulty is [] ? null : (faulty.Length == sets.Length ? "" : where) + $"a bug {BugText.Of(faulty)}";
-    }
 
     /// <summary>The intervals with which a bug's memory competes.</summary>
     private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)

@@ -1,7 +1,6 @@
 using FlowSim.Executing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -15,7 +14,7 @@ internal sealed record StudyDefault(string Path, string InStudy, string Otherwis
     public string? StudyPath { get; init; }
 }
 
-/// <summary>The defaults that an upgrade study changes, for the plan, the answer and the key reference.</summary>
+/// <summary>The defaults that an upgrade study changes, for the plan and the key reference.</summary>
 internal static class StudyDefaults
 {
     private const string Fitted = "fitted to the schedule", Required = "required";
@@ -65,45 +64,8 @@ internal static class StudyDefaults
                 + $"{string.Join(", ", changed)}.";
     }
 
-    /// <summary>The operators' times and the ledger, as far as they bear on any arm; null if none does.</summary>
-    /// <param name="variants">The study's sets under all its conditions, in real time.</param>
-    public static string? Premise(IReadOnlyList<StudyVariant> variants)
-    {
-        string?[] clauses =
-        [
-            Clause("downtime", Restarts, operators => operators.Downtime),
-            Clause("swap delay", AwaitsOperators, operators => operators.SwapDelay),
-            Ledger([.. variants.Where(one => StartsExecutors(one.Study))]),
-        ];
-        return clauses.Any(one => one is not null) ? string.Join(", ", clauses.OfType<string>()) : null;
-
-        string? Clause(string name, Func<WrittenStudy, bool> applies, Func<OperatorSpec, Quantiles> time)
-        {
-            Quantiles[] all = [.. variants.Select(one => one.Study).Where(applies)
-                .Select(study => time(OperatorFormat.Section.Read(study.Operators).Spec))];
-            if (all.Length == 0) return null;
-            bool varies = all.Any(one => one.Value(0) != one.Value(ulong.MaxValue));
-            string[] medians = [.. all.Select(one => Math.Round(one.Value(1UL << 63) / 1e9, varies ? 0 : 3)).Distinct()
-                .Order().Select(seconds => StudyText.Interval(SimDuration.FromMilliseconds((long)(seconds * 1e3))))];
-            return $"{(varies ? "median " : "")}{name} {Range(medians)}";
-        }
-    }
-
     public static string LedgerOf(StudyWorld world) => string.Join(" or ",
         world.Ledgers.Select(place => place is LedgerPlace.InProcess ? "in-process ledger" : "ledger service"));
-
-    private static string? Ledger(StudyVariant[] variants) => variants.Length == 0 ? null
-        : string.Join(" or ", variants.Select(one => LedgerOf(one.World)).Distinct(StringComparer.Ordinal));
-
-    private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
-        || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null, Change.Bug: null };
-
-    /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
-    private static bool AwaitsOperators(WrittenStudy study) =>
-        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
-
-    private static bool StartsExecutors(WrittenStudy study) =>
-        study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
 
     private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()
         || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());

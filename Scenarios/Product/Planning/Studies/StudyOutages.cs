@@ -104,19 +104,14 @@ internal static class StudyOutages
         if (Image(study) is { } image) yield return $"Under hcu, a node that missed the height returns {image}.";
     }
 
-    /// <summary>The same for all sets and conditions, as clauses.</summary>
-    public static IEnumerable<string> Premises(IReadOnlyList<WrittenStudy> all)
+    /// <summary>The outages of all sets in a sentence; null for none.</summary>
+    public static string? Premise(PerSet<StudyVariant> all)
     {
-        StudyRestarts[] own =
-            [.. all.Select(one => one.Restarts).OfType<StudyRestarts>().Where(one => !one.IsOrdinary)];
-        if (own.Length == 0) yield break;
-        string[] times = [.. own.Select(one => one.For).Distinct().Order()
-            .Select(one => one is { } time ? StudyText.Interval(time) : "a restart")];
-        string offline = times.Length > 2 ? $"{times[0]} to {times[^1]}" : Either(times);
-        yield return $"offline for {offline}: {Either(own.Select(Whom))}, {Either(own.Select(When))}"
-            + (own.Length < all.Count ? ", in some runs" : "");
-        if (Either(all.Select(Image).OfType<string>()) is [_, ..] images)
-            yield return $"under hcu, a node that missed the height returns {images}";
+        static bool HasOutage(StudyVariant one) => one.Study.Restarts is { IsOrdinary: false };
+        if (all.Text(one => HasOutage(one) ? Whom(one.Study.Restarts!) : null) is not { } whom) return null;
+        PerSet<StudyVariant> sets = all.Where(HasOutage);
+        string what = sets.Time(one => one.Study.Restarts!.For) is { } time ? $"An outage of {time}" : "A restart";
+        return $"{what} takes {whom} offline {sets.Text(one => When(one.Study.Restarts!))}.";
     }
 
     /// <summary>Warns of outages that stall the network, that seldom span the activation, or that are rounded.
@@ -175,9 +170,6 @@ internal static class StudyOutages
 
     private static int CountOf(StudyWorld world, Role role) => world.Nodes.Count(node => node.Role == role);
 
-    private static string Either(IEnumerable<string> values) =>
-        string.Join(" or ", values.Distinct(StringComparer.Ordinal));
-
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"
         : "once, until about the activation";
@@ -196,7 +188,7 @@ internal static class StudyOutages
         };
     }
 
-    private static string? Image(WrittenStudy study) => !study.ChoosesImage ? null
+    public static string? Image(WrittenStudy study) => !study.ChoosesImage ? null
         : study.Restarts!.ReturnsWithNewImage ? "with the new image"
         : study.Rollout.Staged is null ? "with the old image"
         : "with the staged image";

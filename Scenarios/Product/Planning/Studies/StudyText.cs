@@ -48,77 +48,6 @@ internal static class StudyText
             .. Strategies(real), .. Recovery(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
         ];
 
-    /// <summary>The assumptions that set a study's rates, with the values of all its sets and conditions.</summary>
-    /// <param name="joinLead">The real time from the first join to the activation. The study's other sets can lengthen
-    /// it, and with it the exposure of a joiner under <c>hcu</c>.</param>
-    public static string Premise(IReadOnlyList<StudyVariant> variants, SimDuration joinLead)
-    {
-        WrittenStudy[] all = [.. variants.Select(one => one.Study)];
-        string?[] perNode =
-        [
-            Clause("restart every {0}", one => OrdinaryRestarts(one) is { } every ? Interval(every) : null),
-            Clause("restore backups every {0}", one => one.RestoreRate is { } rate ? Interval(rate.MeanBetween) : null),
-        ];
-        string early = joinLead > SimDuration.Zero && all.Any(one => one.Strategies.Contains(StrategySetup.Hcu))
-            ? $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation{LongestRollout(variants)}"
-            : "";
-        string?[] clauses =
-        [
-            Clause("{0} of chunks change", one => Share(one.ChangedChunks)),
-            Clause("{0} system chunks change",
-                one => one is { ChangesResults: true, Change.ChangesSystemChunk: true } ? "all" : null),
-            .. StudyBugs.Premises(variants),
-            perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
-            .. StudyOutages.Premises(all),
-            Clause("late operators act {0} after the activation or the rollout",
-                one => one.Rollout.Late is { } late ? Interval(late.By) : null,
-                [.. all.Where(one => one.Rollout.Late is not null)]),
-            Clause("{0} lasts as long as the rollout",
-                one => one.Rollout.Phase == RolloutPhase.None ? null : "the epoch's phase"),
-            Dkg(all),
-            Clause("{0}", one => one.Joiners is { Share: > 0 } ? $"new nodes join{early}" : null),
-            Clause("hcu's verifiers restart within {0}", one => one.TimesVerifiers
-                ? Interval(one.Procedure.Restarts.Before + one.Procedure.Restarts.After)
-                : null, [.. all.Where(one => one.Strategies.Contains(StrategySetup.Hcu))]),
-            StudyDefaults.Premise(variants),
-        ];
-        return $"Assumed: {string.Join("; ", clauses.OfType<string>())}.{StudyBugs.Canaries(variants)}";
-
-        string? Clause(string form, Func<WrittenStudy, string?> value, WrittenStudy[]? among = null)
-        {
-            string?[] values = [.. (among ?? all).Select(value).Distinct(StringComparer.Ordinal)];
-            return values is [] or [null] ? null
-                : string.Format(CultureInfo.InvariantCulture, form, string.Join(" or ", values.OfType<string>()))
-                    + (values.Any(one => one is null) ? " in some runs" : "");
-        }
-    }
-
-    /// <summary>Names the set whose rollout decides when nodes join in all sets; empty if all are equally long.
-    /// </summary>
-    private static string LongestRollout(IReadOnlyList<StudyVariant> variants)
-    {
-        static SimDuration Length(StudyVariant one) => one.Waves.CanaryLead + one.Waves.Length;
-        if (variants.Min(Length) == variants.Max(Length)) return "";
-        string[] sets = [.. variants.Select(one => one.Set.Name).Distinct(StringComparer.Ordinal)];
-        string longest = sets.Length > 1 ? $" ({variants.MaxBy(Length)!.Set.Name})" : "";
-        return $", as the longest rollout{longest} decides for all";
-    }
-
-    /// <summary>The assumptions of a study whose release changes only consensus rules; null for none.</summary>
-    public static string? PremiseOfRules(IReadOnlyList<StudyVariant> variants) =>
-        StudyDefaults.Premise(variants) is { } times ? $"Assumed: {times}." : null;
-
-    /// <summary>Says that consensus nodes do not upgrade during a DKG, where a reader could think that they do.
-    /// </summary>
-    private static string? Dkg(WrittenStudy[] all)
-    {
-        if (!all.Any(one => one.Rollout is { Phase: not RolloutPhase.Dkg } rollout
-            && (rollout.CrossesSwitchover || rollout.Late is not null)
-            && rollout.Roles.Listed.Contains(Role.Consensus))) return null;
-        return all.Any(one => one.Rollout.Phase == RolloutPhase.Dkg) ? "upgrades avoid the DKG, except with phase dkg"
-            : "upgrades avoid the DKG";
-    }
-
     private static IEnumerable<string> Events(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world) = (real.Study, real.World);
@@ -153,7 +82,7 @@ internal static class StudyText
             yield return $"Outdated: {Some(outdated)}, with an older release that differs as the new one does.";
     }
 
-    private static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
+    public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
         study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
 
     private static IEnumerable<string> Timing(RealStudy real)
@@ -301,7 +230,7 @@ internal static class StudyText
 
     /// <summary>Warns what a network with fewer consensus, collection or access nodes cannot show (docs/evidence.md).
     /// </summary>
-    private static IEnumerable<string> Reduction(StudyWorld world)
+    public static IEnumerable<string> Reduction(StudyWorld world)
     {
         Role[] roles = [Role.Consensus, Role.Collection, Role.Access];
         int CountOf(Role role) => world.Nodes.Count(node => node.Role == role);
@@ -329,7 +258,7 @@ internal static class StudyText
                 ? "."
                 : ", but no older than the run.");
 
-    private static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Of(role) > 0)
+    public static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Of(role) > 0)
         .Select(role => Words.Count(counts.Of(role), $"{NodesFormat.NameOf(role)} node"))]);
 
     private static string Share(long millionths) => Scalars.Percent.TextOf(millionths);

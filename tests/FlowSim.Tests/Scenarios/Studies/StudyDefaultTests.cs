@@ -5,23 +5,24 @@ namespace FlowSim.Tests.Scenarios.Studies;
 /// <summary>The plan and the answer name the defaults that a study changes.</summary>
 public sealed class StudyDefaultTests
 {
+    private const string Service = "a ledger service";
     private const string Everything = "strategies: hcu, restarts: { every: 10m }, joiners: {}";
 
-    [TestCase("strategies: hcu", "downtime 10 s, swap delay 20 s, ledger service.")]
-    [TestCase("strategies: hcu, operators: { swap-delay: 5m }", "downtime 10 s, swap delay 5 min, ledger service.")]
-    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", "; swap delay 20 s, ledger service.")]
-    [TestCase("strategies: rolling", "; downtime 10 s, ledger service.")]
-    [TestCase("strategies: rolling, rollout: { roles: [consensus] }", "; downtime 10 s.")]
-    [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }",
-        "median downtime 6 s, ledger service.")]
-    public void The_answer_assumes_those_that_bear_on_it(string study, string end) =>
-        Assert.That(Runs(study)[0].Scenario.Premise, Does.EndWith(end));
+    [TestCase("strategies: hcu", "20 s", "10 s", Service)]
+    [TestCase("strategies: hcu, operators: { swap-delay: 5m }", "5 min", "10 s", Service)]
+    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", "20 s", null, Service)]
+    [TestCase("strategies: rolling", null, "10 s", Service)]
+    [TestCase("strategies: rolling, rollout: { roles: [consensus] }", null, "10 s", null)]
+    [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]
+    public void The_answer_assumes_those_that_bear_on_it(string study, string? swap, string? down, string? ledger) =>
+        Assert.That(Habits(study), Is.EqualTo(OperatorPremises.Habits(swap, down, ledger).Single()));
 
     [Test]
     public void It_gives_the_values_of_all_sets() => Assert.That(
-        Runs("strategies: hcu", "sets: [ { name: a }, { name: b, pipeline: { switches: { ledger: in-process } } } ]",
-            "sweep: { swap-delay: [1m, 20s, 5m] }")[0].Scenario.Premise,
-        Does.EndWith("swap delay 20 s to 5 min, ledger service or in-process ledger."));
+        Habits("strategies: hcu", "sets: [ { name: a }, { name: b, pipeline: { switches: { ledger: in-process } } } ]",
+            "sweep: { swap-delay: [1m, 20s, 5m, 2m] }"),
+        Is.EqualTo("Operators swap the software after 20 s to 5 min, restart a node in 10 s and use a ledger service "
+            + "(in a) or an in-process ledger (in b)."));
 
     [Test]
     public void The_plan_lists_each_with_both_values_unless_the_file_sets_it()
@@ -71,9 +72,12 @@ public sealed class StudyDefaultTests
     {
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
-        Assert.That(result.Premise, Does.StartWith("Assumed: 0% of chunks change"));
+        Assert.That(result.Premises.Single(one => one.Label is "release").Text, Does.Contain("no execution result"));
         Assert.That(result.Answer, Does.StartWith("No node diverged"));
     }
+
+    private static string Habits(string study, params string[] keys) =>
+        Runs(study, keys)[0].Scenario.StudyPremises.First(one => one.Label is "operators").Text;
 
     private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions
         .Single(sentence => sentence.StartsWith("Defaults", StringComparison.Ordinal));

@@ -86,8 +86,9 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay);
         Assert.That(Warnings(runs), Is.Empty);
-        Assert.That(runs[0].Scenario.Premise, Does.Contain("offline for 1 min to 24 h: 1 execution node, once, until "
-            + "about the activation; under hcu, a node that missed the height returns with the new image;"));
+        var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label, StringComparer.Ordinal);
+        Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
+        Assert.That(premises["hcu"].Single().Text, Does.EndWith("returns with the new image."));
     }
 
     [Test]

@@ -1,0 +1,44 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Finds the outages whose times a scenario leaves open. A run's course has no causes of stops, so these are
+/// the stops of the planned length that nothing else explains.</summary>
+internal static class InjectedOutages
+{
+    /// <summary>The stops with which they begin, in order.</summary>
+    public static Landmark[] Of(RunSpec spec, RunCourse log, NodeSet nodes, SimDuration lasting) =>
+    [
+        .. log.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
+            .SelectMany(own => Unexplained(own, lasting))
+            .Where(stop => !spec.NodeFaults.Any(fault =>
+                fault.Effect.IsDown && fault.Nodes.Contains(stop.Node) && fault.During.Contains(stop.At)))
+            .OrderBy(stop => stop.At),
+    ];
+
+    private static IEnumerable<Landmark> Unexplained(IEnumerable<Landmark> ofNode, SimDuration lasting)
+    {
+        Landmark? stop = null;
+        bool isExplained = false;
+        foreach (Landmark entry in ofNode)
+        {
+            isExplained |= EndsProcess(entry.Kind);
+            if (entry.Kind is LandmarkKind.Stopped && !isExplained) stop = entry;
+            if (entry.Kind is LandmarkKind.Restored && entry.At == stop?.At) stop = null;
+            if (entry.Kind is not LandmarkKind.Started) continue;
+            if (stop is { } ended && entry.At + Rounding >= ended.At + lasting) yield return ended;
+            (stop, isExplained) = (null, false);
+        }
+
+        if (stop is { } open) yield return open;
+    }
+
+    private static SimDuration Rounding => SimDuration.FromMilliseconds(1);
+
+    private static bool EndsProcess(LandmarkKind kind) => kind is LandmarkKind.Ending or LandmarkKind.StoppedAtBoundary
+        or LandmarkKind.OutsideVersionRange or LandmarkKind.UnsupportedVersion or LandmarkKind.ChunkCrashed
+        or LandmarkKind.Diverged or LandmarkKind.ExecutionFork or LandmarkKind.RefusedToStart
+        or LandmarkKind.NotInSnapshot or LandmarkKind.NoLongerMember;
+}

@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A scenario's faults, random outages and Byzantine nodes in sentences.</summary>
+internal static class FaultPremises
+{
+    private const int MostPeriods = 4;
+
+    private static readonly NodeSet Nobody = new(0, []);
+
+    public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults)
+    {
+        foreach (var same in faults.GroupBy(Clause, fault => fault.During, StringComparer.Ordinal))
+        {
+            foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
+        }
+    }
+
+    public static IEnumerable<string> Lasting(Scenario scenario)
+    {
+        if (scenario.Outages is { } outages)
+            yield return $"{Clause(outages.Of, "go offline")} at random, for {StudyText.Interval(outages.Lasting)} "
+                + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
+        foreach (WrittenLiar liar in scenario.Liars) yield return $"{Clause(liar.Who, "are Byzantine")} ({liar.Kind}).";
+    }
+
+    /// <summary>What follows a time that compression has not converted.</summary>
+    public static string Clock(Scenario scenario) => scenario.Compression is null ? "" : " (simulated time)";
+
+    public static string Period(Window during)
+    {
+        string from = StudyText.Span(during.From - SimTime.Zero);
+        if (during.Until == SimTime.Never) return $"from {from} on";
+        return $"from {from} to {StudyText.Span(during.Until - SimTime.Zero)}";
+    }
+
+    /// <summary>When alike faults apply, after a space. Those that overlap may add up, so each has its own phrase.
+    /// </summary>
+    private static IEnumerable<string> Periods(Scenario scenario, Window[] periods)
+    {
+        Window[] all = [.. periods.OrderBy(one => one.From)];
+        if (all.Zip(all.Skip(1)).Any(pair => pair.Second.From < pair.First.Until))
+            return all.SelectMany(one => Periods(scenario, [one]));
+        Window whole = new(all[0].From, all[^1].Until);
+        if (all[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
+        if (all.Length > MostPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];
+        return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
+    }
+
+    private static string Clause(WrittenFault fault) => fault switch
+    {
+        WrittenFault.AtNodes nodes => Clause(nodes.Who, PlanChapters.Effect(nodes.Make(fault.During, Nobody))),
+        WrittenFault.Link link => $"Messages{End("from", link.From)}{End("to", link.To)} "
+            + PlanChapters.Effect(link.Make(fault.During, Nobody, Nobody)),
+        WrittenFault.Partition partition => "The network is split between "
+            + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : SelectorPhrase.Of(side))]),
+        _ => $"The fault '{fault.Written}' applies",
+    };
+
+    private static string End(string word, WrittenChoice? nodes) =>
+        nodes is null ? "" : $" {word} {SelectorPhrase.Of(nodes)}";
+
+    private static string Clause(WrittenChoice who, string predicate)
+    {
+        string subject = SelectorPhrase.Of(who);
+        bool isOne = who.Count == 1;
+        if (who is { Names: { } names, Role: null, IsDrawn: false })
+        {
+            isOne = names.Count == 1;
+            subject = $"{(isOne ? "node" : "nodes")} {subject}";
+        }
+
+        return $"{Digits.Capitalized(subject)} {(isOne ? StoryWords.Singular(predicate) : predicate)}";
+    }
+}

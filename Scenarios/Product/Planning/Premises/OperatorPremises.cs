@@ -1,0 +1,45 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The sentences on operators that studies and scripted upgrades share.</summary>
+internal static class OperatorPremises
+{
+    /// <summary>A time that may be drawn at random; null without a set.</summary>
+    public static string? Time<T>(PerSet<T> sets, Func<T, Quantiles> time)
+    {
+        bool anyVaries = false;
+        string? medians = sets.Time(set =>
+        {
+            Quantiles own = time(set);
+            bool varies = own.Value(0) != own.Value(ulong.MaxValue);
+            anyVaries |= varies;
+            double seconds = Math.Round(own.Value(1UL << 63) / 1e9, varies ? 0 : 3);
+            return SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3));
+        });
+        return anyVaries ? $"a median of {medians}" : medians;
+    }
+
+    /// <summary>A sentence with those of the values that are given; none without any.</summary>
+    public static IEnumerable<string> Habits(string? swapDelay, string? downtime, string? ledger = null)
+    {
+        List<string> habits = [];
+        if (swapDelay is not null) habits.Add($"swap the software after {swapDelay}");
+        if (downtime is not null) habits.Add($"restart a node in {downtime}");
+        if (ledger is not null) habits.Add($"use {ledger}");
+        if (habits.Count > 0) yield return $"Operators {Words.List(habits)}.";
+    }
+
+    public static IEnumerable<string> Recovery<T>(PerSet<T> all, Func<T, WrittenRunbook?> written)
+    {
+        Runbook Of(T set) => written(set)!.Spec;
+        if (all.Time(set => written(set)?.Spec.Alert.For) is not { } alert) yield break;
+        PerSet<T> sets = all.Where(set => written(set) is not null);
+        yield return $"Operators are alerted when a node fails, or when nothing is sealed for {alert}.";
+        yield return $"A diagnosis takes {Time(sets, set => Of(set).Alert.Diagnosis)}, a bug's fix "
+            + $"{sets.Time(set => Of(set).FixAfter)}, and a spork {sets.Time(set => Of(set).SporkAfter)}.";
+        if (sets.Text(set => Of(set).TriesEmergencySealing ? "refusing verifiers" : null) is { } whom)
+            yield return $"Emergency sealing overrides {whom}.";
+    }
+}

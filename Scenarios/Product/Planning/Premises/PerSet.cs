@@ -1,0 +1,48 @@
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Words a value that may differ between sets, and names the sets if that is short.</summary>
+/// <param name="setOf">An item's set, without its cell of a sweep.</param>
+internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
+{
+    private const int MostValues = 3, MostNames = 2;
+
+    public PerSet<T> Where(Func<T, bool> applies) => new([.. items.Where(applies)], setOf);
+
+    /// <summary>Such as <c>5 min (guide) or 10 s (other sets)</c>; null if no item has a value.</summary>
+    public string? Text(Func<T, string?> value)
+    {
+        string?[] values = [.. items.Select(value)];
+        return Phrase(values, Alternatives.Of(values.OfType<string>()));
+    }
+
+    /// <summary>The same for a number. Many values give a range.</summary>
+    public string? Number(Func<T, long?> value, Func<long, string> text)
+    {
+        long?[] values = [.. items.Select(value)];
+        return Phrase([.. values.Select(one => one is { } number ? text(number) : null)],
+            Alternatives.Of(values.OfType<long>().Order(), text));
+    }
+
+    public string? Time(Func<T, SimDuration?> value) =>
+        Number(one => value(one)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
+
+    private string? Phrase(string?[] values, string unnamed)
+    {
+        if (values.All(one => one is null)) return null;
+        (string? Value, string[] Sets)[] groups = [.. items.Select(setOf).Zip(values).Distinct()
+            .GroupBy(one => one.Second, one => one.First, StringComparer.Ordinal)
+            .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MostNames)];
+        if (groups.Length == 1) return unnamed;
+
+        var given = Array.FindAll(groups, one => one.Value is not null);
+        bool isInAll = given.Length == groups.Length;
+        bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf, StringComparer.Ordinal).Count();
+        bool isShort = given.Length <= MostValues
+            && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MostNames);
+        if (isSwept || !isShort) return isInAll ? unnamed : $"{unnamed} (in some sets)";
+        return Analysis.Report.Strings.Joined(given.Select(one =>
+            $"{one.Value} (in {(one.Sets.Length > MostNames ? "the other sets" : Words.List(one.Sets))})"), "or");
+    }
+}

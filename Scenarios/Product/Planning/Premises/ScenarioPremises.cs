@@ -1,0 +1,148 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The rows of an answer's assumptions: those of a scenario, and what each condition changes.</summary>
+internal static class ScenarioPremises
+{
+    private static readonly string[] Labels =
+        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "load", "network"];
+
+    /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
+    private static readonly (string Key, string Label)[] Worded =
+    [
+        ("change.chunks-affected", "release"), ("change.bug", "bug"), ("restarts.every", "nodes"),
+        ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
+        ("operators.downtime", "operators"), ("operators.swap-delay", "operators"), ("early.execution", "hcu"),
+        ("early.verification", "hcu"), ("pipeline.workload.rate", "load"), ("pipeline.workload.steps", "load"),
+    ];
+
+    /// <param name="conditions">The scenario under each condition that the answer covers.</param>
+    /// <param name="release">The sentences on the images of a scripted upgrade.</param>
+    public static IReadOnlyList<Premise> Of(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
+    {
+        Premise[] usual = Sentences(scenario);
+        bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyPremises.NoBug));
+        List<Premise> rows =
+        [
+            .. from one in release.Under("release")
+                   .Concat(FaultPremises.Of(scenario, scenario.Faults).Under("faults")).Concat(usual)
+               let text = mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text
+               group text by one.Label into same
+               orderby Array.IndexOf(Labels, same.Key)
+               select new Premise(same.Key, string.Join(' ', same)),
+        ];
+        if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario.World!, own);
+        foreach (Scenario there in conditions) Add(there.World!, string.Join(' ', Changes(scenario, usual, there)));
+        return rows;
+
+        // The network's row stays the last.
+        void Add(string name, string text) => rows.Insert(rows.Count - 1,
+            new Premise(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text));
+    }
+
+    public static IEnumerable<Premise> Under(this IEnumerable<string> sentences, string label) =>
+        sentences.Select(text => new Premise(label, text));
+
+    /// <summary>All sentences but those on timed faults, which a condition adds to and never replaces.</summary>
+    private static Premise[] Sentences(Scenario scenario)
+    {
+        PerSet<ParameterSet> sets = new(scenario.Sets, set => set.Swept.Count > 0 ? "" : set.Name);
+        return
+        [
+            .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),
+            new("network", Network(scenario, sets)),
+            .. scenario.StudyPremises.Count > 0 ? scenario.StudyPremises : Scripted(scenario, sets),
+        ];
+    }
+
+    private static List<string> Changes(Scenario scenario, Premise[] usual, Scenario there)
+    {
+        OtherWorld[] layers = [.. there.VariantLayers.Above
+            .ExceptBy(scenario.VariantLayers.Above.Select(one => one.Name.At), one => one.Name.At)];
+        List<Premise> changed = [.. Sentences(there)];
+        foreach (Premise one in usual) changed.Remove(one);
+        List<string> sentences =
+            [.. FaultPremises.Of(there, layers.SelectMany(one => one.Faults)), .. changed.Select(one => one.Text)];
+        if (Settings(layers, changed) is { } settings) sentences.Add(settings);
+        if (sentences.Count == 0) sentences.Add("It changes nothing.");
+        if (layers is [{ Chance.Share: var chance }])
+            sentences.Add($"This happens in {Scalars.Percent.TextOf(chance)} of upgrades.");
+        return sentences;
+    }
+
+    /// <summary>A sentence with the written keys that no other sentence tells; null for none.</summary>
+    private static string? Settings(IEnumerable<OtherWorld> layers, IReadOnlyList<Premise> told)
+    {
+        string[] worded = [.. Worded.Where(one => told.Any(sentence => Nearest.IsSame(sentence.Label, one.Label)))
+            .Select(one => one.Key)];
+        string[] settings = [.. layers.SelectMany(one => Leaves(one.World, "").Concat(Leaves(one.Study, "")))];
+        return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
+
+        IEnumerable<string> Leaves(YamlNode? node, string path)
+        {
+            if (node is null || worded.Contains(path, StringComparer.Ordinal)) return [];
+            if (node is YamlMapping keys && (keys.Entries.Count > 0 || path is ""))
+                return keys.Entries.SelectMany(one => Leaves(one.Value, $"{path}.{one.Key.Text}".TrimStart('.')));
+            return [$"{path} to {ScenarioException.OneLine(FlowText.Inner(node))}"];
+        }
+    }
+
+    private static string Network(Scenario scenario, PerSet<ParameterSet> sets)
+    {
+        string? count = sets.Number(set => (set.Population?.Nodes ?? scenario.Nodes).Count, all => Invariant($"{all}"));
+        string nodes = count is "1" ? "node" : "nodes";
+        if (scenario.Nodes.All(node => node.Role is Role.Consensus))
+            return $"The network has {count} consensus {nodes}, and no other role.";
+        bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
+        return $"The network has {count} {nodes}{(hasPipeline ? "" : ", but only consensus is simulated")}.";
+    }
+
+    private static IEnumerable<string> Load(Scenario scenario, PerSet<ParameterSet> all)
+    {
+        if (scenario.Inputs is not { } inputs) yield break;
+        YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
+            .. scenario.VariantLayers.Above.Select(one => one.World)];
+        if (!written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, "pipeline.workload").Any())) yield break;
+
+        WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
+        static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
+        if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
+        yield return $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second.";
+        string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
+            ? Words.List([.. own.Select(step =>
+                $"{Rate(step.CallsPerThousandSeconds)} per second {FaultPremises.Period(step.During)}")])
+            : null);
+        if (steps is not null) yield return $"The load is {steps}{FaultPremises.Clock(scenario)}.";
+    }
+
+    private static IEnumerable<Premise> Scripted(Scenario scenario, PerSet<ParameterSet> all)
+    {
+        WrittenUpgrade? Upgrade(ParameterSet set) => set.Upgrade ?? scenario.Upgrade;
+        WrittenOperator Of(ParameterSet set) => Upgrade(set)!.WrittenOperator;
+        PerSet<ParameterSet> sets = all.Where(set => Upgrade(set) is not null);
+        if (OperatorPremises.Time(sets, set => Of(set).Spec.Downtime) is not { } downtime) return [];
+
+        string clock = FaultPremises.Clock(scenario);
+        List<string> nodes = [];
+        if (sets.Time(set => Of(set).Restarts?.Plan.MeanUptime) is { } restarts)
+            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.");
+        if (sets.Time(set => Of(set).Restarts?.Plan.Lasting) is { } offline)
+            nodes.Add($"The selected nodes go offline for {offline}{clock}.");
+        if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
+            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.");
+        string? diagnosis = OperatorPremises.Time(
+            sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
+        List<string> recovery = [.. OperatorPremises.Recovery(sets, set => Upgrade(set)!.Runbook)];
+        if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
+        string? swapDelay = OperatorPremises.Time(sets, set => Of(set).Spec.SwapDelay);
+        return
+        [
+            .. nodes.Under("nodes"), .. OperatorPremises.Habits(swapDelay, downtime + clock).Under("operators"),
+            .. recovery.Under("recovery"),
+        ];
+    }
+}

@@ -1,0 +1,135 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Executing;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The assumptions that set an upgrade study's rates.</summary>
+/// <param name="own">The study's sets under one condition, in real time.</param>
+/// <param name="all">Its sets under all conditions, which share a schedule.</param>
+/// <param name="joinLead">The real time from the first join to the activation.</param>
+internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVariant> all, SimDuration joinLead)
+{
+    public static readonly Premise NoBug = new("release", "There is no bug.");
+
+    private readonly PerSet<StudyVariant> sets = new(own, one => StudyArms.SetOf(one.Set));
+
+    /// <summary>One entry for each sentence.</summary>
+    public Premise[] Sentences() =>
+    [
+        .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
+        .. Habits().Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
+        .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"), .. Network().Under("network"),
+    ];
+
+    private IEnumerable<string> Release()
+    {
+        yield return own.All(one => one.Study.ChangedChunks == 0 && !ChangesSystemChunk(one))
+            ? "The release is meant to change no execution result."
+            : "The release changes the results of "
+                + $"{sets.Number(one => one.Study.ChangedChunks, Scalars.Percent.TextOf)} of chunks.";
+        if (sets.Text(one => ChangesSystemChunk(one) ? "All system chunks change" : null) is { } system)
+            yield return $"{system}.";
+        if (sets.Text(one => one.Study.Change.Rules is null ? null : "Consensus rules change") is { } rules)
+            yield return $"{rules}.";
+    }
+
+    private static bool ChangesSystemChunk(StudyVariant one) =>
+        one.Study is { ChangesResults: true, Change.ChangesSystemChunk: true };
+
+    private IEnumerable<string> Bug()
+    {
+        if (sets.Text(one => one.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
+        yield return $"{bug} {BugText.Of([.. own.Where(one => one.Study.Change.Bug is not null)])}.";
+        string? memory = sets.Where(one => one.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
+            .Time(one => one.World.TargetView.Times(one.Study.Change.Bug!.Memory));
+        if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
+    }
+
+    private IEnumerable<string> Nodes()
+    {
+        List<string> events = [];
+        if (sets.Time(one => StudyText.OrdinaryRestarts(one.Study)) is { } restarts)
+            events.Add($"restarts every {restarts}");
+        if (sets.Time(one => one.Study.RestoreRate?.MeanBetween) is { } restores)
+            events.Add($"is restored from a backup every {restores}");
+        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.";
+        if (StudyOutages.Premise(sets) is { } outage) yield return outage;
+        string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null, Whole);
+        if (joiners is null) yield break;
+        yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
+    }
+
+    private static string Whole(long number) => FormattableString.Invariant($"{number}");
+
+    /// <summary>The longest rollout decides when nodes join in all sets, and so their exposure under hcu.</summary>
+    private string JoinTime()
+    {
+        static SimDuration Length(StudyVariant one) => one.Waves.CanaryLead + one.Waves.Length;
+        if (joinLead <= SimDuration.Zero || !own.Any(IsHcu)) return "";
+        string time = $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation";
+        if (all.Min(Length) == all.Max(Length)) return time;
+        string longest = own.Length > 1 ? $" ({all.MaxBy(Length)!.Set.Name})" : "";
+        return $"{time}, as the longest rollout{longest} decides for all";
+    }
+
+    /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
+    private IEnumerable<string> Habits() => OperatorPremises.Habits(
+        OperatorPremises.Time(sets.Where(one => AwaitsOperators(one.Study)), one => OperatorsOf(one).SwapDelay),
+        OperatorPremises.Time(sets.Where(one => Restarts(one.Study) || HasBug), one => OperatorsOf(one).Downtime),
+        sets.Where(one => StartsExecutors(one.Study)).Text(one => string.Join(" or ", one.World.Ledgers
+            .Select(place => place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service"))));
+
+    private bool HasBug { get; } = all.Any(one => one.Study.Change.Bug is not null);
+
+    private static OperatorSpec OperatorsOf(StudyVariant one) => OperatorFormat.Section.Read(one.Study.Operators).Spec;
+
+    private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
+        || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null };
+
+    /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
+    private static bool AwaitsOperators(WrittenStudy study) =>
+        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
+
+    private static bool StartsExecutors(WrittenStudy study) =>
+        study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
+
+    private IEnumerable<string> Rollout()
+    {
+        if (sets.Where(one => one.Study.Rollout.Late is not null).Time(one => one.Study.Rollout.Late!.By) is { } late)
+            yield return $"Late operators act {late} after the activation or the rollout.";
+        if (sets.Text(one => one.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
+            yield return $"The epoch's phase lasts as long as {rollout}.";
+        if (!own.Any(one => SeemsToMeetDkg(one.Study.Rollout))) yield break;
+        yield return own.Any(one => one.Study.Rollout.Phase == RolloutPhase.Dkg)
+            ? "Upgrades avoid the DKG, except with phase dkg."
+            : "Upgrades avoid the DKG.";
+    }
+
+    private static bool SeemsToMeetDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
+        && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
+
+    private static bool IsHcu(StudyVariant one) => one.Study.Strategies.Contains(StrategySetup.Hcu);
+
+    private IEnumerable<string> Hcu()
+    {
+        PerSet<StudyVariant> hcu = sets.Where(IsHcu);
+        if (hcu.Time(one => VerifierWindow(one.Study)) is { } window)
+            yield return $"Verification nodes restart within {window}.";
+        if (hcu.Time(one => one.Study.Drain?.Window) is { } drain)
+            yield return $"A drain pauses execution, and gives verification nodes {drain} to restart.";
+        if (hcu.Text(one => one.Study.HasEarlyNodes ? StudyText.Some(one.Study.Procedure.Early!) : null) is { } early)
+            yield return $"The new software starts too early on {early}.";
+        if (hcu.Where(one => one.Study.ChoosesImage).Text(one => StudyOutages.Image(one.Study)) is { } image)
+            yield return $"A node that missed the upgrade's height returns {image}.";
+    }
+
+    private static SimDuration? VerifierWindow(WrittenStudy study) =>
+        study.TimesVerifiers ? study.Procedure.Restarts.Before + study.Procedure.Restarts.After : null;
+
+    private IEnumerable<string> Network() => StudyText.Reduction(own[0].World)
+        .Select(_ => "It is reduced, so quorum loss, DKG failure and halt times need the full one.");
+}
