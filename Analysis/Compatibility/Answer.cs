@@ -104,7 +104,7 @@ public static partial class SensitivityText
 {
     /// <summary>One sentence for each result of the sensitivity analysis.</summary>
     public static IEnumerable<string> Of(SensitivityStudy study) => SensitivityResult.Of(study).Answers
-        .Select(answer => SensitivityStatement.Answer(answer, study.Answers.Count > 1).Text);
+        .Select(answer => SensitivityStatement.Answer(answer).Text);
 }
 
 public static partial class AnswerTable
@@ -112,7 +112,7 @@ public static partial class AnswerTable
     /// <summary>The first table of the study's statement.</summary>
     /// <param name="named">Metrics that the scenario names besides its primary metrics.</param>
     public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
-        ResultTables.Of(SetEvaluation.Of(judged, named), isShort: true)[0];
+        ResultTables.Of(SetEvaluation.Of(judged, named))[0];
 }
 
 public static partial class RobustnessTable

@@ -85,4 +85,8 @@ internal sealed record ResultClaim(Topic Topic, ClaimRank Rank, string Sentence)
     /// <summary>The code of a symptom's finding; null for other claims.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Code { get; init; }
+
+    /// <summary>The label of its row in Assumptions; null for other claims.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Label { get; init; }
 }

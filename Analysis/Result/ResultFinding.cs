@@ -11,13 +11,13 @@ public enum FindingSeverity
     /// <summary>All or part of the result must not be used. Shown before the report's conclusion.</summary>
     Error,
 
-    /// <summary>Always shown directly after the report's conclusion.</summary>
+    /// <summary>The network failed, or the runs support no verdict. Its counts are shown in red.</summary>
     Critical,
 
-    /// <summary>Shown after the report's conclusion if there is room, otherwise only counted.</summary>
+    /// <summary>A lesser harm, or something that weakens the conclusion.</summary>
     Warning,
 
-    /// <summary>Listed with the details.</summary>
+    /// <summary>A fact that the answer is about, or that changes no conclusion.</summary>
     Note,
 }
 

@@ -2,10 +2,40 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
+/// <summary>Where a claim is printed. Its kind decides that, and never the room left.</summary>
+internal enum ClaimPlace : byte
+{
+    /// <summary>The value that was asked for, if the conclusion is a verdict.</summary>
+    Opening,
+
+    /// <summary>The start of the conclusion's paragraph.</summary>
+    Alarm,
+
+    /// <summary>The conclusion's paragraph.</summary>
+    Conclusion,
+
+    /// <summary>A further paragraph of the Answer.</summary>
+    Answer,
+
+    Assumptions,
+
+    Details,
+}
+
 /// <summary>One or a few sentences of an answer, with their figures. No topic can change those of another.</summary>
 internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, Prose Content)
 {
     public string Sentence => Content.Text;
+
+    public ClaimPlace Place { get; init; } = Rank switch
+    {
+        ClaimRank.Conclusion or ClaimRank.Qualifier => ClaimPlace.Conclusion,
+        ClaimRank.Detail or ClaimRank.Outline => ClaimPlace.Answer,
+        _ => ClaimPlace.Details,
+    };
+
+    /// <inheritdoc cref="ResultClaim.Label"/>
+    public string? Label { get; init; }
 
     /// <inheritdoc cref="ResultClaim.Sets"/>
     public IReadOnlyList<string> Sets { get; init; } = [];
@@ -28,9 +58,23 @@ internal sealed record Claims(Topic Topic)
 
     public IEnumerable<Prose?> Minor { init => All = With(ClaimRank.Minor, value); }
 
-    public IEnumerable<Prose?> Caveats { init => All = With(ClaimRank.Caveat, value); }
+    /// <inheritdoc cref="ClaimPlace.Opening"/>
+    public Prose? Opening { init => All = With(ClaimRank.Qualifier, [value], ClaimPlace.Opening); }
 
-    public Prose? Outline { init => All = With(ClaimRank.Outline, [value]); }
+    /// <summary>Sentences that repeat Results, but complete the Answer.</summary>
+    public IEnumerable<Prose?> Sequels { init => All = With(ClaimRank.Minor, value, ClaimPlace.Answer); }
+
+    /// <summary>Details that tell why, or how a value was computed.</summary>
+    public IEnumerable<Prose?> Explanations { init => All = With(ClaimRank.Detail, value, ClaimPlace.Details); }
+
+    /// <summary>Details that limit a figure, as rows of Assumptions.</summary>
+    public IEnumerable<(string Label, Prose? Text)> Provisos { init => All = Assuming(ClaimRank.Detail, value); }
+
+    /// <summary>Rows of Assumptions.</summary>
+    public IEnumerable<(string Label, Prose? Text)> Caveats { init => All = Assuming(ClaimRank.Caveat, value); }
+
+    /// <summary>The drawbacks in short. The Answer has them unless all are inconclusive.</summary>
+    public (Prose? Text, ClaimPlace Place) Outline { init => All = With(ClaimRank.Outline, [value.Text], value.Place); }
 
     public IEnumerable<Prose?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
 
@@ -42,6 +86,9 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The sets that the conclusion speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; init; } = [];
 
+    /// <summary>Further sets that look good in the Answer, as those without a divergence do.</summary>
+    public IReadOnlyList<string> Praised { get; init; } = [];
+
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
@@ -52,9 +99,17 @@ internal sealed record Claims(Topic Topic)
 
     public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
 
-    private AnswerClaim[] With(ClaimRank rank, IEnumerable<Prose?> sentences) =>
+    private AnswerClaim[] With(ClaimRank rank, IEnumerable<Prose?> sentences, ClaimPlace? place = null) =>
     [
         .. All,
-        .. sentences.Where(one => one?.Text is [_, ..]).Select(one => new AnswerClaim(Topic, rank, one!)),
+        .. sentences.Where(one => one?.Text is [_, ..]).Select(one => new AnswerClaim(Topic, rank, one!))
+            .Select(claim => claim with { Place = place ?? claim.Place }),
+    ];
+
+    private AnswerClaim[] Assuming(ClaimRank rank, IEnumerable<(string Label, Prose? Text)> rows) =>
+    [
+        .. All,
+        .. rows.Where(row => row.Text is not null).Select(row =>
+            new AnswerClaim(Topic, rank, row.Text!) { Place = ClaimPlace.Assumptions, Label = row.Label }),
     ];
 }

@@ -1,8 +1,9 @@
 using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Orders the claims of all topics into one statement. It drops none, and reads none of their text.</summary>
+/// <summary>Orders the claims of all topics into one statement, and that into the parts of an answer.</summary>
 internal static class Composer
 {
     /// <summary>Composes a statement. Of the topics that may lead, the first with a conclusion gives that, and the
@@ -13,24 +14,61 @@ internal static class Composer
         Claims[] all = [.. topics.OfType<Claims>().OrderBy(one => (!Leads(one), one.Topic))];
         Claims? lead = all.FirstOrDefault(Leads);
         Diagnostic[] diagnostics = FindingCatalogue.Of(result, isShort);
-        (Diagnostic[] symptoms, Diagnostic[] untold) =
-            SymptomClaims.Split(result, diagnostics, lead?.Favoured ?? [], isShort);
         return new Statement("")
         {
             Claims =
             [
-                .. symptoms.Select(SymptomClaims.ClaimOf),
-                .. all.SelectMany(topic => Ranked(topic, lead)).OrderBy(claim => claim.Rank)
-                    .DistinctBy(claim => claim.Sentence, StringComparer.Ordinal),
+                .. SymptomClaims.Leading(result, diagnostics, lead?.Favoured ?? []),
+                .. all.SelectMany(topic => Ranked(topic, lead)).Concat(GravestProblems.Of(result, diagnostics, lead))
+                    .OrderBy(claim => claim.Rank).DistinctBy(claim => (claim.Sentence, ConditionOf(claim))),
             ],
             Size = all.Select(one => one.Size).FirstOrDefault(size => size is not null) ?? "",
             Key = all.Where(one => one.MayLead && one.Tables.Count > 0).MinBy(one => one.Topic)?.Key,
             Tables = [.. all.OrderBy(one => !one.MayLead).SelectMany(one => one.Tables)],
             Diagnostics = diagnostics,
-            Symptoms = symptoms,
-            Untold = untold,
+            Source = result,
         };
+
+        // Two conditions may have the same meaning, and each keeps its row.
+        string? ConditionOf(AnswerClaim claim) =>
+            result.Conditions.FirstOrDefault(condition => Same(condition, claim.Label));
     }
+
+    public static AnswerParts PartsOf(Statement statement)
+    {
+        ScenarioResult source = statement.Source ?? ResultText.Frame([]), result = new ArmLabels(source).Labelled();
+        ILookup<ClaimPlace, AnswerClaim> claims = statement.Claims.ToLookup(claim => claim.Place);
+        string[] paragraphs =
+        [
+            Paragraph(claims[ClaimPlace.Opening]),
+            Paragraph([.. claims[ClaimPlace.Alarm], .. claims[ClaimPlace.Conclusion]]),
+            .. claims[ClaimPlace.Answer].Select(claim => claim.Sentence),
+        ];
+        IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
+            .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!, StringComparer.Ordinal)
+            .Select(row => new LabelledLine(row.Key, Paragraph(row)));
+        return new AnswerParts(statement.Title,
+            [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
+            [.. paragraphs.Where(text => text.Length > 0)],
+            KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
+            new ProblemsTable(result, statement.Diagnostics).Table(),
+            [.. assumptions], [.. NextSteps.Of(result, statement)]);
+    }
+
+    public static AnswerDetails DetailsOf(Statement statement)
+    {
+        ScenarioResult result = new ArmLabels(statement.Source ?? ResultText.Frame([])).Labelled();
+        ILookup<bool, string> isNote = statement.Claims
+            .Where(claim => claim is { Place: ClaimPlace.Details, Rank: not (ClaimRank.Symptom or ClaimRank.Outline) })
+            .ToLookup(claim => claim.Rank >= ClaimRank.Drawback, claim => claim.Sentence);
+        return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
+            [.. statement.Tables.Select(table => table with { Notes = [] })],
+            [.. statement.Diagnostics.SelectMany(one => one.LinesByScope(result))],
+            [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true], StringComparer.Ordinal)]);
+    }
+
+    private static string Paragraph(IEnumerable<AnswerClaim> claims) =>
+        string.Join(' ', claims.Select(claim => claim.Sentence));
 
     private static bool Leads(Claims topic) => topic.MayLead && topic.Has(ClaimRank.Conclusion);
 
@@ -44,6 +82,7 @@ internal static class Composer
         select claim with
         {
             Rank = isDemoted ? ClaimRank.Detail : claim.Rank,
+            Place = isDemoted ? ClaimPlace.Answer : claim.Place,
             Sets = claim.Rank is ClaimRank.Conclusion ? [.. topic.Favoured.Distinct(StringComparer.Ordinal)] : [],
         };
 }

@@ -19,11 +19,16 @@ public static class ResultText
         SetDescriptions sets = new(result);
         return statement with
         {
+            Source = result,
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
             Tables = statement.Tables.Count == 0 ? [] : [.. sets.Noted(statement.Tables), .. sets.Differences()],
         };
     }
+
+    /// <summary>The summary that the terminal, Markdown and the HTML report print.</summary>
+    internal static Statement Of(ScenarioResult result, AnswerContext context) =>
+        Of(result, isShort: false) with { Context = context };
 
     /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
     public static ScenarioResult WithAnswer(ScenarioResult result)
@@ -36,6 +41,7 @@ public static class ResultText
             {
                 Sets = [.. one.Sets.Select(labels.SetOf)!],
                 Code = one.Code,
+                Label = one.Label,
             })],
             Findings = FindingsOf(result),
         };

@@ -2,12 +2,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A result's summary in words and tables, in the order in which every format shows them.</summary>
+/// <summary>A result's summary in words and tables.</summary>
 /// <param name="Answer">The symptoms of the only or leading set, then the conclusion and its qualifiers.</param>
 public sealed record Statement(string Answer)
 {
-    internal const int MostWords = 25;
-
     /// <summary>Every sentence. The other properties are views of this list.</summary>
     internal IReadOnlyList<AnswerClaim> Claims { get; init; } = [new(Topic.Study, ClaimRank.Conclusion, Answer)];
 
@@ -26,19 +24,23 @@ public sealed record Statement(string Answer)
     /// <summary>A line for each error and warning. Lines that a caller sets precede the report's conclusion.</summary>
     public IReadOnlyList<string> Failures
     {
-        get => [.. Symptoms.Concat(Untold).Where(one => one.Severity is not FindingSeverity.Note)
-            .OrderBy(one => one.Severity).Select(one => one.Line)];
+        get => [.. Diagnostics.Where(one => one.Severity is not FindingSeverity.Note).Select(one => one.Line)];
         init => Diagnostics = [.. value.Select(line => new Diagnostic("", FindingSeverity.Error, line))];
     }
 
     /// <summary>The findings, most severe first.</summary>
-    internal IReadOnlyList<Diagnostic> Diagnostics { get; init => field = Untold = value; } = [];
+    internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
-    /// <summary>The findings behind the claims of rank <see cref="ClaimRank.Symptom"/>.</summary>
-    internal IReadOnlyList<Diagnostic> Symptoms { get; init; } = [];
+    /// <summary>The result that it describes; null if a caller wrote it.</summary>
+    internal ScenarioResult? Source { get; init; }
 
-    /// <summary>The findings without the symptoms that precede the conclusion.</summary>
-    internal IReadOnlyList<Diagnostic> Untold { get; init; } = [];
+    internal AnswerContext Context { get; init; } = new();
+
+    /// <summary>What every format prints first.</summary>
+    internal AnswerParts Parts => Composer.PartsOf(this);
+
+    /// <inheritdoc cref="AnswerDetails"/>
+    internal AnswerDetails Appendix => Composer.DetailsOf(this);
 
     /// <summary>The conclusion with its qualifiers, without the symptoms before it.</summary>
     internal string Conclusion => string.Join(' ', At(ClaimRank.Conclusion, ClaimRank.Qualifier));
@@ -72,13 +74,6 @@ public sealed record Statement(string Answer)
         init => Claims = Replaced(value, ClaimRank.Note, ClaimRank.Caveat);
     }
 
-    /// <summary>The first wording with at most 25 words, or else the last.</summary>
-    /// <remarks>A shorter wording may drop amounts. It must keep every condition and bound.</remarks>
-    internal static Prose Fitting(params IReadOnlyList<Prose> wordings) =>
-        wordings.FirstOrDefault(one => Fits(one.Text), wordings[^1]);
-
-    internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
-
     internal IEnumerable<AnswerClaim> Of(params ClaimRank[] ranks) => Claims.Where(one => ranks.Contains(one.Rank));
 
     internal string[] At(params ClaimRank[] ranks) => [.. Of(ranks).Select(one => one.Sentence)];
@@ -86,22 +81,4 @@ public sealed record Statement(string Answer)
     /// <summary>The claims with other sentences for some ranks. The new ones get the first rank.</summary>
     private AnswerClaim[] Replaced(IEnumerable<string> sentences, params ClaimRank[] ranks) =>
         [.. Claims.Except(Of(ranks)), .. sentences.Select(text => new AnswerClaim(Topic.Study, ranks[0], text))];
-}
-
-/// <summary>The emphasis of a piece of text, which terminals show as colour.</summary>
-public enum Tone
-{
-    Plain,
-
-    Good,
-
-    Bad,
-
-    Strong,
-}
-
-/// <summary>A writer that can show tones.</summary>
-public interface IToneWriter
-{
-    void Write(string text, Tone tone);
 }

@@ -22,9 +22,7 @@ internal static class SweepLabels
             string.Join(", ", [.. series, .. levels.Select(level => level.Text)]),
             string.Join(", ", [.. series.Select(_ => "series"), .. levels.Select(NameOf)]));
 
-        static string NameOf(FactorLevel level) => level.Label is [var first, >= 'a' and <= 'z', ..]
-            ? char.ToLowerInvariant(first) + level.Label[1..]
-            : level.Label;
+        static string NameOf(FactorLevel level) => Digits.InLowerCase(level.Label);
     }
 
     /// <summary>A set's name with all its factors, as in <c>backup-age=6m</c>. The set itself is called <c>6m</c>,

@@ -34,8 +34,8 @@ internal static class TopicCatalogue
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
             RollbackText.Of(result),
             ExposureText.Of(result),
-            StageBudget.Of(result, isShort),
-            new(Topic.Expectations) { Details = [.. ExpectationText.Tally(result)] },
+            StageBudget.Of(result),
+            ExpectationText.Of(result),
             OutageText.Of(result),
             ModelText.Of(result),
         ];
@@ -49,37 +49,37 @@ internal static class TopicCatalogue
 
         // Without a primary metric, such a scenario asks nothing of the other metrics.
         if (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0)
-            return new Claims(Topic.Study) { Tables = MetricTables(result, isShort), MayLead = false };
+            return new Claims(Topic.Study) { Tables = MetricTables(result), MayLead = false };
         return result.Subject switch
         {
-            AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!, isShort),
+            AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!),
             AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!, isShort),
             AnswerSubject.Map => MapText.Of(result),
-            AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(isShort),
+            AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),
             AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked, isShort),
-            AnswerSubject.Robustness => RobustnessStatement.Of(result, marked, isShort),
-            _ => OfSets(result, marked, isShort),
+            AnswerSubject.Robustness => RobustnessStatement.Of(result, marked),
+            _ => OfSets(result, marked),
         };
     }
 
-    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result, bool isShort) => result switch
+    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result) => result switch
     {
         { Estimates.Count: 0 } => [],
         { Committees: { } committees } => [new CommitteeText(result, committees).Table()],
-        _ => ResultTables.Of(result, isShort),
+        _ => ResultTables.Of(result),
     };
 
-    private static Claims OfSets(ScenarioResult result, ScenarioResult marked, bool isShort) => result switch
+    private static Claims OfSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Estimates.Count: 0 } => Scores(result.Scoreboard),
-        { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
+        { Committees: { } committees } => new CommitteeText(result, committees).Of(),
         _ when LoadText.Leads(result) => new Claims(Topic.Study)
         {
             Caveats = [ContrastText.Evidence(null, result.Seeds)],
-            Tables = ResultTables.Of(result, isShort),
+            Tables = ResultTables.Of(result),
         },
         { Sets.Count: 1 } => SingleSetText.Of(result),
-        _ => DecisionText.Of(result, marked, isShort),
+        _ => DecisionText.Of(result, marked),
     };
 
     private static Claims Scores(IReadOnlyList<ScoreResult> scores)

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Finds the runs behind a finding, counts their causes, and chooses those to explain.</summary>
 internal static class AffectedRuns
 {
-    private const string Fallback = "epoch-fallback", Diverged = "divergence";
+    private const string Fallback = "epoch-fallback", Diverged = "divergence", Unknown = "not identified";
 
     /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
     public static Occurrence Added(string code, Occurrence one, ScenarioResult result) =>
@@ -32,20 +32,33 @@ internal static class AffectedRuns
             .ToArray() is [_, ..] causes ? causes : null;
     }
 
-    /// <summary>A sentence that counts the causes of stalls, after a space; empty for other findings.</summary>
-    public static string CauseSentence(string code, IReadOnlyList<Occurrence> all) =>
-        all.SelectMany(one => Obstacles(code, one))
-            .Select(found => (found.Run, found.Obstacle.Cause, found.Obstacle.Row().Name)).Distinct()
-            .CountBy(found => (found.Cause, found.Name)).OrderByDescending(count => count.Value).ToArray() switch
+    /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
+    /// within one set and condition.</summary>
+    public static string CauseSentence(string code, IReadOnlyList<Occurrence> all)
+    {
+        (string Name, RunKey[] Runs)[] causes = ByCause(code, all);
+        if (causes is [])
         {
-            [] => Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null))
-                ? " The build that simulated these runs stored no causes."
-                : "",
-            [{ Key.Cause: StallCause.NotIdentified }] => " Cause not identified.",
-            [var only] => $" Cause: {only.Key.Name}.",
-            var several => " Causes: " + string.Join(", ",
-                several.Select(count => $"{count.Key.Name} ({Count(count.Value, "run")})")) + ".",
-        };
+            bool isOld = Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null));
+            return isOld ? " The build that simulated these runs stored no causes." : "";
+        }
+
+        if (causes is [var only] && !all.SelectMany(one => one.Keys).Except(only.Runs).Any())
+            return only.Name is Unknown ? $" Cause {Unknown}." : $" Cause: {only.Name}.";
+        if (all.Any(one => one.Scope != all[0].Scope)) return "";
+        return $" Causes: {string.Join(", ", causes.Select(one => $"{one.Name} ({Count(one.Runs.Length, "run")})"))}.";
+    }
+
+    /// <summary>The runs that have each cause, the most frequent first.</summary>
+    public static (string Name, RunKey[] Runs)[] ByCause(string code, IEnumerable<Occurrence> all) =>
+    [
+        .. from found in all.SelectMany(one => Obstacles(code, one))
+           let name = found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name
+           group found.Run by name into same
+           let runs = same.Distinct().ToArray()
+           orderby runs.Length descending, same.Key is Unknown
+           select (same.Key, runs),
+    ];
 
     /// <summary>Lines with the command that explains each warning.</summary>
     /// <param name="command">The command that tells a run's story.</param>

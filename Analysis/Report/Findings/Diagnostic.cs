@@ -53,6 +53,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 
     public RunKey[] Keys => Unmeasured is { } key ? [key] : [.. Runs.Select(run => run.Key)];
 
+    /// <summary>What happened, if that is more exact than the label of its finding.</summary>
+    public string? Label { get; init; }
+
     /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
     public Prose? Detail { get; init; }
 
@@ -80,8 +83,9 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
 
-    /// <summary>Whether a short answer can leave it out, as its conclusion or a halt tells it.</summary>
-    public bool IsImplied => IsInAnswer || (Occurrences.Count > 0 && Occurrences.All(one => one.IsConsequence));
+    /// <summary>Whether Problems counts its runs. Otherwise its sentence is its row.</summary>
+    public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
+        && Occurrences.All(one => one.Evidence is { Runs: > 0, OfRuns: > 0 });
 
     public string Kind => Severity switch
     {
@@ -104,10 +108,14 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     /// <summary>The same finding, for some of its occurrences.</summary>
     public Diagnostic Of(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
 
+    /// <summary>A line for each set and condition in which Problems counts it.</summary>
+    public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
+        .GroupBy(one => one.Scope).Select(same => Of([.. same], result, isShort: false).Line);
+
     private static bool IsNote(Occurrence[] found) =>
         found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);
 
-    private FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code.Equals(Code, StringComparison.Ordinal));
+    public FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code.Equals(Code, StringComparison.Ordinal));
 
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
@@ -121,28 +129,4 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
             Example = one.Keys is [var first, ..] ? first : null,
             Causes = AffectedRuns.Causes(Code, one),
         };
-}
-
-/// <summary>A result's diagnostics, split by their position in the summary.</summary>
-/// <param name="Errors">Printed before the report's conclusion.</param>
-/// <param name="First">Printed after the conclusion.</param>
-/// <param name="Rest">Counted in the summary, and listed with the details.</param>
-internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
-{
-    /// <summary>
-    /// The maximum number of warnings shown after the report's conclusion. Critical ones are all shown.
-    /// </summary>
-    public const int MostWarnings = 3;
-
-    public int MoreWarnings => Rest.Count(one => one.Severity is not FindingSeverity.Note);
-
-    /// <summary>Splits diagnostics by their position in the summary.</summary>
-    /// <param name="all">The diagnostics, most severe first.</param>
-    public static FirstScreen Of(IReadOnlyList<Diagnostic> all)
-    {
-        Diagnostic[] errors = [.. all.Where(one => one.Severity is FindingSeverity.Error)];
-        Diagnostic[] first = [.. all.Skip(errors.Length).Where(one => one.Severity is not FindingSeverity.Note)
-            .Where((one, i) => i < MostWarnings || one.Severity is FindingSeverity.Critical)];
-        return new FirstScreen(errors, first, [.. all.Skip(errors.Length + first.Length)]);
-    }
 }

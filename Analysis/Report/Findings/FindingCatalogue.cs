@@ -7,9 +7,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A kind of finding.</summary>
 public sealed record FindingRule
 {
-    internal FindingRule(string code, FindingSeverity severity, Func<ScenarioResult, IEnumerable<Occurrence>> detect,
-        Func<FindingText, Prose> say, string meaning) =>
-        (Code, Severity, Detect, Say, Meaning) = (code, severity, detect, say, meaning);
+    internal FindingRule(string code, string? label, FindingSeverity severity,
+        Func<ScenarioResult, IEnumerable<Occurrence>> detect, Func<FindingText, Prose> say, string meaning) =>
+        (Code, Label, Severity, Detect, Say, Meaning) = (code, label, severity, detect, say, meaning);
 
     /// <summary>The finding's stable identifier.</summary>
     public string Code { get; }
@@ -18,6 +18,9 @@ public sealed record FindingRule
 
     /// <summary>The Markdown description for <c>docs/reference</c>.</summary>
     public string Meaning { get; }
+
+    /// <summary>What happened in a run, as a short clause; null if the finding is about the study.</summary>
+    internal string? Label { get; }
 
     internal Func<ScenarioResult, IEnumerable<Occurrence>> Detect { get; }
 
@@ -33,174 +36,185 @@ public static class FindingCatalogue
 {
     public static readonly IReadOnlyList<FindingRule> All =
     [
-        new("internal-error", Error, ProblemFindings.Of(ProblemKind.InternalError),
+        new("internal-error", "FlowSim failed", Error, ProblemFindings.Of(ProblemKind.InternalError),
             text => text.InRuns("Do not use this result: FlowSim failed"),
             "FlowSim violated one of its own [invariants](checks.md), or a run was not reproducible."),
-        new("lost-run", Error, ProblemFindings.Of(ProblemKind.RunLost),
+        new("lost-run", "A worker process was lost", Error, ProblemFindings.Of(ProblemKind.RunLost),
             text => text.InRuns("A worker process was lost", "repeat the command"),
             "A worker process died, so some runs have no result."),
-        new("no-scenario-file", Error, StudyFindings.NoScenarioFile, text => text.Each(),
+        new("no-scenario-file", null, Error, StudyFindings.NoScenarioFile, text => text.Each(),
             "[Another build's runs](../upgrading.md#open-an-earlier-releases-results) were opened without the "
             + "scenario file that planned them."),
-        new("violation", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
+        new("violation", "Too many nodes were faulty", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
             text => text.InRuns("More nodes were faulty than the protocol tolerates"),
             "An [invariant](checks.md) was violated because too many nodes were Byzantine or lost their disks. The "
             + "run has no metrics."),
-        new("fork", Error, ProblemFindings.Forks,
+        new("fork", "The finalized chain forked", Error, ProblemFindings.Forks,
             text => text.InRuns("Two blocks of one height were finalized", "do not use the metrics of those runs"),
             "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
             + "protocol tolerates. No divergence rate counts such a run.") { Concern = Concern.Failure },
-        new(Harm.Halt.Code, Critical, HaltFindings.Halts, HaltFindings.SayHalts,
+        new(Harm.Halt.Code, "Finalization or sealing halted", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
             "Finalization or sealing was [halted](../read-results.md#symptoms) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
             + "outage in seconds as `value`.") { Concern = Concern.Halt },
-        new(Harm.IncorrectSeal.Code, Critical,
+        new(Harm.IncorrectSeal.Code, "An incorrect result was sealed", Critical,
             SymptomFindings.Of(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals),
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
         { Concern = Concern.Divergence },
-        new(RunFindings.Outage, Critical, HaltFindings.Outages, HaltFindings.SayOutages,
+        new(RunFindings.Outage, "The chain stalled", Critical, HaltFindings.Outages, HaltFindings.SayOutages,
             "`finalization`, `execution` or `sealing` (the `cause`) stalled for a minute or more beyond a planned "
             + "pause. `value` is the longest stall in [real seconds](../time-compression.md). With "
             + "`-to-the-end`, the run ended first, but does not count as halted.") { Concern = Concern.Halt },
-        new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
+        new(Harm.CollectionOutage.Code, "Collection stalled", Critical, HarmFindings.CollectionOutages,
             text => text.InRuns("Collection stalled while transactions waited"),
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
-        new("crash-loop", Critical, SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
+        new("crash-loop", "Nodes kept crashing", Critical,
+            SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
             "A node [exited on the same error](../read-results.md#symptoms) again after its restart. In the worst run, "
             + "`value` is the number of crashes, and `cause` is `bug`, `no-beacon-key`, `not-in-snapshot`, "
             + "`diverged-state` or `other-error`. It is a note if all crashes follow a divergence."),
-        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
+        new(Harm.OffSchedule.Code, "The epoch ran off schedule", Critical, HarmFindings.OffSchedule,
             text => text.InRuns("The target view time was not held"),
             "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), "
             + "so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
             + "runs end off schedule by over 10% of their length (`value`), and do not recover."),
-        new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
+        new(OverrideText.Code, null, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
-        new(IdleKeyFindings.Code, Warning, result => [.. IdleKeyFindings.Of(result), .. UnchangedText.Findings(result)],
+        new(IdleKeyFindings.Code, null, Warning,
+            result => [.. IdleKeyFindings.Of(result), .. UnchangedText.Findings(result)],
             UnchangedText.Say,
             "Keys that you wrote (the `cause`) [take effect in no run](../compare-parameters.md#keys-without-effect). "
             + "Or a set, condition or challenge [has the runs of its baseline](../read-results.md#unchanged-runs) in "
             + "every seed. Then `cause` is `cannot-apply`, or `did-not-arise` with the 95% upper bound on the share "
             + "of runs that would differ as `value`."),
-        new("plan-caveat", Warning, StudyFindings.Caveats, text => text.Each(all: true),
+        new("plan-caveat", null, Warning, StudyFindings.Caveats, text => text.Each(),
             "The runs do not test what the file asks, or they bias a value, as `plan` notes too. `cause` is the "
             + "[kind of caveat](../read-results.md#caveats-of-the-plan)."),
-        new("ignored-flag", Warning, StudyFindings.IgnoredFlags, text => text.Each(),
+        new("ignored-flag", null, Warning, StudyFindings.IgnoredFlags, text => text.Each(),
             "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
-        new("estimate-contradicted", Warning, HaltRiskFindings.Contradicted, text => text.Each(),
+        new("estimate-contradicted", null, Warning, HaltRiskFindings.Contradicted, text => text.Each(),
             "The number of runs that halted does not fit the [estimated halt risk](../rare-causes.md#halt-risk), "
             + "which is `value`."),
-        new("direct-runs", Warning, HaltRiskFindings.Direct, text => text.Each(),
+        new("direct-runs", null, Warning, HaltRiskFindings.Direct, text => text.Each(),
             "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so each "
             + "set's halt risk is the share of its runs that halted."),
-        new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
+        new("verifiers-stop", null, Warning, UpgradeFindings.StoppingVerifiers,
             text => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'"
                 + (text.Result.Divergence?.Compression is null ? "." : " with 'real-time: around-height'."),
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
             + "restarts](../procedures.md#the-procedure) can halt sealing."),
-        new("large-operator", Warning, OperatorFindings.Of, OperatorFindings.Say,
+        new("large-operator", null, Warning, OperatorFindings.Of, OperatorFindings.Say,
             "Operators are [late](../rollouts.md#what-operators-do), and one (the `cause`) has so much "
             + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
             + "operator, and `runs` counts the runs that did."),
-        new("missed-expectation", Warning, ProblemFindings.MissedExpectations, text => text.Each(),
+        new("missed-expectation", "An expectation was missed", Warning,
+            ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
             + "condition are not checked."),
-        new("early-end", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
+        new("early-end", "The run ended too early", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
             "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
             + "causes leave the exit code alone. With `nodes-due-back`, `count` nodes [had not "
             + "returned](../divergence.md#nodes-that-are-due-back), and `value` is the `duration` in seconds that "
             + "observes them. With `action-too-late`, a governance transaction was not yet sealed, or a fault began "
             + "after a study's window."),
-        new("not-robust", Warning, ProblemFindings.Reversals, text => text.Each(),
+        new("not-robust", null, Warning, ProblemFindings.Reversals, text => text.Each(),
             "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
             + "a verdict."),
-        new("compression-bias", Warning, UpgradeFindings.CompressionBias, text => text.Each(),
+        new("compression-bias", null, Warning, UpgradeFindings.CompressionBias, text => text.Each(),
             "The scenario [compresses time](../time-compression.md) too much, so any rate may be "
             + "wrong. `value` is the factor."),
-        new("divergence", Warning, UpgradeFindings.Divergences, text => text.InRuns("Nodes diverged"),
+        new("divergence", "Nodes diverged", Warning, UpgradeFindings.Divergences, text => text.InRuns("Nodes diverged"),
             "A node [computed an incorrect result](../divergence.md). Scenarios without an upgrade report only what "
             + "nodes detect. It is a note if the answer is about divergence.") { Concern = Concern.Divergence },
-        new(RunFindings.UnapprovedSeals, Warning, SymptomFindings.Of(SymptomKind.UnverifiedSeals),
+        new(RunFindings.UnapprovedSeals, "Blocks were sealed unverified", Warning,
+            SymptomFindings.Of(SymptomKind.UnverifiedSeals),
             text => text.InRuns("Blocks were sealed without the approvals of verification nodes"),
             "Blocks were sealed without approvals, by emergency sealing or because none are required. `value` is their "
             + "mean number in the affected runs."),
-        new("unsealed-transactions", Warning, SymptomFindings.Of(SymptomKind.UnsealedTransactions),
+        new("unsealed-transactions", "Transactions were not sealed", Warning,
+            SymptomFindings.Of(SymptomKind.UnsealedTransactions),
             SymptomFindings.SayUnsealed,
             "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
             + "the largest share."),
-        new("overload", Warning, OverloadFindings.Of, OverloadFindings.Say,
+        new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "
             + "it."),
-        new("leader-only-finality", Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),
+        new("leader-only-finality", null, Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),
             "A set has [`finalize-on-qc`](../try-your-own-rule.md) without `broadcast-qc`, so only the next leader "
             + "finalizes early. Finality latency ends when the first node finalizes, so it overstates the gain."),
-        new("limit", Warning, StudyFindings.Limits, text => text.Each(),
+        new("limit", "A limit was broken", Warning, StudyFindings.Limits, text => text.Each(),
             "A run breaks one of the scenario's [`limits`](../compare-parameters.md#find-the-best-value) although "
             + "its set is not ruled out, or the only set is not shown to meet a limit."),
-        new("epoch-fallback", Warning, SymptomFindings.Of(SymptomKind.EpochFallback, UpgradeFindings.EpochFallbacks),
+        new("epoch-fallback", "Epoch fallback mode began", Warning,
+            SymptomFindings.Of(SymptomKind.EpochFallback, UpgradeFindings.EpochFallbacks),
             text => text.InRuns("The network entered epoch fallback mode"),
             "The network entered epoch fallback mode (EFM) during the run."),
-        new("not-activated", Warning, UpgradeFindings.NotActivated,
+        new("not-activated", "The upgrade did not complete", Warning, UpgradeFindings.NotActivated,
             text => text.InRuns("The upgrade did not complete"),
             "The chain never switched to the new image's rules, although finalization did not halt. Nodes may have "
             + "upgraded."),
-        new(Harm.CalledOff.Code, Warning, SymptomFindings.Of(SymptomKind.CalledOff, UpgradeFindings.CalledOff),
+        new(Harm.CalledOff.Code, "The upgrade was called off", Warning,
+            SymptomFindings.Of(SymptomKind.CalledOff, UpgradeFindings.CalledOff),
             text => text.InRuns("The upgrade was called off"),
             "Operators who follow the [runbook](../procedures.md#recovery) gave the upgrade up."),
-        new("spork", Warning, UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
+        new("spork", "The network needed a spork", Warning,
+            UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
             "The runbook's repairs did not end an outage, so operators took its last resort."),
-        new("stuck-nodes", Warning, SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
+        new("stuck-nodes", "Nodes got stuck for good", Warning,
+            SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
             text => text.InRuns("Nodes got stuck for good"),
             "A node stopped working and never recovered, although the network was live."),
-        new("nodes-behind", Warning, SymptomFindings.Of(SymptomKind.NodesBehind),
+        new("nodes-behind", "Nodes fell behind", Warning, SymptomFindings.Of(SymptomKind.NodesBehind),
             text => text.InRuns("Nodes fell behind and did not catch up"),
             "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag."),
-        new(BeaconKeyFindings.Code, Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
+        new(BeaconKeyFindings.Code, "Nodes had no beacon key", Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
             "A DKG succeeded, but left consensus nodes without a random beacon key. With flow-go's default flags, they "
             + "cannot restart in the epoch that follows. `value` is their largest share."),
-        new("unplanned-change", Warning, UpgradeFindings.UnplannedChanges,
+        new("unplanned-change", "The rules changed unplanned", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The rules changed at an unplanned height"),
             "The sealed chain adopted the new rules at an unplanned height."),
-        new("outside-window", Warning, UpgradeFindings.OutsideWindow,
+        new("outside-window", "Nodes diverged uncounted", Warning, UpgradeFindings.OutsideWindow,
             text => text.InRuns("Nodes diverged outside the counted period",
                 "write a longer 'divergence-window' to count them"),
             "Divergence rates omit nodes that diverged outside the [window](../divergence.md#the-window). It is "
             + "reported if only such nodes diverged, or if they exceed 1% of a role's nodes.")
         { Concern = Concern.Divergence },
-        new("wrong-rules", Warning, UpgradeFindings.WrongRules,
+        new("wrong-rules", "Nodes ran the wrong version", Warning, UpgradeFindings.WrongRules,
             text => text.InRuns("Nodes processed blocks with the wrong software version",
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")
         { Concern = Concern.Exposure },
-        new("plan-deviation", Warning, UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
+        new("plan-deviation", "The plan was not completed", Warning,
+            UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
             "A planned operator action did not happen. To see why, `explain` the run."),
-        new("procedure-overrun", Warning, ProcedureFindings.Overruns, ProcedureFindings.OverrunText,
+        new("procedure-overrun", "The procedure overran", Warning,
+            ProcedureFindings.Overruns, ProcedureFindings.OverrunText,
             "Your procedure needed up to `value` seconds more than `within` allows. The run went on, but the "
             + "divergence window did not. A procedure that only waits is given up after 30 minutes."),
-        new("message-too-large", Warning, ProblemFindings.Of(ProblemKind.MessageTooLarge),
+        new("message-too-large", "Messages were too large", Warning, ProblemFindings.Of(ProblemKind.MessageTooLarge),
             text => text.InRuns("Messages were too large to send"),
             "A node could not publish a message, because it exceeds gossip's size limit."),
-        new("split-mesh", Warning, ProblemFindings.Of(ProblemKind.MeshSplit),
+        new("split-mesh", "A gossip mesh stayed split", Warning, ProblemFindings.Of(ProblemKind.MeshSplit),
             text => text.InRuns("A gossip mesh stayed split"),
             "A gossip mesh formed during a partition and stayed split, so latencies stay higher."),
-        new("low-headroom", Warning, StudyFindings.LowHeadroom, text => text.Each(),
+        new("low-headroom", null, Warning, StudyFindings.LowHeadroom, text => text.Each(),
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
-        new("few-outages", Warning, StudyFindings.FewOutages, text => text.Each(),
+        new("few-outages", null, Warning, StudyFindings.FewOutages, text => text.Each(),
             "Fewer than five seeds had one of the scenario's random node `outages`."),
-        new("rule-clamped", Note, RuleFindings.Clamped, text => text.Each(),
+        new("rule-clamped", null, Note, RuleFindings.Clamped, text => text.Each(),
             "Your own `controller` or `timeout` [rule](../try-your-own-rule.md) (the `cause`) returned times outside "
             + "the set's limits. `value` is their share of its calls, over all nodes and runs."),
-        new("missing-runs", Note, StudyFindings.MissingRuns, text => text.Each(),
+        new("missing-runs", null, Note, StudyFindings.MissingRuns, text => text.Each(),
             "Some planned runs have no result, for example because a command selected one seed."),
-        new("not-stored", Note, StudyFindings.NotStored, text => text.Each(all: true),
+        new("not-stored", null, Note, StudyFindings.NotStored, text => text.Each(),
             "Another build's runs lack data that this one reports. `cause` is the value of `notStored`."),
     ];
 

@@ -14,7 +14,7 @@ internal static class HaltFindings
     public const string FormatChange = "after a change of the message format";
 
     /// <summary>Ends the cause of an outage that outlasted its run.</summary>
-    private const string Open = "-to-the-end";
+    public const string Open = "-to-the-end";
 
     /// <summary>
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,

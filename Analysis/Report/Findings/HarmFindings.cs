@@ -39,7 +39,7 @@ internal static class HarmFindings
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"
         let errors = found.Symptom.Each.Select(run => new Figure(Math.Abs(run.Size?.Value ?? 0), Notation.Share))
-        let isKnown = drift is null || IsTypical(mean, found.Sample.Runs)
+        let isKnown = drift is null || KeyMetricText.IsTypical(mean, found.Sample.Runs)
         let one = SymptomFindings.Of(found.Sample, found.Symptom)
         select one with
         {
@@ -57,8 +57,4 @@ internal static class HarmFindings
                     + $"{Figure.Duration(Math.Abs(mean) * WeekSeconds)} in a week"),
             },
         };
-
-    /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
-    public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
-        2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;
 }

@@ -30,8 +30,9 @@ internal static class OperatorFindings
             : Quote.Yaml(all[0].Name);
         string who = all.Length == 1 ? "it" : "one of them";
         double[] chances = [.. sets.Select(set => set.Chance).OfType<double>().Distinct().Order()];
-        (int runs, int ofRuns) = (sets.Sum(set => set.Runs), sets.Sum(set => set.OfRuns));
-        string seen = Invariant($"{runs} of {Count(ofRuns, "run")}");
+        (int runs, int ofRuns) = sets.Max(set => (set.Runs, set.OfRuns));
+        string seen = (sets.Any(set => set.Runs < runs) ? "up to " : "")
+            + Invariant($"{runs} of {Count(ofRuns, "run")}");
         string draw = chances is [] or [0] or [1] ? $"{Digits.Capitalized(who)} is late in {seen}"
             : $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}";
         return (all.Length == 1 ? $"Operator {names} alone" : $"Each of the operators {names} alone")

@@ -55,6 +55,7 @@ internal static class ProblemFindings
         let one = Of(problem)
         select one with
         {
+            Label = $"The expectation {limit.Text} was missed",
             Detail = $"The expectation {limit.Text} was missed {FindingText.Runs(result, one)} ({worst}).",
         };
 

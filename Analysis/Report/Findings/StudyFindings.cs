@@ -33,7 +33,11 @@ internal static class StudyFindings
                     Value = limit.Worst ?? limit.Estimate?.Value,
                     Cause = NameOf(limit.State),
                 })
-            { Detail = Text(result, limit) });
+            {
+                Label = $"The limit {limit.InPercent} was "
+                    + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
+                Detail = Text(result, limit),
+            });
 
     public static IEnumerable<Occurrence> LowHeadroom(ScenarioResult result) =>
         from set in result.Tune?.Chosen ?? []

@@ -38,13 +38,13 @@ internal static class UnfinishedFindings
     public static string Duration(ScenarioResult result) =>
         Duration(ProblemFindings.Where(result, ProblemKind.NodesDueBack).Max(problem => problem.Value!.Value));
 
-    private static string LeadOf(Occurrence one)
+    public static string LeadOf(Occurrence one)
     {
         if (Is(one, ProblemKind.NodesDueBack)) return "Nodes were still offline, loading or catching up at the end";
         return Is(one, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
     }
 
-    private static string? Advice(Occurrence[] all) => !Is(all[0], ProblemKind.NodesDueBack) ? null
+    public static string? Advice(Occurrence[] all) => !Is(all[0], ProblemKind.NodesDueBack) ? null
         : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
             + $"write {Duration(all.Max(one => one.Evidence.Value ?? 0))} to observe their return";
 

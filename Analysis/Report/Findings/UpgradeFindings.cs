@@ -63,11 +63,12 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> WrongRules(ScenarioResult result) =>
         from arm in Arms(result)
         where Unharmed(arm.Arm) > 0
-        let runs = arm.Arm.Cases.Where(one => one.Case.Exposure is not null).DistinctBy(one => one.Run).Count()
+        let exposed = arm.Arm.Cases.Where(one => one.Case.Exposure is not null).ToArray()
+        let runs = exposed.DistinctBy(one => one.Run).Count()
         select arm.Place with
         {
             Evidence = arm.Place.Evidence with { Runs = runs, Count = Unharmed(arm.Arm) },
-            Detail = Count(Unharmed(arm.Arm), "node"),
+            Detail = InWorstRun(exposed),
         };
 
     /// <summary>
@@ -82,7 +83,7 @@ internal static class UpgradeFindings
         InArms(result, arm => arm.RunsWithSkippedAction.Count, (arm, one) => one with
         {
             Evidence = one.Evidence with { Count = arm.SkippedActions },
-            Detail = IsByGate(arm) ? null : Count(arm.SkippedActions, "action"),
+            Detail = IsByGate(arm) || one.Evidence.Runs > 1 ? null : Count(arm.SkippedActions, "action"),
             IsByGate = IsByGate(arm),
             IsIn = run => arm.RunsWithSkippedAction.Contains(run.Key),
         });
@@ -127,7 +128,7 @@ internal static class UpgradeFindings
         let one = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
         select complete?.Invoke(arm.Arm, one) ?? one;
 
-    private static (string What, Occurrence Where) Deviation(Occurrence one) => one switch
+    public static (string What, Occurrence Where) Deviation(Occurrence one) => one switch
     {
         { IsByGate: true } => ("An upgraded node failed, so the health gate stopped the rollout", one),
         _ when ProcedureFindings.MostLeft(one.Runs) is { } left => ("The procedure left nodes on the old image",
@@ -143,15 +144,22 @@ internal static class UpgradeFindings
         let nodes = cases(arm.Arm).DistinctBy(one => (one.Run, one.Case.Node)).ToArray()
         where nodes.Length > 0
         let runs = nodes.Select(one => one.Run).ToHashSet()
-        let late = isLate is null ? 0 : nodes.Count(isLate)
+        let late = isLate is null ? 0 : nodes.Where(isLate).DistinctBy(one => one.Run).Count()
         select arm.Place with
         {
             Evidence = arm.Place.Evidence with { Runs = runs.Count, Count = nodes.Length },
             IsIn = run => runs.Contains(run.Key),
-            Detail = Joined(nodes.CountBy(one => one.Case.Role).OrderBy(role => role.Key)
-                .Select(role => Count(role.Value, $"{Strings.NameOf(role.Key)} node")), "and")
-                + (late > 0 ? Invariant($", {late} after the counted period") : ""),
+            Detail = InWorstRun(nodes) + (late > 0 ? $"; {Late(late)}" : ""),
         };
+
+    /// <summary>The nodes of each role in the run that has the most of some cases.</summary>
+    private static string InWorstRun(WindowedCase[] cases)
+    {
+        var runs = cases.DistinctBy(one => (one.Run, one.Case.Node)).ToLookup(one => one.Run);
+        IEnumerable<string> roles = runs.MaxBy(run => run.Count())!.CountBy(one => one.Case.Role)
+            .OrderBy(role => role.Key).Select(role => Count(role.Value, $"{Strings.NameOf(role.Key)} node"));
+        return Joined(roles, "and") + (runs.Count > 1 ? " in the worst run" : "");
+    }
 
     /// <summary>The finding's text for events after the observation window, which no rate counts.</summary>
     public static string Late(int runs) => $"after the counted period in {Count(runs, "run")}";

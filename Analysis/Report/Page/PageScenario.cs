@@ -92,11 +92,11 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
             Warnings = PageWarnings.Of(statement),
-            Conclusion = statement.Symptoms.Count > 0 ? statement.Conclusion : null,
+            Conclusion = statement.Of(ClaimRank.Symptom).Any() ? statement.Conclusion : null,
             Triage = Triage.Of(result, statement.Diagnostics, leading),
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
-            Details = new PageDetails(statement.Size, [.. whole.Symptoms.Concat(whole.Untold).Select(one => one.Line)],
+            Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)],
                 whole.Details, [.. (own?.Drawbacks ?? []).Union(whole.Drawbacks, StringComparer.Ordinal)],
                 [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
                 [.. AffectedRuns.Hints(whole.Diagnostics,
@@ -148,12 +148,9 @@ internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<
 
     public static PageWarnings Of(Statement statement)
     {
-        var screen = FirstScreen.Of(statement.Untold);
-        IEnumerable<Diagnostic> all = [.. screen.Errors, .. statement.Symptoms, .. screen.First];
-        return new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)],
-            screen.MoreWarnings)
+        IEnumerable<Diagnostic> all = statement.Diagnostics;
+        return new([], [.. all.Select(one => one.Text)], 0)
         {
-            Symptoms = statement.At(ClaimRank.Symptom),
             Runs = [.. all.Select(one => one.Occurrences.SelectMany(found => found.Runs)
                 .MaxBy(Comparison.Symptoms.Gravity)?.Key)],
         };

@@ -12,5 +12,5 @@ public static class ShortAnswer
     /// <param name="columns">The terminal's width; null if output is redirected.</param>
     public static void Write(
         TextWriter text, ScenarioResult result, Statement statement, JudgedStudy? judged, int? columns) =>
-        new AnswerWriter(text, columns).Write(result, statement);
+        new AnswerWriter(text, columns).Write((statement with { Source = result }).Parts);
 }

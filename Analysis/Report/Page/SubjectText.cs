@@ -27,8 +27,8 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference).Where(ArmText.IsTold)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
         return new SubjectText(HeadlineOf(labelled, name, own),
-            [.. DrawbackText.Lines(labelled, drawbacks, isShort: true).Select(line => line.Text)],
-            ContrastText.Evidence(first.IsGain || first.IsCost ? first : null, result.Seeds).Text);
+            [.. DrawbackText.Lines(labelled, drawbacks).Select(line => line.Text)],
+            ContrastText.Evidence(first.IsGain || first.IsCost ? first : null, result.Seeds).Text.Text);
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>

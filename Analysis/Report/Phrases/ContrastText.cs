@@ -12,13 +12,15 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText
 {
+    public const string NotTested = "not tested", Unpaired = "unpaired";
+
     /// <summary>A verdict in a cell, for instance <c>worse in 10/10</c>.</summary>
     public static string Verdict(Contrast contrast) => Verdict(Shown(contrast), contrast.Difference?.Value,
         contrast.MeanDifference ?? 0, contrast.Higher, contrast.Lower, contrast.Pairs);
 
     /// <inheritdoc cref="Verdict(Contrast)"/>
-    public static string Verdict(Judged judged) => judged.IsUnpaired ? CompareTable.Name(judged)
-        : judged.IsUntested ? OverrideText.NotTested
+    public static string Verdict(Judged judged) => judged.IsUnpaired ? Unpaired
+        : judged.IsUntested ? NotTested
         : Verdict(Shown(judged.Claim, judged.AreTwins), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
             judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 
@@ -71,17 +73,19 @@ internal static class ContrastText
     /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
-    public static Prose Evidence(Contrast? contrast, int seeds)
+    public static (string Label, Prose Text) Evidence(Contrast? contrast, int seeds)
     {
+        const string Label = "seeds";
+        if (seeds == 1) return (Label, "One seed shows what can happen, but not how often.");
         string means = contrast is { IsOfMostRuns: true }
-            ? Invariant($" Use {SequentialTest.FewestForMean} seeds to compare means.")
+            ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.FewestForMean}.")
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
-            return $"{Digits.Capitalized(Missed.Text(seeds))}.{means}";
+            return (Label, $"{Digits.Capitalized(Missed.Text(seeds))}.{means}");
         double bound = Beta.InvCDF(contrary + 1, contrast.Pairs - contrary, Estimate.Confidence);
-        return Invariant($"{contrary} of {contrast.Pairs} pairs went the other way ")
-            + Say($"(95% upper bound: {Digits.Percent(bound)} of runs).{means}");
+        return (Label, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
+            + Say($"(95% upper bound: {Digits.Percent(bound)} of runs).{means}"));
     }
 
     /// <summary>The typical paired difference. If that is 0, returns the mean difference.</summary>
@@ -131,81 +135,5 @@ internal static class ContrastText
             Claim.NotMeasured => "not measured",
             _ => throw new ArgumentOutOfRangeException(nameof(claim)),
         };
-    }
-}
-
-/// <summary>The drawbacks of a result as sentences.</summary>
-internal static class DrawbackText
-{
-    /// <summary>How many of a set's drawbacks get their own sentence in short output; the rest share one.</summary>
-    private const int MostTold = 2;
-
-    /// <summary>The most sets whose drawbacks short output lists.</summary>
-    private const int MostSets = 3;
-
-    public static IEnumerable<Prose> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks, bool isShort)
-    {
-        string[] untold = [.. drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)
-            .Skip(isShort ? MostSets : int.MaxValue)];
-        // Sets with the same drawback share its sentence.
-        ILookup<Prose, string> sharing = drawbacks.ToLookup(one => Line(result, one, ""), one => one.Contrast.Set);
-        HashSet<Prose> said = [];
-        foreach (var set in drawbacks.Where(one => !untold.Contains(one.Contrast.Set, StringComparer.Ordinal))
-            .GroupBy(one => (one.Contrast.Set, one.Contrast.Reference)))
-        {
-            // Rare harm in a primary metric always gets a sentence, since medians hide it.
-            Drawback[] told = [.. set.Where((one, i) => !isShort
-                || (i < MostTold && one.Kind is not DrawbackKind.LargeChange)
-                || one.Kind is DrawbackKind.MoreBlocks
-                || (one.Kind is DrawbackKind.RareHarm
-                    && result.PrimaryMetrics.Contains(one.Contrast.Metric, StringComparer.Ordinal)))];
-            foreach (Drawback drawback in told)
-            {
-                Prose unnamed = Line(result, drawback, "");
-                string sets = Strings.Capped(sharing[unnamed].Distinct(StringComparer.Ordinal), "and");
-                if (said.Add(unnamed)) yield return Line(result, drawback, sets);
-            }
-
-            foreach ((DrawbackKind kind, string what) in ((DrawbackKind, string)[])
-                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "differs by 25% or more in")])
-            {
-                string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
-                    .Select(one => ContrastText.Called(one.Contrast))];
-                if (more.Length == 0) continue;
-                yield return $"Vs {set.Key.Reference}, {set.Key.Set} {what} {Strings.Joined(more, "and")}.";
-            }
-        }
-
-        if (untold.Length > 0)
-            yield return $"The Markdown report also has drawbacks of {Strings.Joined(untold, "and")}.";
-    }
-
-    /// <summary>The work that a higher block rate adds.</summary>
-    public static Prose MoreBlocks(Contrast rate) =>
-        $"{Digits.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
-
-    private static Prose Line(ScenarioResult result, Drawback drawback, string sets)
-    {
-        Contrast contrast = drawback.Contrast;
-        Digits amounts = new(contrast);
-        string start =
-            $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {sets}: ";
-        string where = Digits.Under(contrast, result);
-        if (drawback.Kind is DrawbackKind.MoreBlocks)
-            return $"{start}{MoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
-        if (drawback.Kind is DrawbackKind.RareHarm)
-        {
-            double mean = contrast.MeanDifference!.Value;
-            return Say($"{start}rare runs make {amounts.Called} "
-                + $"{new Digits(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
-                + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");
-        }
-
-        return Say($"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
-            + ContrastText.Gap(contrast)
-            + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
-                : contrast.Verdict is Claim.Incomplete ? "; censored)."
-                : InconclusiveText.Hint(contrast) is { } hint ? $"; inconclusive: {hint})."
-                : "; inconclusive after adjustment).");
     }
 }

@@ -174,6 +174,10 @@ internal sealed class Digits
     [OverloadResolutionPriority(-1)]
     public static Prose Capitalized(Prose text) => text.WithOpening(Capitalized);
 
+    /// <summary>A title as part of a sentence. An abbreviation keeps its capitals.</summary>
+    public static string InLowerCase(string text) =>
+        text is [var first, >= 'a' and <= 'z', ..] ? char.ToLowerInvariant(first) + text[1..] : text;
+
     /// <summary>A share in percent, with a decimal below 10%.</summary>
     public static Prose Percent(double share) => Notation.Share.Text(share);
 }

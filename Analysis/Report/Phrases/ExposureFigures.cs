@@ -12,24 +12,6 @@ internal static class ExposureFigures
     /// <summary>A mean count per upgrade, for a narrow cell.</summary>
     public static Figure Of(Estimate mean) => Figure.Of(mean, Notation.MeanCount) with { IsNarrow = true };
 
-    /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
-    public static KeyCell Cell(DivergenceResult result, Estimate? mean, bool hasInterval = true) => mean switch
-    {
-        null => new(""),
-        { High: 0 } => new(DivergenceRows.Zero) { Figure = Of(mean) },
-        _ => new(Of(mean).WithInterval(hasInterval && DivergenceTable.HasRates(result))),
-    };
-
-    /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
-    /// </summary>
-    public static KeyCell Cell(DivergenceResult result, Frequency count, int censored)
-    {
-        if (Figure.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
-        Figure narrow = rate with { IsNarrow = true };
-        if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
-        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Figure = narrow };
-    }
-
     /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
     public static Prose Time(double seconds) => Notation.ForAge(seconds).Text(seconds);
 

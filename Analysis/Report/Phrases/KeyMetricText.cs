@@ -31,7 +31,7 @@ internal static class KeyMetricText
         double? pooled = ScheduleDrift.Of(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = (pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name])) < 0 ? "early" : "late";
-        Prose? drift = pooled is { } mean && HarmFindings.IsTypical(mean, runs)
+        Prose? drift = pooled is { } mean && IsTypical(mean, runs)
             ? Say($"{Digits.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
@@ -49,4 +49,8 @@ internal static class KeyMetricText
         .. result.Samples.Where(one => (one.Scope.Set, one.Scope.Condition ?? result.Conditions[0]) == (set, condition))
             .SelectMany(one => one.Runs),
     ];
+
+    /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
+    public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
+        2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;
 }

@@ -24,14 +24,14 @@ internal static class OverloadText
         return $"{Joined(stages, "and")} {(stages.Length == 1 ? "was" : "were")} overloaded";
     }
 
-    /// <summary>For instance <c>capacity 8.3 chunks per second at a load of 9.2</c>.</summary>
+    /// <summary>For instance <c>9.2 chunks per second reached it, and its capacity is 8.3</c>.</summary>
     public static Prose Rates(Overload one)
     {
         // The capacity needs two significant digits, and the excess load one.
         double finest = Math.Min(one.Capacity / 10, one.Offered - one.Capacity);
         var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MostDecimals), "");
         (Prose capacity, Prose offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
-        return $"capacity {capacity} {NameOf(one.Unit)} per second at a load of {offered}";
+        return $"{offered} {NameOf(one.Unit)} per second reached it, and its capacity is {capacity}";
     }
 
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>

@@ -41,20 +41,21 @@ internal static class SymptomText
             ? UnsealedText.Noun(same.SelectMany(one => one.Runs))
             : Noun(same[0].Kind);
 
-    /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>. It leaves out mere consequences.</summary>
+    /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>.</summary>
     public static string Cell(ScopedRuns sample)
     {
         if (sample.Symptoms.Count == 0) return WithoutSymptoms(sample.Runs);
-        return string.Join(", ", Listed(sample.Symptoms)
+        return string.Join(", ", sample.Symptoms
             .Select(one => Invariant($"{Noun(one)} {one.Each.Count}/{one.OfRuns}")));
     }
 
-    /// <summary>A set's avoidable symptoms for a sentence that speaks well of it, as in <c> (symptoms: EFM)</c>.
-    /// </summary>
-    public static string Beside(ScenarioResult result, string set) => result.MayBeBest(set) ? "" : $" ({Heading}: "
-        + string.Join(", ", result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied)
-            .GroupBy(one => one.Symptom.Kind, one => one.Symptom).Select(same => Noun([.. same]))
-            .Concat(result.LosesMore(set) ? ["more lost transactions"] : [])) + ")";
+    /// <summary>A set's gravest symptom, for a sentence beside the conclusion that speaks well of it.</summary>
+    public static string Beside(ScenarioResult result, string set)
+    {
+        ScopedSymptom? gravest = result.SymptomsOf(set).MinBy(one => (one.Symptom.Kind, -one.Symptom.Each.Count));
+        if (gravest is not null) return $" (but {InRuns(result, gravest)})";
+        return result.LosesMore(set) ? " (but it loses more transactions)" : "";
+    }
 
     /// <summary>The predicate of a set that ranks first.</summary>
     public static string IsBest(ScenarioResult result, string set) => result.MayBeBest(set) ? "is best" : "leads";
@@ -97,7 +98,7 @@ internal static class SymptomText
     /// <summary>A clause with its runs and condition: <c>sealing halted in 3 of 4 runs under outage</c>.</summary>
     public static Prose InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)
         + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")
-        + FindingText.Where(result, one.Scope);
+        + Digits.Under(one.Scope.Condition ?? result.Conditions[0], result);
 
     /// <summary>The metric <c>halted</c> also counts a short stall during which the window closes.</summary>
     private static string WithoutSymptoms(IReadOnlyList<Measurement> runs)
@@ -105,10 +106,6 @@ internal static class SymptomText
         if (!runs.All(Symptoms.AreStored)) return NotStored;
         return runs.Any(run => run[Metrics.WindowMetrics.Halted.Name] > 0) ? $"{None} (the chain resumed)" : None;
     }
-
-    /// <summary>The symptoms that a cell lists. It leaves out the implied ones, unless there are no others.</summary>
-    public static IEnumerable<SharedSymptom> Listed(IReadOnlyList<SharedSymptom> all) =>
-        all.All(one => one.IsImplied) ? all : all.Where(one => !one.IsImplied);
 
     private static string Halted(SharedSymptom all) => all.Each.Select(one => one.Halted).Distinct().ToArray() switch
     {

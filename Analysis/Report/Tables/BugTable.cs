@@ -1,10 +1,8 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The key table of a study whose conditions are bugs: what each bug does to each plan.</summary>
+/// <summary>The conditions of a study that are bugs, as headings of its tables.</summary>
 internal static class BugTable
 {
     /// <summary>The conditions under which the release has a bug, if it has none in the base case.</summary>
@@ -27,32 +25,6 @@ internal static class BugTable
             ? "no bug"
             : Digits.Heading(condition);
 
-    /// <summary>The table; null if it does not apply.</summary>
-    public static SummaryTable? Of(ScenarioResult result)
-    {
-        if (!Applies(result)) return null;
-        return new SummaryTable(Invariant($"If the release has this bug: how many of {result.Seeds} runs halt, ")
-                + "how many seal an incorrect result, and how many execution nodes diverge per upgrade"
-                + PeriodText.Over(result, ExposureMetrics.Diverged.Name),
-            ["", .. Headings(result)],
-            [.. result.Sets.Select(set => (Prose[])
-            [
-                set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
-                .. result.Conditions.Select(condition => Cell(result, set, condition)),
-            ])],
-            result.Divergence!.Arms.Any(arm => arm.RunsHalted.Events > 0)
-                ? ["A halt ends a run's exposure, so it can hide incorrect seals and diverged nodes."]
-                : []);
-    }
-
     private static bool HasBug(ScenarioResult result, string condition) =>
         result.Sets.Any(set => ArmTable.ArmOf(result, set, condition)?.HasBug is true);
-
-    private static Prose Cell(ScenarioResult result, string set, string condition)
-    {
-        if (result.IsCancelled(set, condition)) return OverrideText.NotTested;
-        if (ArmTable.ArmOf(result, set, condition) is not { Exposure.Diverged: var nodes } arm) return "-";
-        return Invariant($"{arm.RunsHalted.Events}, {arm.RunsWithWrongSeal.Events}, ")
-            + ExposureFigures.Of(nodes).Cell;
-    }
 }

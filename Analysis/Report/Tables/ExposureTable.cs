@@ -2,9 +2,10 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
+using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ExposureFigures;
 using static FlowSim.Analysis.Report.Prose;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -30,15 +31,41 @@ internal sealed class ExposureTable(ScenarioResult result)
     public static string RiskHeading => ExposureMetrics.Risk.Metric.Called;
 
     public string DivergedHeading =>
-        ExposureMetrics.Diverged.Called + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
+        ExposureMetrics.Diverged.Called
+        + (CommonNodes(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
+        + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
 
     /// <summary>Whether the result counts execution nodes first, and has any.</summary>
     public static bool Applies(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
         && rates.Arms.Any(arm => arm.Exposure is not null);
 
+    /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
+    /// itself in all sets.</summary>
+    public static bool IsInResults(ScenarioResult result) => Applies(result)
+        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZero: true } or { IsSplit: true })
+            || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
+                .Any(metric => metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric));
+
+    /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
+    public static KeyCell Cell(DivergenceResult result, Estimate? mean) => mean switch
+    {
+        null => new(""),
+        { High: 0 } => new(DivergenceRows.Zero) { Figure = Of(mean) },
+        _ => new(Of(mean).WithInterval(DivergenceTable.HasRates(result))),
+    };
+
+    /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
+    /// </summary>
+    public static KeyCell Cell(DivergenceResult result, Frequency count, int censored)
+    {
+        if (Figure.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
+        Figure narrow = rate with { IsNarrow = true };
+        if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
+        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Figure = narrow };
+    }
+
     /// <summary>An arm's totals.</summary>
-    /// <param name="isNarrow">Whether the exposed starts go without their interval.</param>
-    public ExposureRow Total(DivergenceArm arm, bool isNarrow = false)
+    public ExposureRow Total(DivergenceArm arm)
     {
         if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, new KeyCell("-"));
         KeyCell diverged = Cell(rates, own.Diverged);
@@ -47,7 +74,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged);
         return new ExposureRow(arm.Name, diverged)
         {
-            Starts = own.IsSplit ? Cell(rates, own.Starts, !isNarrow) : new KeyCell(EveryStart),
+            Starts = own.IsSplit ? Cell(rates, own.Starts) : new KeyCell(EveryStart),
             Risk = own.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : new KeyCell(""),
         };
     }

@@ -1,27 +1,26 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds a key table with a row per set and condition: its labels, symptoms and ranks.</summary>
+/// <summary>Builds Results with a row for each set, grouped by condition.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 /// <param name="sets">The sets that may be shown, the baseline first.</param>
 internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
 {
-    private const int MostNamed = 3;
+    /// <summary>Of more sets, it has the baseline, those of the conclusion, the best, and the ends of a sweep.
+    /// </summary>
+    public const int MostSets = 20;
 
-    /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, the best, all with symptoms,
-    /// and a sweep's smallest and largest values.</summary>
-    public (string Set, string Condition)[] All => field ??=
-    [
-        .. sets.Intersect(Leading.Concat(SweepLabels.Ends(result, Leading.Concat(sets))), StringComparer.Ordinal)
-            .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
-    ];
+    public (string Set, string Condition)[] All =>
+        field ??= [.. result.Conditions.SelectMany(_ => Shown, (condition, set) => (set, condition))];
+
+    private string[] Shown => field ??=
+        [.. sets.Intersect(Leading.Concat(SweepLabels.Ends(result, Leading.Concat(sets))), StringComparer.Ordinal)];
 
     private IEnumerable<string> Leading => sets.Take(1).Concat(statement.Favoured)
-        .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? sets).Intersect(sets, StringComparer.Ordinal)
-        .Except(Troubled, StringComparer.Ordinal).Take(MostSets(result)).Concat(Troubled);
+        .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? []).Concat(sets)
+        .Intersect(sets, StringComparer.Ordinal).Take(MostSets);
 
     /// <summary>The swept factors. Without a study's series, the first one takes the place of the sets' names.
     /// </summary>
@@ -30,129 +29,71 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 
     private int FirstFactor => result.Arms.Count > 0 ? 0 : 1;
 
-    private IEnumerable<string> Troubled =>
-        result.Samples.Where(one => one.Symptoms.Any(symptom => !symptom.IsImplied)).Select(one => one.Scope.Set!);
-
-    public string[] Omitted => [.. sets.Except(All.Select(row => row.Set), StringComparer.Ordinal)];
-
-    /// <summary>Adds the sentences on a decision's ranks. Those that the table's ranks replace are minor. A rank names
-    /// no limit.</summary>
-    /// <param name="contention">The sentences on ties.</param>
-    public static Claims WithRanks(Claims claims, ScenarioResult result, IEnumerable<string> contention, bool isShort)
-    {
-        bool isWhole = result.Sets.Count <= MostSets(result);
-        bool hasOneLimit = !result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any();
-        PlacedSet[] shown = [.. result.Decision!.Ranking.OrderByDescending(one => Same(one.Set, result.Sets[0]))
-            .Take(hasOneLimit ? MostSets(result) : 0)];
-        ILookup<bool, PlacedSet> isShown = result.Decision.Ranking.ToLookup(shown.Contains);
-        return claims with
-        {
-            Details = [.. isWhole ? [] : contention, .. LimitText.Exclusions(result, [.. isShown[false]], isShort)],
-            Minor = [.. isWhole ? contention : [], .. LimitText.Exclusions(result, [.. isShown[true]], isShort)],
-        };
-    }
-
-    public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) =>
-        new(heading, [.. All.Select(row => cell(row.Set, row.Condition))]);
+    public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) => new(heading,
+    [
+        .. All.Select(row => result.IsCancelled(row.Set, row.Condition) ? new KeyCell(OverrideText.NotTested)
+            : cell(row.Set, row.Condition)),
+    ]);
 
     /// <summary>A column whose cells hold for a set under all conditions.</summary>
-    public KeyColumn Column(string heading, Func<string, KeyCell> cell) =>
-        Column(heading, (set, condition) => Same(condition, result.Conditions[0]) ? cell(set) : new KeyCell(""));
+    public KeyColumn Column(string heading, Func<string, KeyCell> cell) => new(heading, [.. Shown.Select(cell)]);
 
-    /// <summary>Puts the values between the columns that all such tables have.</summary>
+    /// <summary>Puts the values between the sets' labels and their ranks. Conditions are columns if there is only one
+    /// value under each, or some value holds for them all.</summary>
+    /// <param name="describe">What a set stands for; null for nothing.</param>
     /// <param name="overall">The values that hold under all conditions.</param>
-    /// <param name="isWide">Whether the ranks give way to the values, if they only repeat the conclusion and the
-    /// symptoms.</param>
-    public KeyTable Table(string caption, Func<string, KeyRow> rowOf, IEnumerable<KeyColumn> overall,
-        IReadOnlyList<KeyColumn> values, bool isWide = false)
+    public KeyTable Table(string caption, Func<string, string?> describe, KeyColumn[] overall, KeyColumn[] values)
     {
+        values = [.. values.Where(HasText)];
+        bool isGrouped = result.Conditions.Count > 1 && values.Length > 1 && overall is [];
+        (string Set, string Condition)[] rows = isGrouped ? All : All[..Shown.Length];
         KeyColumn[] columns =
         [
-            .. FactorColumns(), .. overall,
-            Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
-            .. values,
-            SymptomColumn.Of(result, new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])])),
-            Column("", (set, condition) => Same(condition, RankedAt(set)) ? Standing(set) : new KeyCell("")) with
-            {
-                IsOptional = isWide && result.Limits.Count == 0 && result.Conditions.Count > 1,
-            },
+            .. Factors.Index().Skip(FirstFactor).Select(factor =>
+                new KeyColumn(factor.Item, [.. rows.Select(row => Level(row.Set, factor.Index))]) { IsLabel = true }),
+            .. overall,
+            .. isGrouped || result.Conditions.Count == 1 ? values : values.SelectMany(ByCondition),
+            new KeyColumn("", [.. rows.Select(row =>
+                !isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Standing(row.Set) : new KeyCell(""))]),
         ];
-        return new KeyTable(caption, [.. All.Select(row => rowOf(row.Set) with
-            {
-                Label = LabelOf(row.Set) ?? rowOf(row.Set).Label,
-                IsInFlowGo = result.IsInFlowGo(row.Set),
-            })],
-            [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
-            Omitted.Length is > 0 and <= MostNamed && Factors.Length == 0
-                ? [$"The report also has {Strings.Joined(Omitted, "and")}."]
-                : KeyTable.More(Omitted.Length, "set"))
+        IEnumerable<KeyRow> labels = rows.Select(row =>
+            new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo))
+            { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
+        List<string> notes =
+            [.. Shown.Where(set => describe(set) is not null).Select(set => $"{LabelOf(set)}: {describe(set)}")];
+        int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
+        if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
+        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], notes)
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
     }
 
-    /// <summary>The label of a swept set, which the factors' columns complete; null for other sets.</summary>
-    private string? LabelOf(string set) => result.LevelsOf(set).FirstOrDefault() is not { } level ? null
+    private static bool HasText(KeyColumn column) => column.Cells.Any(cell => cell.Text.Length > 0);
+
+    private IEnumerable<KeyColumn> ByCondition(KeyColumn column) => BugTable.Headings(result)
+        .Zip(column.Cells.Chunk(Shown.Length), (name, cells) => new KeyColumn(name, cells) { Group = column.Heading });
+
+    private KeyCell Level(string set, int factor) => new(result.LevelsOf(set).ElementAtOrDefault(factor)?.Text ?? "");
+
+    /// <summary>A set's name. The factors' columns complete that of a swept set.</summary>
+    private string LabelOf(string set) => result.LevelsOf(set).FirstOrDefault() is not { } level ? set
         : result.Arms.FirstOrDefault(arm => Same(arm.Set, set))?.Series ?? level.Text;
-
-    private IEnumerable<KeyColumn> FactorColumns() => Factors.Index().Skip(FirstFactor).Select(factor =>
-        Column(factor.Item, set => new KeyCell(result.LevelsOf(set).ElementAtOrDefault(factor.Index)?.Text ?? ""))
-            with
-        { IsLabel = true });
-
-    /// <summary>A table of values that hold under all conditions: a row per set, and its symptoms by condition.
-    /// </summary>
-    public KeyTable Overall(string caption, Func<string, KeyRow> rowOf, KeyColumn[] overall)
-    {
-        KeyTable whole = Table(caption, rowOf, overall, []);
-        string[] shown = Under(result.Conditions[0], All.Select(row => row.Set));
-        KeyColumn symptoms = SymptomColumn.Of(result, RowSamples.BySet(result, shown) with
-        {
-            Order = string.Join(", ", result.Conditions.Select(Digits.Heading)),
-        });
-        KeyColumn[] columns = [.. FactorColumns().Concat(overall).Select(Once), symptoms, Once(Column("", Standing))];
-        return whole with
-        {
-            Rows = Under(result.Conditions[0], whole.Rows),
-            Columns = [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
-        };
-
-        KeyColumn Once(KeyColumn column) => column with { Cells = Under(result.Conditions[0], column.Cells) };
-    }
-
-    private T[] Under<T>(string condition, IEnumerable<T> byRow) =>
-        [.. byRow.Where((_, i) => Same(All[i].Condition, condition))];
-
-    private static int MostSets(ScenarioResult result) => Math.Max(3, KeyTable.MostRows / result.Conditions.Count);
-
-    private string Label(string set, string condition)
-    {
-        if (result.Conditions is [JudgedThere.Calm]) return "";
-        if (result.IsCancelled(set, condition)) return $"{Digits.Heading(condition)} ({OverrideText.NotTested})";
-        return BugTable.Heading(result, condition)
-            + (result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
-                ? $" (chance {Notation.Written.Text(weight.Chance)})"
-                : "");
-    }
 
     /// <summary>The condition whose row has a set's rank: the one under which it breaks a limit, if any.</summary>
     private string RankedAt(string set) => LimitText.Of(result, set).Take(1)
         .Where(limit => limit.State is not LimitState.Met).Select(limit => limit.Condition)
         .Intersect(result.Conditions, StringComparer.Ordinal).FirstOrDefault(result.Conditions[0]);
 
-    /// <summary>A set's rank, unless it is merely beaten, or nothing is decided.</summary>
+    /// <summary>What rules a set out. The Answer ranks the others.</summary>
     private KeyCell Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
             return new KeyCell(CommitteeText.Standing(size), CommitteeText.ToneOf(size));
-        return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set))?.Place switch
+        return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set)) switch
         {
-            not null when Same(set, TuneText.RecommendedIn(result) ?? "") => Rank(),
-            null or SetPlace.Beaten => new KeyCell(""),
-            // These conclusions have a ranking of their own: of proposals, or of the sets that flow-go supports.
-            <= SetPlace.Unbeaten when result.Tune is not null || ArmText.RanksFlowGo(result)
-                || result.Decision!.Ranking.All(one => one.Place is SetPlace.Unbeaten) => new KeyCell(""),
-            _ => Rank(),
+            not null when Same(set, TuneText.RecommendedIn(result)) => new KeyCell("recommended"),
+            null or { IsEligible: true } => new KeyCell(""),
+            { Place: SetPlace.Halts or SetPlace.SealsIncorrectly } => new KeyCell("ruled out"),
+            _ => new KeyCell(ResultTables.PlaceText(result, set)),
         };
-
-        KeyCell Rank() => new(ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set));
     }
 }

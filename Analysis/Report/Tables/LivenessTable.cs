@@ -36,7 +36,6 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
             new("finalization", row => Stall(row) + Among(row.Stalls.Length, row)),
         ];
         if (rows.Any(row => row.HasSwitchover)) columns.Add(new("next epoch", NextEpoch));
-        columns.Add(new(SymptomText.Heading, row => Invariant($"{row.Troubled}/{row.Runs.Length}")));
         return new SummaryTable(Title, [.. columns.Select(column => column.Heading)],
             [.. rows.Select(row => (Prose[])[.. columns.Select(column => column.Cell(row))])], Legend)
         { Tones = [.. rows.Select(ToneOf)] };
@@ -78,7 +77,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
     private static Prose Outcome(LivenessRow row) => row switch
     {
         { Missed: > 0 } or { Fallbacks: > 0 } => Say($"{Stall(row)}, {NextEpoch(row)}"),
-        { Fails: false, Troubled: > 0 } => Say($"{Stall(row)}, other symptoms"),
+        { Fails: false, Troubled: > 0 } => Say($"{Stall(row)}, other problems"),
         _ => Stall(row),
     };
 

@@ -10,6 +10,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 {
     private const int MostUnasked = 2;
 
+    private static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
+
+    private static readonly string[] ClientFinality = [PipelineMetrics.TimeToFinality[0].Name];
+
     private readonly KeyRows rows = new(result, statement, result.Tune is not { } tune ? result.Sets
         : [tune.Today, .. tune.Chosen.Select(one => one.Set),
             .. result.Sets.Where(set => result.SymptomsOf(set).Any())]);
@@ -23,27 +27,31 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string[] differing = asked.Length > 0 ? [] : [.. result.DifferingMetrics().Take(1)];
         string[] metrics = [.. asked.Concat(expected).Concat(differing)
             .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
-            .Concat([ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name])
+            .Concat(asked.Concat(expected).Concat(differing).Any(IsOfClients) ? ClientFinality : BlockFinality)
             .Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
             .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
         string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
-        return rows.Table(Caption(), set => new KeyRow(set, descriptions.Of(set) ?? Proposal(set)), [],
-            [.. metrics.SelectMany((metric, i) => (KeyColumn[])
-            [
-                Of(result, rows, metric, hasBar: metric.Equals(main, StringComparison.Ordinal))
-                    with { IsOptional = i >= Math.Max(1, asked.Length) && !IsSchedule(metric) },
-                .. i == 0 && asked.Length == 1 && result.Committees is null ? [Paired(metric)] : (KeyColumn[])[],
-            ])]);
-
-        string Caption() =>
-            (result is { Nodes: > 0, Committees: null } ? $"{Strings.Count(result.Nodes, "node")}, " : "")
-            + (result.Seeds > 1 && !metrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? "medians of "
-                : "")
-            + (metrics.SelectMany(metric => PeriodText.Of(result, metric)).ToArray() is [_, ..] periods
-                ? $"{Strings.Count(result.Seeds, "run")} of {PeriodText.Length(periods)}"
-                : Strings.Count(result.Seeds, "seed"))
-            + (result.Divergence is { } rates ? CompressionText.Size(rates) : "");
+        List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
+        if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null) columns.Insert(1, Paired(metrics[0]));
+        return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
     }
+
+    private string Caption(string[] metrics)
+    {
+        FaultPeriod[] periods = [.. metrics.SelectMany(metric => PeriodText.Of(result, metric))];
+        string runs = Strings.Count(result.Seeds, "run") + (periods is [] ? "" : $" of {PeriodText.Length(periods)}");
+        if (result.Seeds == 1) return runs;
+        if (metrics.All(IsMean)) return $"means of {runs} (95% CI)";
+        return $"medians of {runs}{ResultTables.Interval(result)}"
+            + (metrics.Any(IsMean) ? "; means for counts and rates (95% CI)" : "");
+    }
+
+    private static bool IsMean(string metric) =>
+        MetricCatalogue.Named(metric) is { IsOfWindow: true } or { CountsCases: true };
+
+    /// <summary>Whether a metric is a time from a transaction's submission.</summary>
+    private static bool IsOfClients(string metric) =>
+        ResultTables.IsOfTransactions(metric) || metric.StartsWith("client-told-", StringComparison.Ordinal);
 
     /// <summary>A metric's estimates.</summary>
     public static KeyColumn Of(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
@@ -55,14 +63,13 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
         Digits names = new(metric, []);
-        string heading = KeyMetricText.Heading(metric) ?? (isCompared ? names.ComparedLabel : names.Label);
+        bool isAmbiguous = result.KeyMetrics.Any(IsOfClients) && !IsSchedule(metric);
+        string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))
+            ?? (isCompared ? names.ComparedLabel : names.Label);
+        bool hasInterval = hasBar || !result.IsOfCruiseControl
+            || result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
         if (IsSchedule(metric))
-        {
-            return rows.Column(heading, (set, condition) =>
-                KeyMetricText.Schedule(result, set, condition) is var text && text.Text is KeyMetricText.OnTime
-                    ? new KeyCell(text)
-                    : new KeyCell(text, Tone.Bad));
-        }
+            return rows.Column(heading, (set, condition) => new(KeyMetricText.Schedule(result, set, condition)));
 
         return rows.Column(heading + CompressionText.ClockOf(result, metric), (set, condition) =>
         {
@@ -72,7 +79,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             // A rare harm to the primary metric shows in its mean.
             MetricEstimate told = hasBar ? shown : shown with { SkewedMean = null };
             Digits amounts = new(metric, [value.Value], step);
-            return new KeyCell(ResultTables.Cell(result, amounts, told, hasInterval: false))
+            return new KeyCell(ResultTables.Cell(result, amounts, told, hasInterval))
             {
                 Figure = amounts.Of(value),
                 HasBar = hasBar,
@@ -90,12 +97,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     /// <summary>The differences from the baseline, as the conclusion quotes them.</summary>
     private KeyColumn Paired(string metric) => rows.Column(
-        ResultTables.Change + (MetricCatalogue.Named(metric).IsOfWindow ? " (95% CI)" : ResultTables.Interval(result)),
+        ResultTables.Change,
         (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
             ? new KeyCell(new Digits(change).Paired(change.Difference)
                 + (change.Verdict is Claim.Better or Claim.Worse || change.Difference.Censoring is Bound.InPart ? ""
-                    : $" {ContrastText.Word(change)}"),
-                ContrastText.ToneOf(change.Verdict))
-            : new KeyCell("")) with
-    { IsOptional = true };
+                    : $" {ContrastText.Word(change)}"))
+            : new KeyCell(""));
 }

@@ -30,17 +30,17 @@ internal static class ResultTables
     public static bool IsAboutTransactions(ScenarioResult result) => result.PrimaryMetrics.Any(IsOfTransactions);
 
     /// <summary>Whether a metric is a quantile of the time from submission to a stage.</summary>
-    private static bool IsOfTransactions(string metric) =>
+    public static bool IsOfTransactions(string metric) =>
         metric.StartsWith("tx-", StringComparison.Ordinal) && MetricCatalogue.Named(metric).Unit is "s";
 
-    public static IReadOnlyList<SummaryTable> Of(ScenarioResult result, bool isShort)
+    public static IReadOnlyList<SummaryTable> Of(ScenarioResult result)
     {
         if (result.Sets.Count <= 2) return [ByMetric(result)];
         if (result.PrimaryMetrics.Count > 0)
-            return [.. result.PrimaryMetrics.Select(metric => BySet(result, metric, isShort))];
+            return [.. result.PrimaryMetrics.Select(metric => BySet(result, metric))];
         string first = result.Estimates[0].Metric;
         SummaryTable others = Ranges(result, first);
-        return [BySet(result, first, isShort), .. others.Rows.Count > 0 ? [others] : (SummaryTable[])[]];
+        return [BySet(result, first), .. others.Rows.Count > 0 ? [others] : (SummaryTable[])[]];
     }
 
     /// <summary>The other metrics in which some set is furthest from the baseline, with their extreme sets.</summary>
@@ -129,10 +129,9 @@ internal static class ResultTables
         }
     }
 
-    private static SummaryTable BySet(ScenarioResult result, string metric, bool isShort)
+    private static SummaryTable BySet(ScenarioResult result, string metric)
     {
-        string[] ranked = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
-        string[] sets = [.. ranked.Where((set, i) => !isShort || i < MostRows - 1 || Same(set, result.Sets[0]))];
+        string[] sets = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
         MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
             && sets.Contains(one.Set, StringComparer.Ordinal)).Select(one => AsCompared(one)!)];
         Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), all
@@ -148,9 +147,6 @@ internal static class ResultTables
             ["", .. header, .. place],
             [.. sets.Select(set => (Prose[])[set, .. Cells(set), .. place.Select(_ => PlaceText(result, set))])],
             [
-                .. sets.Length < ranked.Length
-                    ? [Invariant($"{ranked.Length - sets.Length} more sets are in the Markdown report.")]
-                    : (string[])[],
                 .. InconclusiveText.Note(all.Where(_ => !hasConditions).Select(one => one.VersusBaseline),
                     one => one.Set),
                 .. Notes(result, all),
@@ -193,8 +189,7 @@ internal static class ResultTables
         _ when Same(set, TuneText.RecommendedIn(result) ?? "") => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
         _ when result.Cancelled.Any(one => one.IsRanked && Same(one.Set, set)) => OverrideText.NotTested,
-        { Place: <= SetPlace.Unbeaten } first when result.Decision.NotRuledOut.Count > 0 =>
-            first.Beats.Count > 0 ? "leads" : "not yet ruled out",
+        { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),
     };
@@ -225,7 +220,8 @@ internal static class ResultTables
     public static Prose Cell(ScenarioResult result, Digits amounts, MetricEstimate? one, bool hasInterval)
     {
         if (one?.Estimate is not { } estimate) return "-";
-        Prose text = amounts.Of(estimate).WithInterval(hasInterval).Wide;
+        Figure figure = amounts.Of(estimate).WithInterval(hasInterval);
+        Prose text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
         if (one.RunsWithAny is { Share: { } share } any)
         {
             return Say($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")

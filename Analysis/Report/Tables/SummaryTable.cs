@@ -35,12 +35,6 @@ public sealed record SummaryTable(
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
-    /// <summary>The runs whose symptoms a short answer adds as a column; null for none.</summary>
-    internal RowSamples? Samples { get; init; }
-
-    /// <summary>How many leading rows a key table must keep, however long that makes it.</summary>
-    internal int KeyRows { get; init; }
-
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>
@@ -277,7 +271,8 @@ public static class CompareTable
     }
 
     /// <summary>A verdict's name in files, prefixed with "mostly" if the seeds are too few to compare means.</summary>
-    public static string Name(Judged judged) => judged.IsUnpaired ? "unpaired" : Name(judged.Claim, judged.IsOfMost);
+    public static string Name(Judged judged) =>
+        judged.IsUnpaired ? ContrastText.Unpaired : Name(judged.Claim, judged.IsOfMost);
 
     /// <summary>The name of a verdict under a model variant.</summary>
     public static string Name(AnswerThere there) => Name(there.Claim ?? Claim.NotMeasured, there.IsOfMost);

@@ -28,47 +28,30 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             || MetricCatalogue.Named(first) == WindowMetrics.Diverged
             || ExposureMetrics.All.Contains(MetricCatalogue.Named(first));
         MetricDefinition[] covered =
-        [
-            WindowMetrics.Diverged, WindowMetrics.Halted, .. isMain ? ExposureMetrics.All : [ExposureMetrics.Diverged],
-        ];
+            isMain ? [WindowMetrics.Diverged, WindowMetrics.Halted, .. ExposureMetrics.All] : [];
         ILookup<bool, MetricDefinition> weighted = result.PrimaryMetrics
             .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal).Select(MetricCatalogue.Named)
             .Except(covered)
             .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
-        KeyColumn nodes = Nodes(hasBar: isMain);
         KeyColumn[] overall =
             [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
-        string[] diverged = [.. rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).Select(arm => arm.Set)];
         KeyColumn[] named = [.. weighted[false].Select(Column)];
-        KeyTable table =
-            result is { PrimaryMetrics: [var only], Limits.Count: 0 } && Digits.IsWeighted(result, only)
-                ? rows.Overall(Caption, RowOf, diverged.Length == 0 ? overall : [.. overall, Runs()])
-            : isMain ? WithKinds(rows.Table(Caption, RowOf, overall, [nodes, .. Causes(), .. named], isWide: true))
-            : rows.Table(Caption, RowOf, overall, [.. named, nodes with { IsOptional = diverged.Length == 0 }]);
-        return table with { OmitsDivergence = diverged.Intersect(rows.Omitted, StringComparer.Ordinal).Any() };
-
-        KeyRow RowOf(string set) => Row(set, descriptions);
+        if (!isMain) return Table(descriptions, overall, named);
+        return WithKinds(Table(descriptions, overall, [Nodes(hasBar: true), .. Causes(), .. named]));
     }
 
     /// <summary>The table of a study in which no node can diverge.</summary>
-    public KeyTable Price(SetDescriptions descriptions) => rows.Table(Caption, set => Row(set, descriptions), [],
+    public KeyTable Price(SetDescriptions descriptions) => Table(descriptions, [],
         [.. PriceText.Metrics(result).Select(MetricCatalogue.Named).Select(Column)]);
 
-    private string Caption => $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}"
-        + CompressionText.Size(rates) + (HasRates(rates) ? " (95% CI)" : "");
-
-    private KeyRow Row(string set, SetDescriptions descriptions) => new(
-        result.Arms.Count > 0 ? set : ArmTable.ArmOf(result, set, null)?.Name ?? set,
-        descriptions.Of(set) ?? Meaning(set));
+    private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
+        Count(rates.Arms.Max(arm => arm.Runs), "run") + (rates.Arms.Count > 1 ? " each" : "")
+            + (HasRates(rates) ? " (95% CI)" : ""),
+        set => descriptions.Of(set) ?? Meaning(set), overall, values);
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null
-        : set switch { "hcu" => "stop at a height", "rolling" => "node by node", _ => null };
-
-    /// <summary>The runs in which any node diverged, for a table that has a row per set.</summary>
-    private KeyColumn Runs() => rows.Column("diverged runs (by condition)", set => new KeyCell(string.Join(", ",
-        result.Conditions.Select(condition => ArmTable.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs
-            && !result.IsCancelled(set, condition) ? (runs.Censored > 0 ? "≥" : "") + Counts(runs) : "-"))));
+        : set switch { "hcu" => "all nodes switch at one height", "rolling" => "node by node", _ => null };
 
     /// <summary>The diverged nodes of the main role: per upgrade for execution nodes, and otherwise as a share.
     /// </summary>
@@ -84,18 +67,17 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     private IEnumerable<KeyColumn> Causes()
     {
-        if (ExposureTable.Applies(result))
+        if (ExposureTable.IsInResults(result))
         {
-            bool isNarrow = rates.Arms.Count > 1 && !IsMain(ExposureMetrics.Starts);
-            yield return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm, isNarrow).Starts);
+            yield return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm).Starts);
             yield return Column(ExposureTable.RiskHeading, arm => exposure.Total(arm).Risk);
         }
 
         // Without this column, a row of zeros would read as no divergence.
         if (rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0 && Leading(rates, arm).Role != rates.MainRole))
         {
-            yield return Column("other diverged nodes", arm => new KeyCell(
-                Invariant($"{arm.Roles.Where(role => role.Role != rates.MainRole).Sum(role => role.Nodes.Events)}")));
+            yield return Column("runs in which a node of any role diverged",
+                arm => Rate(arm.RunsWithDivergence, arm.RunsWithDivergence.Censored, null));
         }
     }
 
@@ -106,7 +88,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         ExposureRow[] kinds = [.. exposure.ByKind(only)];
         return table with
         {
-            Rows = [.. table.Rows, .. kinds.Select(kind => new KeyRow($"  {kind.Label}", null))],
+            Rows = [.. table.Rows, .. kinds.Select(kind => new KeyRow(kind.Label) { IsPart = true })],
             Columns = [.. table.Columns.Select(column => column with
             {
                 Cells = [.. column.Cells, .. kinds.Select(kind => CellOf(kind, column.Heading))],
@@ -128,15 +110,20 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     private KeyCell Rate(Frequency count, int censored, StructuralZero? reason) => reason is not null && count.Total > 0
         ? new KeyCell(DivergenceRows.Zero) { Figure = Figure.Of(count) }
-        : ExposureFigures.Cell(rates, count, censored);
+        : ExposureTable.Cell(rates, count, censored);
 
     private KeyColumn Column(string heading, Func<DivergenceArm, KeyCell> cell) => rows.Column(heading,
         (set, condition) => ArmTable.ArmOf(result, set, condition) is { } arm ? cell(arm) : new KeyCell("-"));
 
     private KeyColumn Column(MetricDefinition metric)
     {
+        if (metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged) return Nodes(IsMain(metric));
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
-            return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) };
+        {
+            string level = metric.CountsCases ? "" : ResultTables.Interval(result);
+            return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) + level };
+        }
+
         if (RateMetrics.Find(metric.Name) is { } rate) return Cases(rate);
         return rows.Column(
             metric.Called + CompressionText.ClockOf(result, metric.Name) + PeriodText.Over(result, metric.Name),

@@ -26,8 +26,6 @@ internal sealed class ArmText(ScenarioResult result)
 
     private SweepText? Sweep { get; } = new SweepText(result) is { HasLines: true } lines ? lines : null;
 
-    private SummaryTable? Bugs => BugTable.Of(result);
-
     /// <summary>The conclusion on the sets that flow-go supports, if the study has one.</summary>
     private Prose? Today => result.Decision is { } decision && Sweep is null
         && !IsRankedAsUsual(result.BestInFlowGo ?? decision) ? downtime.Today() : null;
@@ -35,18 +33,13 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>The conclusion if a difference is significant, or a sweep has a trend; otherwise null.</summary>
     private Prose? Decided => Today ?? Sweep?.Answer() ?? Verdict(result.Decision!);
 
-    /// <summary>Whether the conclusion ranks only the sets that flow-go supports.</summary>
-    public static bool RanksFlowGo(ScenarioResult result) =>
-        result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null }
-        && !result.HasUntestedSet && new ArmText(result).Today is not null;
-
     /// <summary>What the study says about its arms.</summary>
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
     public Claims Of(ScenarioResult marked, bool isShort)
     {
         Claims evidence = result.Decision is null ? EvidenceOfOne(isShort) : Evidence(isShort);
         if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
-        if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence);
+        if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence) with { Praised = result.Sets };
 
         Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
         if (result.Decision is not { } decision)
@@ -58,17 +51,23 @@ internal sealed class ArmText(ScenarioResult result)
             };
         }
 
+        bool hasOpening = Sweep is null && ExposureText.IsAsked(result)
+            && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
         claims = claims with
         {
             Conclusion = new ArmText(marked).Conclusion(),
+            Opening = hasOpening ? FrequencyText.Of(divergence) : null,
             Favoured = Favoured(decision),
+            Praised = hasOpening ? FrequencyText.Spared(divergence) : [],
+            Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
             Details = [.. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens()],
         };
-        if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking, isShort) };
+        if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking) };
         bool isRanked = Today is null && Decided is not null;
         if (isRanked && decision is not { Winners.Count: 1, Gains.Count: 0 })
             claims = claims with { Minor = [.. Unconfirmed()] };
-        return KeyRows.WithRanks(claims, result, isRanked ? DecisionText.Contention(result, decision) : [], isShort);
+        IEnumerable<string> ties = isRanked ? DecisionText.Contention(result, decision) : [];
+        return claims with { Minor = [.. ties, .. LimitText.Exclusions(result, decision.Ranking)] };
     }
 
     private Claims EvidenceOfOne(bool isShort)
@@ -76,7 +75,6 @@ internal sealed class ArmText(ScenarioResult result)
         Claims rates = DivergenceAnswer.Evidence(divergence);
         return rates with
         {
-            Key = Bugs,
             Tables = result.Conditions.Count > 1 ? [.. Tables(isShort, isExplained: false)] : rates.Tables,
             Notes = downtime.Notes(),
         };
@@ -91,10 +89,10 @@ internal sealed class ArmText(ScenarioResult result)
         {
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
-            Caveats = [.. Gaps(divergence)],
-            Key = Sweep?.Key() ?? Bugs,
+            Caveats = DivergenceAnswer.Gaps(divergence),
+            Key = Sweep?.Key(),
             Tables = [.. Sweep?.Tables() ?? Tables(isShort, isExplained: cases.Length > 0), .. cases],
-            Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told, isShort), .. Drawbacks(divergence)] : [],
+            Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told), .. Drawbacks(divergence)] : [],
             Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
     }
@@ -113,15 +111,15 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (Sweep is not null) return Sweep.Details();
         if (Today is not null) return downtime.Changes();
-        List<Prose> lines =
-            [.. CloseLeadersText.Of(result), .. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
+        List<Prose> lines = [.. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
         if (Decided is null) lines.Add(AsksForRates ? Inconclusive(decision) : Advice());
+        else if (!IsRankedAsUsual(decision) && decision.NotRuledOut.Count > 0)
+            lines.Add($"{DecisionText.Leaders(result, decision)}.");
         return [.. lines, .. InFlowGo()];
     }
 
     private IEnumerable<SummaryTable> Tables(bool isShort, bool isExplained)
     {
-        if (Bugs is { } bugs) yield return bugs;
         if (result.Downtime is not null) yield return DowntimeTable.Of(result, HasRowsByCondition(isShort));
         if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
     }
@@ -170,9 +168,11 @@ internal sealed class ArmText(ScenarioResult result)
         string head = $"{leader} " + decision.Winners.Count switch
         {
             _ when !Same(leader, decision.Ranking[0].Set) => $"beats {result.Sets[0]}",
-            1 => SymptomText.IsBest(result, leader),
+            1 when Same(leader, result.Sets[0]) || decision.Beats(leader, result.Sets[0]) =>
+                SymptomText.IsBest(result, leader),
+            1 => "leads",
             > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(leader) => "ties for best",
-            _ => "leads",
+            _ => $"is ahead of {gain.Reference}",
         };
         gain = ExposureFigures.Shown(result, gain);
         string where = PeriodText.OfSet(result, gain.Metric, leader, gain.Condition);
@@ -191,20 +191,12 @@ internal sealed class ArmText(ScenarioResult result)
         if (what is null)
         {
             head += ContrastText.InTypicalRuns(gain);
-            return Statement.Fitting($"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}.");
+            return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
         }
 
-        bool isLeaderFirst = Same(leader, result.Sets[0]);
-        if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{leader} leads";
         Prose start = $"{head}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
-        return Statement.Fitting(
-            [
-                .. result.Sets.Count > 3 ? (Prose[])[]
-                    : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
-                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}.",
-            ]);
+        string[] rivals = result.Sets.Count > 3 ? [gain.Reference] : [.. result.Sets.Where(set => !Same(set, leader))];
+        return $"{start} {Joined(rivals.Select(Under), "and")}.";
 
         string OfNodes() => ExposureFigures.CommonNodes(divergence) is { } nodes ? Invariant($"of {nodes} ") : "";
 
@@ -212,15 +204,15 @@ internal sealed class ArmText(ScenarioResult result)
             + (ExposureMetrics.IsCount(gain.Metric)
                 ? PeriodText.Over(divergence, [ArmTable.ArmOf(result, set, gain.Condition)])
                 : "")
-            + $" {(IsOfStrategies ? "under" : "with")} {set}";
+            + $" with {set}";
     }
 
     private Prose Inconclusive(Decision decision)
     {
         string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
         if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
-        if (IsCensored(decision)) return $"No winner: {InconclusiveText.Reasons(result, decision)[0]}.";
-        if (AsksForRates) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
+        if (IsCensored(decision)) return $"No winner: {InconclusiveText.Reason(result, decision)}.";
+        if (AsksForRates) return $"With {seeds}, no strategy is significantly better than another. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string shown = ExposureFigures.Shown(result, metric), called = MetricCatalogue.Named(shown).Called;
         return result.Find(metric, leader)?.VersusBaseline
@@ -262,17 +254,15 @@ internal sealed class ArmText(ScenarioResult result)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
-    /// <summary>
-    /// Names the eligible sets that the leader does not beat, as in <c>20 seeds do not separate a from b</c>; null for
-    /// none, or for a trade-off.
-    /// </summary>
-    private string? Tied(Decision decision) => decision.Ranking.Skip(1)
-        .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set))
-        .Select(one => one.Set).ToArray() is [_, ..] others
-        && decision.Outcome is not DecisionOutcome.TradeOff
-            ? $"{Count(result.Seeds, "seed")} {(result.Seeds == 1 ? "does" : "do")} not separate "
-                + $"{decision.Ranking[0].Set} from {Joined(others, "or")}"
-            : null;
+    /// <summary>Says that the first set does not beat all other eligible ones; null if it does.</summary>
+    private string? Tied(Decision decision)
+    {
+        string[] sets = [.. decision.Ranking
+            .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set)];
+        if (sets.Length < 2) return null;
+        if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
+        return DecisionText.Unseparated(result, sets);
+    }
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
     /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
@@ -294,17 +284,17 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
-        const string Start = "Without a flow-go release,";
-        string named = best + SymptomText.Beside(result, best);
+        const string Start = "In today's flow-go,";
+        string despite = SymptomText.Beside(result, best);
         yield return decision switch
         {
             _ when place > SetPlace.Unbeaten => $"{Start} no set is eligible.",
-            { Ranking.Count: 1 } => $"{Start} only {named} remains.",
+            { Ranking.Count: 1 } => $"{Start} only {best} remains{despite}.",
             _ when SealsOrWorse(decision) is { } choice => $"{Start} {choice}.",
             { Outcome: DecisionOutcome.TradeOff } =>
                 $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
-            _ when Tied(decision) is { } tied => $"{Start} {named} leads, but {tied}.",
-            _ => $"{Start} {named} {SymptomText.IsBest(result, best)}.",
+            _ when Tied(decision) is { } tied => $"{Start} {tied}.",
+            _ => $"{Start} {best} {SymptomText.IsBest(result, best)}{despite}.",
         };
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";

@@ -47,14 +47,14 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         : set.MeetsLimits is true ? Tone.Good
         : Tone.Plain;
 
-    public Claims Of(bool isShort) => new(Topic.Study)
+    public Claims Of() => new(Topic.Study)
     {
         Conclusion = HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend(),
         Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Details =
         [
             .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
-                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)[0]}.")
+                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)}.")
                 : [],
             .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
                 ? [$"Some limits are not confirmed: {LimitText.Advice(result)}."]
@@ -62,7 +62,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             .. HasLimits ? (string[])[] : ["To see which sizes these settings support, add 'limits', such as "
                 + "{ metric: epoch-end-error, within: 1s }."],
         ],
-        Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
+        Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [Table()],
         Notes = ["Committees of different sizes have different leaders. Their runs are not paired, so no size wins."],
@@ -77,9 +77,9 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
         [.. sets.Where(one => one.MeetsLimits is true)];
 
-    /// <summary>Alternative wordings of which sizes meet the limits, longest first. For instance <c>the limit
+    /// <summary>Which sizes meet the limits. For instance <c>the limit
     /// lost-views ≤ 9 per 1000 is met with 50 consensus nodes; broken with 94</c>.</summary>
-    private string[] Support(CommitteeResult[] line)
+    private string Support(CommitteeResult[] line)
     {
         CommitteeResult[] met = Met(line);
         int limits = committees[0].Limits.Count;
@@ -91,11 +91,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 SetPlace.MissingRuns => "runs are missing",
                 _ => "not confirmed",
             } + $" with {Sizes(same, "and")}{(i == 0 && met.Length == 0 ? " nodes" : "")}{WhyUnconfirmed(same)}"));
-        if (met.Length == 0)
-        {
-            string none = $"no size is shown to meet {Limits}";
-            return [$"{none}: {others}", none + WhyUnconfirmed(line)];
-        }
+        if (met.Length == 0) return $"no size is shown to meet {Limits}: {others}";
 
         string start = limits switch
         {
@@ -104,8 +100,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             _ => "the limits are met",
         };
         string some = $"{start} with {Sizes(met, "and")} consensus nodes";
-        return others.Length == 0 ? [$"{start} at every size: {Sizes(met, "and")} consensus nodes", some]
-            : [$"{some}; {others}", some];
+        return others.Length == 0 ? $"{start} at every size: {Sizes(met, "and")} consensus nodes"
+            : $"{some}; {others}";
     }
 
     /// <summary>Why a limit is unconfirmed, such as <c> (too few seeds)</c>; empty if none is.</summary>
@@ -121,25 +117,14 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
 
     private Prose Supported()
     {
-        CommitteeResult[] met = Met(committees);
-        string[] counts = [Counted(Limits), Counted("the limits")];
-        if (lines is [var only])
-        {
-            return Statement.Fitting([.. Support(only).Select(text => $"{Digits.Capitalized(text)}."), .. counts]);
-        }
-
-        if (met.Length == 0) return Statement.Fitting([.. counts]);
+        if (lines is [var only]) return $"{Digits.Capitalized(Support(only))}.";
+        if (Met(committees) is [])
+            return $"No size is shown to meet {Limits}, with any of the settings{WhyUnconfirmed(committees)}.";
         IEnumerable<string> each = lines
             .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size", NameOf,
                 StringComparer.Ordinal)
             .Select(same => $"{same.Key} with {Joined(same, "or")}");
-        return Statement.Fitting([$"Committee sizes that meet {Limits}: {string.Join("; ", each)}.", .. counts]);
-
-        string Counted(string limits) => met.Length == 0
-            ? $"No size is shown to meet {limits}{(lines.Length > 1 ? ", with any of the settings" : "")}"
-                + $"{WhyUnconfirmed(committees)}."
-            : Invariant($"{met.Length} of {committees.Count} {(lines.Length > 1 ? "combinations" : "sizes")} meet ")
-                + Invariant($"{limits}; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
+        return $"Committee sizes that meet {Limits}: {string.Join("; ", each)}.";
     }
 
     /// <summary>
@@ -159,9 +144,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         Digits amounts = new(metric, points.Select(one => (double?)one.Value.Value));
         string start = lines.Length > 1 ? $"With {NameOf(lines[0])}, {amounts.Subject}"
             : Digits.Capitalized(amounts.Subject);
-        return Statement.Fitting([Sentence(points), Sentence([points[0], points[^1]])]);
-
-        Prose Sentence((int Size, IntervalEstimate Value)[] some) => $"{start} " + Joined(some.Select((one, i) =>
+        return $"{start} " + Joined(points.Select((one, i) =>
             Say($"{amounts.Text(one.Value)} at {one.Size}{(i == 0 ? " consensus nodes" : "")}")), "and") + ".";
     }
 

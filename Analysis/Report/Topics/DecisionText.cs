@@ -11,16 +11,16 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
-    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
-        Claims claims = new(Topic.Study) { Tables = ResultTables.Of(result, isShort) };
+        Claims claims = new(Topic.Study) { Tables = ResultTables.Of(result) };
         if (result.Unchanged.NoSetCanDiffer) return claims;
         Decision? decision = result.Decision;
         Contrast? gain = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
         claims = claims with
         {
             Caveats = [Evidence(gain, result.Seeds)],
-            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Notes = [.. NoDrawback(result), .. Unrated(result), .. Model(result)],
         };
         if (result.HasUntestedSet) return claims;
@@ -31,20 +31,22 @@ internal static class DecisionText
         if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
         asked ??= result.HasDefaultMetric ? LimitText.Answer(marked, marked.Decision!) : null;
-        return KeyRows.WithRanks(claims with
+        return claims with
         {
             Conclusion = asked ?? Answer(marked, marked.Decision!),
             Favoured = asked is null ? Favoured(result, decision)
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Details = [asked is null ? null : Answer(result, decision), .. CloseLeadersText.Of(result),
-                .. Second(result, decision), DefaultMetric(result), .. GainsAndCosts(result, decision)],
-        }, result, Contention(result, decision), isShort);
+            Details = [asked is null ? null : Answer(result, decision), .. Second(result, decision)],
+            Explanations = [.. CloseLeadersText.Of(result), .. GainsAndCosts(result, decision)],
+            Provisos = [DefaultMetric(result)],
+            Minor = [.. Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking)],
+        };
     }
 
     /// <summary>Says which metric ranks the sets, if the scenario names none; otherwise null.</summary>
-    public static string? DefaultMetric(ScenarioResult result) => result.HasDefaultMetric
-        ? $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."
-        : null;
+    public static (string Label, Prose? Text) DefaultMetric(ScenarioResult result) =>
+        ("ranking", !result.HasDefaultMetric ? null
+            : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
 
     /// <summary>The sets that the report's conclusion names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
@@ -61,18 +63,33 @@ internal static class DecisionText
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive),
     ];
 
-    /// <summary>The decision in at most 25 words. Where possible, it compares with the baseline.</summary>
+    /// <summary>The decision. Where possible, it compares with the baseline.</summary>
     public static Prose Answer(ScenarioResult result, Decision decision) =>
-        Statement.Fitting(VersusBaseline(result, decision) ?? WithBaseline(result, decision)) + ".";
+        (VersusBaseline(result, decision) ?? WithBaseline(result, decision)) + ".";
 
     /// <summary>
     /// A second sentence that ranks the sets, when the report's conclusion only compares with the baseline.
     /// </summary>
-    public static IEnumerable<Prose> Second(ScenarioResult result, Decision decision) =>
-        decision.Winners.Count > 1 || VersusBaseline(result, decision) is null ? []
-        : decision.Outcome is DecisionOutcome.Inconclusive
-            ? [$"Which set is best is still open: {InconclusiveText.Reasons(result, decision)[0]}."]
-        : [$"{Ranking(result, decision)[0]}."];
+    public static IEnumerable<Prose> Second(ScenarioResult result, Decision decision)
+    {
+        if (VersusBaseline(result, decision) is null) return [];
+        if (decision.Winners.Count > 1)
+            return Improvement(result, decision) is null ? [] : [$"{Leaders(result, decision)}."];
+        if (decision.Outcome is not DecisionOutcome.Inconclusive) return [$"{Ranking(result, decision)}."];
+        return [$"Which set is best is still open: {InconclusiveText.Reason(result, decision)}."];
+    }
+
+    /// <summary>Names the sets that share the first place, in the file's order.</summary>
+    public static string Leaders(ScenarioResult result, Decision decision)
+    {
+        if (decision.NotRuledOut.Count > 0)
+            return Unseparated(result, [decision.Ranking[0].Set, .. decision.Best, .. decision.NotRuledOut]);
+        return $"{Capped(decision.Best, "and")} tie for {(decision.Best.All(result.MayBeBest) ? "best" : "the lead")}";
+    }
+
+    public static string Unseparated(ScenarioResult result, IEnumerable<string> sets) =>
+        $"{Count(result.Seeds, "seed")} cannot tell which of "
+        + $"{Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")} is best";
 
     /// <summary>
     /// Sentences on the sets that tie for first place or are not ruled out, and how to separate them.
@@ -106,52 +123,37 @@ internal static class DecisionText
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    /// <summary>
-    /// Alternative conclusions that compare the sets with the baseline. Null if <c>Ranking</c> already makes that
-    /// comparison, or none exists.
-    /// </summary>
-    private static Prose[]? VersusBaseline(ScenarioResult result, Decision decision)
+    /// <summary>Compares the sets with the baseline; null if <c>Ranking</c> does, or they cannot be compared.</summary>
+    private static Prose? VersusBaseline(ScenarioResult result, Decision decision)
     {
         string baseline = result.Sets[0];
         if (decision.Unmeasured.Count > 0 || decision.At(SetPlace.MissingRuns).Count > 0) return null;
         if (Improvement(result, decision) is { } gain && !(decision.Winners is [var only] && Same(only, gain.Set)))
         {
             string[] better = Improvers(result, decision);
-            Prose[] leads = Compared(result, $"{gain.Set} leads", "it", gain, $" vs {baseline}");
-            if (!better.All(result.MayBeBest)) return leads;
-            Prose[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
-            string[] peers = decision.Outcome is DecisionOutcome.TradeOff ? better
-                : [.. better.Intersect(CloseLeaders.Of(result)?.Sets ?? [], StringComparer.Ordinal)];
-            if (peers is [var first, _, ..] && Same(first, gain.Set))
-            {
-                return [.. Compared(result, $"{Capped(peers, "and")} are better than {baseline}", gain.Set, gain),
-                    .. one];
-            }
-
-            return better.Length > 1 && Same(decision.Ranking[0].Set, gain.Set) ? leads : one;
+            string relation = better.All(result.MayBeBest) ? "better than" : "ahead of";
+            return better.Length == 1 ? Compared(result, $"{gain.Set} is {relation} {baseline}", "it", gain)
+                : Compared(result, $"{Capped(better, "and")} are {relation} {baseline}", gain.Set, gain);
         }
 
         if (decision.Winners.Count == 1) return null;
         if (!decision.PlaceOf(baseline).IsEligible) return VersusIneligible(result, decision);
         string none = $"No {(decision.Ranking.All(set => set.IsEligible) ? "" : "eligible ")}set is shown to beat "
             + baseline;
-        if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : [none];
+        if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : none;
         string[] tied = [.. decision.Winners.Where(set => !Same(set, baseline))];
-        string tie = $"{none}: {Capped(tied, "and")} {(tied.Length == 1 ? "is" : "are")} "
-            + (decision.AreEquivalent ? "equivalent to it" : "not yet separated from it");
-        return
-        [
-            .. result.Contrasts.Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
-                .OrderByDescending(one => one.Size).Take(1)
-                .Select(loss => Say($"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss, result)}")),
-            tie, none,
-        ];
+        Contrast? loss = result.Contrasts
+            .Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
+            .MaxBy(one => one.Size);
+        return $"{none}: {Capped(tied, "and")} {(tied.Length == 1 ? "is" : "are")} "
+            + (decision.AreEquivalent ? "equivalent to it" : "not yet separated from it")
+            + (loss is null ? "" : Say($", and {loss.Set} {Effect(loss)}{Digits.Under(loss, result)}"));
     }
 
     /// <summary>
-    /// Wordings of the report's conclusion when the baseline breaks or may break a limit, and no eligible set beats it.
+    /// The conclusion when the baseline breaks or may break a limit, and no eligible set beats it.
     /// </summary>
-    private static Prose[]? VersusIneligible(ScenarioResult result, Decision decision)
+    private static Prose? VersusIneligible(ScenarioResult result, Decision decision)
     {
         string baseline = result.Sets[0];
         string? breaks = (decision.PlaceOf(baseline).Place, decision.Outcome) switch
@@ -163,56 +165,45 @@ internal static class DecisionText
         if (breaks is null || decision.Leader is not { } leader) return null;
         string text = $"{baseline} {breaks} the limits; {leader} meets them but is "
             + (decision.Beats(baseline, leader) ? "otherwise worse" : "not shown to beat it");
-        return [$"{text}{ValueOf(result, leader, hasBaseline: true)}", text];
+        return text + ValueOf(result, leader, hasBaseline: true);
     }
 
     private static bool IsAbout(Decision decision, string set) =>
         Same(decision.Leader, set) || Same(decision.Reference, set);
 
-    /// <summary>
-    /// Alternative wordings of the ranking. Adds that the baseline halts or breaks a limit, if the wording would omit
-    /// that.
-    /// </summary>
-    private static Prose[] WithBaseline(ScenarioResult result, Decision decision)
+    /// <summary>The ranking. Adds that the baseline halts or breaks a limit, if the ranking omits that.</summary>
+    private static Prose WithBaseline(ScenarioResult result, Decision decision)
     {
-        Prose[] wordings = Ranking(result, decision);
+        Prose ranking = Ranking(result, decision);
         PlacedSet baseline = decision.PlaceOf(result.Sets[0]);
-        if (decision.Leader is null || IsAbout(decision, baseline.Set) || GivesValue(decision)) return wordings;
-        if (baseline.Place is not (SetPlace.BreaksLimit or SetPlace.Halts)) return wordings;
-        string fails = baseline.Place is SetPlace.Halts ? "halts" : "breaks a limit";
-        return [.. wordings.Take(2).Select(ranking => Say($"{ranking}; {baseline.Set} {fails}")), .. wordings];
+        if (decision.Leader is null || IsAbout(decision, baseline.Set) || GivesValue(decision)) return ranking;
+        if (baseline.Place is not (SetPlace.BreaksLimit or SetPlace.Halts)) return ranking;
+        return $"{ranking}; {baseline.Set} {(baseline.Place is SetPlace.Halts ? "halts" : "breaks a limit")}";
     }
 
-    /// <summary>Alternative clauses for the outcome, longest first.</summary>
-    private static Prose[] Ranking(ScenarioResult result, Decision decision) => decision.Outcome switch
+    /// <summary>The outcome, as a clause.</summary>
+    private static Prose Ranking(ScenarioResult result, Decision decision) => decision.Outcome switch
     {
         DecisionOutcome.Winner => decision.Winners.Count > 1 ? Tie(result, decision) : Winner(result, decision),
         DecisionOutcome.TradeOff => TradeOff(result, decision),
-        DecisionOutcome.Equivalent => [.. Equivalent(result, decision)],
-        DecisionOutcome.Inconclusive =>
-            [.. InconclusiveText.Reasons(result, decision).Select(why => Say($"Inconclusive: {why}"))],
-        DecisionOutcome.NoneEligible => [NoneEligible(result, decision)],
+        DecisionOutcome.Equivalent => Equivalent(result, decision),
+        DecisionOutcome.Inconclusive => "Inconclusive: " + InconclusiveText.Reason(result, decision),
+        DecisionOutcome.NoneEligible => NoneEligible(result, decision),
         DecisionOutcome.Unranked => Unranked(result, decision),
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
 
     /// <summary>
-    /// Alternative clauses for a verdict and its evidence. Typical runs miss rare outages, so with too few seeds to
+    /// A verdict and its evidence. Typical runs miss rare outages, so with too few seeds to
     /// compare means they call no set better.
     /// </summary>
-    private static Prose[] Compared(
+    private static Prose Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
     {
         string where = Digits.Under(change, result);
         if (change.IsOfMostRuns && OutageText.AreRare(result))
-        {
-            return [$"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}",
-                $"In typical runs, {change.Set} {Effect(change, hasAmount: false)} vs {change.Reference}{where}"];
-        }
-
-        string start = $"{verdict}{InTypicalRuns(change)}: {subject}";
-        return [$"{start} {Effect(change)}{than}{where}, {InPairs(change)}",
-            $"{start} {Effect(change)}{than}{where}", $"{start} {Effect(change, hasAmount: false)}{than}{where}"];
+            return $"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}";
+        return $"{verdict}{InTypicalRuns(change)}: {subject} {Effect(change)}{than}{where}";
     }
 
     public static string NotMeasured(string metric) =>
@@ -252,7 +243,7 @@ internal static class DecisionText
     private static string[] Rivals(Decision decision) =>
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
-    private static Prose[] Winner(ScenarioResult result, Decision decision)
+    private static Prose Winner(ScenarioResult result, Decision decision)
     {
         string winner = decision.Winners[0], isBest = $"{winner} {SymptomText.IsBest(result, winner)}";
         string[] rivals = Rivals(decision);
@@ -261,9 +252,7 @@ internal static class DecisionText
             string start = $"{isBest} within the limits";
             string rest = $"{Capped(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
                 + $"{(result.Seeds < SequentialTest.FewestForMean ? "typically " : "")}better but may break one";
-            return [$"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}",
-                $"{start}{ValueOf(result, winner)}; {rest}",
-                $"{start}; {Count(rivals.Length, "better set")} may break one"];
+            return $"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}";
         }
 
         bool anyHalts = decision.At(SetPlace.Halts).Count > 0;
@@ -279,7 +268,7 @@ internal static class DecisionText
                 _ when !hasLimits => $"Only {winner} avoids a halt",
                 _ => $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}",
             };
-            return [$"{only}{ValueOf(result, winner)}", only];
+            return only + ValueOf(result, winner);
         }
 
         Contrast gain = decision.Gains[0];
@@ -305,19 +294,11 @@ internal static class DecisionText
                     : "") + $"{Digits.Under(result.Conditions[0], result)})"
             : "";
 
-    private static Prose[] Tie(ScenarioResult result, Decision decision)
-    {
-        string typical = decision.Gains is [var first, ..] ? InTypicalRuns(first) : "";
-        string tie = $"tie for {(decision.Best.All(result.MayBeBest) ? "best" : "the lead")}{typical}";
-        string head = decision.NotRuledOut.Count > 0 ? $"{decision.Leader} leads{typical}"
-            : $"{Capped(decision.Best, "and")} {tie}";
-        Prose effect = decision.Gains is [var gain, ..]
-            ? Say($"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain, result)}")
-            : "";
-        return [$"{head}{effect}", head, $"{Count(decision.Best.Count, "set")} {tie}"];
-    }
+    private static Prose Tie(ScenarioResult result, Decision decision) =>
+        Leaders(result, decision) + (decision.Gains is not [var gain, ..] ? "" : Say(
+            $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{InTypicalRuns(gain)}{Digits.Under(gain, result)}"));
 
-    private static Prose[] TradeOff(ScenarioResult result, Decision decision)
+    private static Prose TradeOff(ScenarioResult result, Decision decision)
     {
         Contrast gain = decision.Gains.FirstOrDefault(one => !one.IsMixed, decision.Gains[0]);
         Contrast cost = decision.Costs.FirstOrDefault(one => !one.IsMixed, decision.Costs[0]);
@@ -327,19 +308,16 @@ internal static class DecisionText
             double mean = mixed.MeanDifference!.Value;
             Prose average = $"{(mean > 0 ? "raises" : "lowers")} its mean by "
                 + new Digits(mixed.Metric, [], mean).Step(mean);
-            Prose start = $"{head} {Effect(mixed, hasAmount: false)}";
-            return [$"{start} {InPairs(mixed)}{Under(mixed)}, but {average}",
-                $"{start} in most runs{Under(mixed)}, but {average}"];
+            return $"{head} {Effect(mixed, hasAmount: false)} {InPairs(mixed)}{Under(mixed)}, but {average}";
         }
 
         if (gain.IsOfMostRuns) head += " typically";
-        return [$"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}",
-            $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}"];
+        return $"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}";
 
         string Under(Contrast contrast) => Digits.Under(contrast, result);
     }
 
-    private static string[] Equivalent(ScenarioResult result, Decision decision)
+    private static string Equivalent(ScenarioResult result, Decision decision)
     {
         IReadOnlyList<string> sets = [.. result.Sets.Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal)];
         bool isIdentical = sets.Count == result.Sets.Count && result.Estimates.All(one =>
@@ -348,15 +326,14 @@ internal static class DecisionText
         string what = isIdentical ? Invariant($"identical in all {result.Seeds} paired runs") : "equivalent";
         string metrics =
             result.PrimaryMetrics is [var only] ? MetricCatalogue.Named(only).Called : "all primary metrics";
-        return [$"{Capped(sets, "and")} are {what}, in {metrics}",
-            Invariant($"{sets.Count} sets are {what}, in {metrics}")];
+        return $"{Capped(sets, "and")} are {what}, in {metrics}";
     }
 
-    private static Prose[] Unranked(ScenarioResult result, Decision decision)
+    private static Prose Unranked(ScenarioResult result, Decision decision)
     {
         Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
         Prose start = $"{change.Set} {Effect(change)} vs {change.Reference}{Digits.Under(change, result)}";
-        return [$"{start}; this metric has no preferred direction", start];
+        return $"{start}; this metric has no preferred direction";
     }
 
     private static IEnumerable<Prose> GainsAndCosts(ScenarioResult result, Decision decision) =>

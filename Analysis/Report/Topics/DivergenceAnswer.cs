@@ -12,11 +12,7 @@ public static class DivergenceAnswer
     {
         Statement statement =
             Composer.Of(Framed(result), [Of(result) with { Conclusion = Conclusion(result) }], isShort);
-        return statement with
-        {
-            Diagnostics = DiagnosticsOf(result, isShort),
-            Untold = [.. statement.Untold.Where(one => !one.IsInAnswer)],
-        };
+        return statement with { Diagnostics = DiagnosticsOf(result, isShort) };
     }
 
     /// <summary>
@@ -29,6 +25,7 @@ public static class DivergenceAnswer
     internal static Claims? Of(ScenarioResult result) => result.Divergence is not { } rates ? null : Of(rates) with
     {
         Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null : Conclusion(rates),
+        Praised = FrequencyText.Spared(rates),
         MayLead = result.Subject.IsOfUpgrade(),
         Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
     };
@@ -50,9 +47,12 @@ public static class DivergenceAnswer
         Size = DivergenceText.Size(result),
         Tables = [DivergenceTable.Of(result)],
         Drawbacks = [.. DivergenceText.Drawbacks(result)],
-        Caveats = [.. DivergenceText.Gaps(result)],
+        Caveats = Gaps(result),
         Notes = [.. DivergenceText.Limits(result)],
     };
+
+    internal static IEnumerable<(string, Prose?)> Gaps(DivergenceResult result) =>
+        DivergenceText.Gaps(result).Select(gap => ("period", (Prose?)gap));
 
     private static bool IsUneventful(DivergenceResult result) =>
         result.Arms.All(arm => arm.RunsActivated + arm.StuckNodes == 0);

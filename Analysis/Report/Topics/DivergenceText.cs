@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
 
@@ -31,89 +30,38 @@ public static class DivergenceText
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
         [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
 
-    /// <summary>The report's conclusion in at most 25 words.</summary>
+    /// <summary>The report's conclusion.</summary>
     public static string Answer(DivergenceResult result) => Conclusion(result).Text;
 
     internal static Prose Conclusion(DivergenceResult result)
     {
         DivergenceArm[] counted = [.. result.Arms.Where(arm => arm.Runs > 0)];
-        DivergenceArm[] open = [.. counted.Where(arm => arm is { RunsWithDivergence.Events: 0, Unobserved: > 0 })];
-        DivergenceArm[] clean = [.. counted.Where(arm => arm is { RunsWithDivergence.Events: 0, Unobserved: 0 })];
-        DivergenceArm[] diverged = [.. counted.Where(arm => arm.RunsWithDivergence.Events > 0)];
         if (counted.Length == 0) return "No run can be counted.";
-        if (diverged.Length == 0 && open.Length > 0)
+        if (counted.All(arm => arm.RunsWithDivergence.Events == 0)) return WithoutDivergence(result, counted);
+        if (result.Arms is not [var only]) return FrequencyText.Of(result);
+        RoleDivergence role = Leading(result, only);
+        Prose nodes = Digits.Capitalized(PerUpgrade(only, role).Words)
+            + $" {NodesOf(role.Role)} diverged{Per(result, [only])}{Cause(role)}.";
+        return only.Runs > 1 ? $"{FrequencyText.Of(result)} " + nodes : nodes;
+    }
+
+    private static string WithoutDivergence(DivergenceResult result, DivergenceArm[] arms)
+    {
+        if (Array.FindAll(arms, arm => arm.Unobserved > 0) is [_, ..] open)
+            return $"It is unknown whether nodes diverge{Under(result, open)}: some had not returned by the end.";
+        string none = "No node diverged" + (arms.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
+            : arms.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
+        if (arms is [var sole] && sole.Halts.Any(halt => halt.UnreadableMessages > 0))
+            return $"{none}, but nodes dropped messages {HaltFindings.FormatChange}.";
+        if (Array.FindAll(arms, arm => UpgradeFindings.Unharmed(arm) > 0) is [_, ..] lucky)
+            return $"{none}, but some ran the wrong rules{Under(result, lucky)} and could have.";
+        string where = arms switch
         {
-            return $"It is unknown whether nodes diverge{Under(result, open)}: "
-                + $"{Count(open.Sum(arm => arm.Unobserved), "node")} had not returned by the end.";
-        }
-
-        string none = "No node diverged" + (clean.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
-            : clean.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
-        if (diverged.Length == 0 && result.Arms is [var sole]
-            && sole.Halts.Where(halt => halt.UnreadableMessages > 0).ToArray() is [_, ..] halts)
-        {
-            return (halts.All(halt => halt.Kind is HaltKind.Sealing) ? "Sealing stopped" : "The chain halted")
-                + Invariant($" in {halts.Length} of {Count(sole.Runs, "run")}, {HaltFindings.FormatChange}. {none}.");
-        }
-
-        DivergenceArm[] lucky = [.. clean.Where(arm => UpgradeFindings.Unharmed(arm) > 0)];
-        if (diverged.Length == 0 && lucky.Length > 0)
-        {
-            return $"{none}, but {Count(lucky.Sum(UpgradeFindings.Unharmed), "node")} ran the wrong rules"
-                + $"{Under(result, lucky)} and could have.";
-        }
-
-        if (diverged.Length == 0)
-        {
-            int stuck = counted.Sum(arm => arm.StuckNodes);
-            string start = counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
-                : counted.Length == 2 ? $"{none} under {Joined(counted.Select(Qualified), "or")}"
-                : $"{none} under any of the {Arms(result, counted.Length)}";
-            string gotStuck = $"{Count(stuck, "node")} got stuck"
-                + (stuck > 1 && counted.Sum(arm => arm.Runs) > 1 ? " in total" : "");
-            string plain = start + (stuck > 0 ? $", but {gotStuck}." : ".");
-            return counted is [var arm] && Course(arm) is { } course
-                ? Statement.Fitting($"{start}: {course}{(stuck > 0 ? $"; {gotStuck}" : "")}.",
-                    $"{start}: {course}.", plain)
-                : plain;
-        }
-
-        if (result.Arms is [var only])
-        {
-            RoleDivergence role = Leading(result, only);
-            DivergenceCase[] cases = [.. only.Cases.Where(one => one.DivergedInWindow).Select(one => one.Case)];
-            if (cases.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray() is [var node])
-            {
-                string start = Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
-                    + Count(only.Runs, "run");
-                if (role.MedianTimeToDetection is not { Bound: Bound.None } time)
-                    return $"{start}; nodes had mostly not detected it when the run ended.";
-                string unit = result.Compression is null ? " s" : " simulated seconds";
-                Figure after = new(time.Value, Notation.Seconds with { Unit = unit });
-                return Statement.Fitting($"{start}; {Detectors(cases)} detected it after {after} (median).",
-                    $"{start}; the median time to detection is {after}.");
-            }
-
-            return Say($"{Digits.Capitalized(Share(only, role, isNamed: true))} {Diverge(result, [only])}{Cause(role)}")
-                + (only.Runs > 1
-                    ? Invariant($". {only.RunsWithDivergence.Events} of {Count(only.Runs, "run")} had a divergence.")
-                    : ".");
-        }
-
-        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(clean.Select(arm =>
-            Qualified(arm) + (lucky.Contains(arm) ? " (by chance)" : "")), "or") + ". ";
-        if (open.Length > 0) first += $"Divergence is unknown{Under(result, open)}. ";
-        DivergenceArm worst = diverged.MaxBy(arm =>
-            (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
-        Prose ofWorst = $"Worst: {Qualified(worst)}, with {Share(worst, Leading(result, worst), isNamed: true)}"
-            + $"{Per(result, [worst])}.";
-        return Statement.Fitting(
-        [
-            first + Clauses(result, diverged, hasCauses: true),
-            first + Clauses(result, diverged, hasCauses: false),
-            .. first.Length > 0 ? [first + ofWorst] : (Prose[])[],
-            Say($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. {ofWorst}"),
-        ]);
+            [var only] => $"in {Count(only.Runs, "run")}{(Course(only) is { } course ? $": {course}" : "")}",
+            [_, _] => $"under {Joined(arms.Select(Qualified), "or")}",
+            _ => $"under any of the {Arms(result, arms.Length)}",
+        };
+        return $"{none} {where}{(arms.Any(arm => arm.StuckNodes > 0) ? ", but some nodes got stuck" : "")}.";
     }
 
     /// <summary>Names or counts some arms; empty if the result has only one.</summary>
@@ -260,22 +208,6 @@ public static class DivergenceText
                 + (result.Arms.Count > 1 ? $" under {arm.Name}" : "")
             : null;
 
-    /// <summary>
-    /// One clause per arm: <c>Under hcu, 0.85 of 8 execution nodes diverged per upgrade (after restores); under
-    /// rolling, 4.7 of 8 (mostly after upgrades).</c>
-    /// </summary>
-    private static Prose Clauses(DivergenceResult result, DivergenceArm[] arms, bool hasCauses)
-    {
-        RoleDivergence[] roles = [.. arms.Select(arm => Leading(result, arm))];
-        return Prose.Join("; ", arms.Select((arm, i) => $"{(i == 0 ? "Under" : "under")} {Qualified(arm)}, "
-            + Share(arm, roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
-            + (i == 0 ? $" {Diverge(result, [arm])}" : PeriodText.Over(result, [arm]))
-            + (hasCauses ? Cause(roles[i]) : ""))) + ".";
-    }
-
-    private static Prose Share(DivergenceArm arm, RoleDivergence role, bool isNamed) =>
-        PerUpgrade(arm, role).Words + (isNamed ? $" {NodesOf(role.Role)}" : "");
-
     /// <summary>The nodes of a role that diverge in one upgrade, such as <c>0.73 of 7</c>.</summary>
     internal static Figure PerUpgrade(DivergenceArm arm, RoleDivergence role)
     {
@@ -284,8 +216,6 @@ public static class DivergenceText
         Notation notation = arm.Runs == 1 ? Notation.WithDecimals(0, unit) : Notation.MeanCount with { Unit = unit };
         return Figure.Of(role.Nodes)?.Times(nodes, notation) ?? new Figure(0, notation);
     }
-
-    private static string Diverge(DivergenceResult result, DivergenceArm[] arms) => $"diverged{Per(result, arms)}";
 
     /// <summary>What the diverged nodes of some arms are counted in.</summary>
     internal static string Per(DivergenceResult result, DivergenceArm[] arms) =>

@@ -40,7 +40,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         string[] beaten = [.. others.Where(set => InFlowGo.Beats(Best, set))];
         string other = beaten.Concat(others).First();
         Prose values = $"{Value(Best)} of downtime per upgrade{where}, vs {Value(other)} with {other}.";
-        string standing = beaten.Length == others.Length ? SymptomText.IsBest(result, Best) : "leads";
+        string standing = beaten.Length == others.Length ? SymptomText.IsBest(result, Best) : $"beats {other}";
         return beaten.Length == 0
             ? Say($"With today's flow-go, no set is best after {Count(result.Seeds, "seed")}: {Best} has {values}")
             : Say($"With today's flow-go, {Best} {standing}: {values}");
@@ -69,8 +69,8 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
         yield return change.MeanGain > 0
-            ? Say($"The leading change to flow-go is {changed}{SymptomText.Beside(result, changed!)}, "
-                + $"with {Value(changed!)}")
+            ? Say($"The change to flow-go with the lowest estimate is {changed}, "
+                    + $"with {Value(changed!)}{SymptomText.Beside(result, changed!)}")
                 + (result.Decision.Beats(changed!, result.Sets[0]) ? $", which beats {result.Sets[0]}" : "")
                 + $". Its paired difference from {Best} is "
                 + Say($"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}.")

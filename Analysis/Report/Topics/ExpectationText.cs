@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ExpectationText
 {
     /// <summary>
-    /// A sentence on the first missed expectation, or on as many satisfied expectations as fit. Null if the scenario
+    /// A sentence on the first missed expectation, or on all if they hold. Null if the scenario
     /// has a primary metric, or the expectations hold only until a halt.
     /// </summary>
     public static Prose? Answer(ScenarioResult result)
@@ -24,24 +24,20 @@ internal static class ExpectationText
         {
             string held = Clause(result, [new ExpectationResult(miss.Metric!, null, miss.Min, miss.Max, 0, 0)]);
             string with = result.Sets.Count > 1 ? $"with {miss.Set}, " : "", runs = Count(miss.OfRuns, "run");
-            return Statement.Fitting(
-            [
-                .. miss.Runs == miss.OfRuns ? (string[])[]
-                    : [Invariant($"Not as expected: {with}{held} in only {miss.OfRuns - miss.Runs} of {runs}.")],
-                Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation that {held}."),
-                Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation on {miss.Metric}."),
-            ]);
+            return Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation that {held}.");
         }
 
         if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
         string[] clauses =
             [.. all.GroupBy(one => one.Metric, StringComparer.Ordinal).Select(same => Clause(result, [.. same]))];
-        return Statement.Fitting(
-        [
-            .. clauses.Select((_, less) => $"In {Checked(result)}, {Joined(clauses[..^less], "and")}, as expected."),
-            $"In {Checked(result)}, the expectations hold.",
-        ]);
+        return $"In {Checked(result)}, {Joined(clauses, "and")}, as expected.";
     }
+
+    /// <summary>The tally, which is a detail if the conclusion is about the expectations.</summary>
+    public static Claims Of(ScenarioResult result) =>
+        result is { Divergence: null, Limits.Count: 0 } && !LoadText.Leads(result) && Answer(result) is not null
+            ? new(Topic.Expectations) { Explanations = [.. Tally(result)] }
+            : new(Topic.Expectations) { Details = [.. Tally(result)] };
 
     /// <summary>
     /// A sentence on whether the expectations hold; omitted if there are none, or if the report's conclusion already

@@ -22,13 +22,15 @@ internal static class ExposureText
         bool isAsked = IsAsked(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
+        bool isInResults = ExposureTable.IsInResults(result);
         ExposureTable table = new(result);
         return new Claims(Topic.Exposure)
         {
             MayLead = false,
-            Details = isAsked ? risks : [],
+            Provisos = risks.Where(_ => isAsked && isInResults).Select(risk => ("exposure", risk)),
+            Explanations = isAsked && !isInResults ? risks : [],
             Minor = isAsked ? [] : risks,
-            Caveats = isPeriodTold ? [.. Periods(rates, arms)] : [],
+            Caveats = Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (Prose?)text)),
             Notes = isPeriodTold ? [] : [.. Periods(rates, arms)],
             Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
         };
@@ -62,7 +64,7 @@ internal static class ExposureText
             if (risk > 0.99) break;
         }
 
-        return Say($"at {Notation.ChunkRate.Text(curve.ChunksPerSecond)}, the formula's risk is ")
+        return Say($"at {Notation.ChunkRate.Text(curve.ChunksPerSecond)}, the calculated risk is ")
             + Prose.Join(", ", parts);
     }
 
@@ -91,8 +93,8 @@ internal static class ExposureText
             .Distinct(StringComparer.Ordinal)];
         if (causes.Length > 0)
         {
-            yield return $"Exposure never ends {Strings.Joined(causes, "or")}, so those counts hold only for "
-                + $"{observed}.";
+            yield return $"{Digits.Capitalized(Strings.Joined(causes, "or"))}, more nodes can diverge the longer the "
+                + $"network runs. Those counts hold only for {observed}.";
         }
 
         if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))

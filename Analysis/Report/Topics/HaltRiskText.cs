@@ -82,7 +82,6 @@ internal static class HaltRiskText
                 .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
                     + (at.DowntimeSeconds is { } down ? Say($" ({Figure.Of(down, Notation.Downtime).Number})") : "")),
             ])],
-            [Assumptions(arms)])
-        { Samples = new RowSamples("", [.. arms.Select(arm => ((string, string?)[])[(arm.Set, arm.Condition)])]) };
+            [Assumptions(arms)]);
     }
 }

@@ -30,7 +30,7 @@ internal static class ImpactText
             MayLead = scenario.Subject is AnswerSubject.Impact,
             Conclusion = summary.FirstOrDefault(),
             Details = summary.Skip(1),
-            Caveats = [.. LeftOut(arms, isNamed)],
+            Caveats = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
             Tables = table is null ? [] : [table],
             Key = table is null ? null : table with { Notes = [] },
         };

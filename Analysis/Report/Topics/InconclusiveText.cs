@@ -9,19 +9,19 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Explains why a decision or contrast has no verdict, and how to get one.</summary>
 internal static class InconclusiveText
 {
-    /// <summary>Alternative wordings of why a decision is inconclusive, longest first.</summary>
-    public static Prose[] Reasons(ScenarioResult result, Decision decision)
+    /// <summary>Why a decision is inconclusive.</summary>
+    public static Prose Reason(ScenarioResult result, Decision decision)
     {
-        if (Obstacle(result, decision) is { } obstacle) return [obstacle];
+        if (Obstacle(result, decision) is { } obstacle) return obstacle;
         if (decision.Open.FirstOrDefault(one => one.IsOpenOffZero) is not { } open)
         {
             Contrast largest = decision.Open[0];
             bool isClose = CloseLeaders.LeaveNoRival(result) && largest is { Margin: > 0, Size: <= 1 };
             string differ = isClose ? $"so far differ by less than the {MarginOf(largest)} margin"
                 : "do not differ significantly";
-            return [$"{largest.Set} and {largest.Reference} {differ} in {Called(largest)}"
+            return $"{largest.Set} and {largest.Reference} {differ} in {Called(largest)}"
                 + $"{Digits.Under(largest, result)}; "
-                + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds)];
+                + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds);
         }
 
         double mean = open.MeanDifference!.Value;
@@ -31,12 +31,7 @@ internal static class InconclusiveText
         string why = isReversed ? "but rare runs reverse that on average"
             : Math.Abs(mean) < open.Margin ? $"within the {MarginOf(open)} margin so far"
             : $"not significantly beyond the {MarginOf(open)} margin";
-        return
-        [
-            $"{start} {Effect(open)}{where}, {why}; {seeds}",
-            $"{start} {Effect(open, hasAmount: false)}{where}, {why}; {seeds}",
-            $"{start} {Effect(open, hasAmount: false)}{where}, {why}",
-        ];
+        return $"{start} {Effect(open)}{where}, {why}; {seeds}";
     }
 
     /// <summary>

@@ -27,8 +27,8 @@ internal static class InputStatement
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
             Details = lines.Skip(1),
             Tables = [.. ranked.Select(EstimateText.Table)],
-            Caveats = [ranked.Length > 0 ? OneAtATime : null,
-                .. inputs.Skipped.Select(one => $"Skipped {one.Variant}: {one.Reason}.")],
+            Caveats = [("estimates", ranked.Length > 0 ? OneAtATime : null),
+                .. inputs.Skipped.Select(one => ("variants", (Prose?)$"Skipped {one.Variant}: {one.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
         };
     }

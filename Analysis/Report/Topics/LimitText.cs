@@ -11,8 +11,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
 internal static class LimitText
 {
-    private const int MostNamed = 3;
-
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
     public static string Rule(ScenarioResult result) =>
         "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
@@ -28,12 +26,11 @@ internal static class LimitText
         if (met.Length == 0) return null;
         string limits = met.Any(set => RarelyBroken(result, set).Any()) ? "the limits in typical runs" : "the limits";
         string start = $"{Strings.Capped(met, "and")} {(met.Length == 1 ? "meets" : "meet")} {limits}";
-        return Statement.Fitting(start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
+        return start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
                 + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
                 + Others(SetPlace.Halts, "halts", "halt")
                 + Others(SetPlace.SealsIncorrectly, "seals incorrect results", "seal incorrect results")
-                + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".",
-            Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet {limits}."));
+                + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".";
 
         string Others(SetPlace place, string singular, string plural) => decision.At(place) is { Count: > 0 } sets
             ? $"; {Strings.Capped(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
@@ -41,7 +38,7 @@ internal static class LimitText
     }
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
-    public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
+    public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
     {
         if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
             yield return $"Ruled out by significantly more incorrect seals: {Strings.Capped(names, "and")}.";
@@ -50,11 +47,8 @@ internal static class LimitText
         {
             LimitResult[] limits = [.. sets.Where(set => set.Place == place)
                 .Select(set => Of(result, set.Set).FirstOrDefault()).OfType<LimitResult>()];
-            foreach (LimitResult limit in limits.Take(isShort ? MostNamed : limits.Length))
+            foreach (LimitResult limit in limits)
                 yield return $"{label}: {Sentence(result, limit)}";
-            if (isShort && limits.Length > MostNamed)
-                yield return
-                    $"{label}: {Strings.Count(limits.Length - MostNamed, "more set")}; see conditions.md.";
         }
     }
 

@@ -53,8 +53,7 @@ internal static class LimitationsText
             : [];
         string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Take(1)
             .Select(one => $"{Qualified(one)} removes all")];
-        return Statement.Fitting([.. ((string[][])[[start, .. repair, .. all], [start, .. repair], [start]])
-            .Select(parts => $"{string.Join("; ", parts)}.")]);
+        return $"{string.Join("; ", [start, .. repair, .. all])}.";
 
         static string Qualified(MechanismResult one) =>
             one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
@@ -16,6 +15,10 @@ internal static class LivenessText
     /// <summary>Whether this is the answer's subject, and some run has its metrics.</summary>
     public static bool Leads(ScenarioResult result) =>
         result.Subject is AnswerSubject.Liveness && LivenessRow.Of(result).Length > 0;
+
+    /// <summary>Whether the conclusion tells a finding already.</summary>
+    public static bool Tells(Diagnostic finding) => finding.Code is "epoch-fallback"
+        || (finding.Code is RunFindings.Outage && finding.Occurrences.All(one => one.Evidence.Cause is "finalization"));
 
     /// <summary>The outcome of each set; null unless the runs have these metrics.</summary>
     public static Claims? Of(ScenarioResult result)
@@ -45,7 +48,7 @@ internal static class LivenessText
             Favoured = [.. rows.Where(row => !row.Fails).Select(row => row.Set)],
             Tables = [table],
             Key = table,
-            Caveats = [rows.Any(row => !row.Fails) ? ContrastText.Evidence(null, result.Seeds) : null],
+            Caveats = rows.Any(row => !row.Fails) ? [ContrastText.Evidence(null, result.Seeds)] : [],
         };
     }
 
@@ -58,13 +61,13 @@ internal static class LivenessText
         {
             bool isFallback = rows.All(row => row.Missed == row.Fallbacks);
             yield return Under(missed, rows, (isFallback ? $"{Fallback} and " : "") + "the next epoch did not start"
-                + Among(missed.Sum(row => row.Missed), missed)
+                + Among(missed, row => row.Missed)
                 + (rows.Any(row => row.HasSwitchover && row.Missed == 0) ? "; otherwise it started" : ""));
             if (isFallback) yield break;
         }
 
         if (rows.Where(row => row.Fallbacks > 0).ToArray() is [_, ..] fallen)
-            yield return Under(fallen, rows, Fallback + Among(fallen.Sum(row => row.Fallbacks), fallen));
+            yield return Under(fallen, rows, Fallback + Among(fallen, row => row.Fallbacks));
     }
 
     /// <summary>The sentence on the rows with one outcome; null if there are none.</summary>
@@ -82,19 +85,24 @@ internal static class LivenessText
             .Where(run => LivenessRow.FinalizationOf(run) == outcome).Select(LivenessRow.StallOf)];
         return Under(some, rows, outcome switch
         {
-            Finalization.LosesQuorum => Say($"finalization lost its quorum {Longest(stalls, some)}"),
-            Finalization.Stalls => Say($"finalization stalled {Longest(stalls, some)}"),
+            Finalization.LosesQuorum => Say($"finalization lost its quorum {Longest()}"),
+            Finalization.Stalls => Say($"finalization stalled {Longest()}"),
             Finalization.NoStallSeen => "no stall was seen, but compressed runs can miss one",
             _ => "finalization never stalled for a minute",
         });
+
+        Prose Longest() => Say($"for {Figure.Longest(stalls).Plainly}")
+            + Among(some, row => row.Runs.Count(run => LivenessRow.FinalizationOf(run) == outcome));
     }
 
-    private static Prose Longest(Bounded[] stalls, LivenessRow[] rows) =>
-        $"for {Figure.Longest(stalls).Plainly}{Among(stalls.Length, rows)}";
-
-    /// <summary>Counts the affected runs, unless that is all runs of their rows.</summary>
-    private static string Among(int runs, LivenessRow[] rows) =>
-        rows.Sum(row => row.Runs.Length) is var all && runs < all ? Invariant($" in {runs} of {all} runs") : "";
+    /// <summary>Counts the affected runs of each row, unless that is all of them.</summary>
+    private static string Among(LivenessRow[] rows, Func<LivenessRow, int> affected)
+    {
+        if (rows.All(row => affected(row) == row.Runs.Length)) return "";
+        Prose runs = Notation.WithDecimals(0, "").Range(rows.Min(affected), rows.Max(affected));
+        return $" in {runs} of {Strings.Count(rows.Max(row => row.Runs.Length), "run")}"
+            + (rows.Length > 1 ? " each" : "");
+    }
 
     /// <summary>A sentence that opens with its rows, named by the fewest labels that no other row has.</summary>
     private static Prose Under(LivenessRow[] some, LivenessRow[] all, Prose clause)

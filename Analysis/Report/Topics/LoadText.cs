@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What an answer says of load: which rate the network bears, how a burst ends, and what it costs.</summary>
 internal static class LoadText
 {
-    private static readonly Notation Whole = Notation.WithDecimals(0, "");
+    private static readonly Notation Counted = new("", count => FormattableString.Invariant($"{count:0.#}"));
 
     public static Claims? Of(ScenarioResult result)
     {
@@ -19,7 +19,7 @@ internal static class LoadText
         {
             Conclusion = Conclusion(result),
             Qualifiers = [Losses(result)],
-            Caveats = ["Capacities follow from assumed processing times; put measured ones under 'processing'."],
+            Caveats = [("capacity", "It follows from assumed processing times; put measured ones under 'processing'.")],
         };
     }
 
@@ -35,12 +35,12 @@ internal static class LoadText
     public static Prose? Outcome(Func<MetricDefinition, Bounded?> valueOf)
     {
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
-        List<Prose> parts = [Say($"The sealing lag reaches {new Figure(lag.Value, Whole, lag.Bound)} blocks")];
+        List<Prose> parts = [Say($"The sealing lag reaches {new Figure(lag.Value, Counted, lag.Bound)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
         if (valueOf(LoadObserver.Expired) is { Value: > 0 } lost)
         {
             string verb = lost.Value == 1 ? "transaction expires" : "transactions expire";
-            parts.Add(Say($"{new Figure(lost.Value, Whole, lost.Bound)} {verb}"));
+            parts.Add(Say($"{new Figure(lost.Value, Counted, lost.Bound)} {verb}"));
         }
 
         return parts.Count == 1 ? parts[0] + "." : Join(", ", parts.SkipLast(1)) + ", and " + parts[^1] + ".";

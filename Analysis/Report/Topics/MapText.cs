@@ -23,8 +23,8 @@ internal static class MapText
         {
             Conclusion = Answer(map),
             Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-            Minor = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1).Take(MostDetails)
-                .Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}.")],
+            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1).Take(MostDetails)
+                .Select(line => $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
         };
     }
 
@@ -34,8 +34,7 @@ internal static class MapText
         if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
         if (lines.SelectMany(line => line).All(IsHeld))
             return $"{Digits.Capitalized(Outcome(map))} in {Everywhere(map)}.";
-        return Statement.Fitting($"With {NameOf(map, lines[0])}, {Outcome(map)} {Boundary(map, lines[0])}.",
-            $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.");
+        return $"With {NameOf(map, lines[0])}, {Outcome(map)} {Boundary(map, lines[0])}.";
     }
 
     /// <summary>
@@ -80,15 +79,13 @@ internal static class MapText
 
     public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
-    /// <summary>The table with shorter cells, and a column of symptoms instead of marks.</summary>
+    /// <summary>The table with shorter cells.</summary>
     private static SummaryTable Key(MapResult map) => Table(map) with
     {
         Title = $"Runs in which {Outcome(map)} (95% CI)",
         Cells = [.. Rows(map).Select(row => (Prose[])[row.Key, .. row.Select(cell => cell.Met.Share is { } share
             ? Say($"{Runs(cell)} ({Figure.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})") : "-")])],
         Notes = Uncounted(map),
-        Samples = new RowSamples(Tight($"{map.Cells[0].X} to {map.Cells[^1].X}"),
-            [.. Rows(map).Select(row => row.Select(cell => (cell.Set, (string?)null)).ToArray())]),
     };
 
     private static IEnumerable<IGrouping<string, MapCellResult>> Rows(MapResult map) =>

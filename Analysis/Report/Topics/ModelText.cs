@@ -16,6 +16,7 @@ internal static class ModelText
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
             run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }));
+        bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
         return new Claims(Topic.Model)
         {
             Qualifiers =
@@ -23,7 +24,7 @@ internal static class ModelText
                 needsRelease ? $"This assumes a change to the software{ArmLabels.NotInFlowGo}." : null,
                 IsBiased(result) ? "Compression may bias this." : null,
             ],
-            Details = [.. JoinerText.Lines(joiners[true])],
+            Provisos = JoinerText.Lines(joiners[true]).Select(text => ("nodes", (Prose?)text)),
             Minor =
             [
                 .. JoinerText.Lines(joiners[false]),
@@ -31,12 +32,12 @@ internal static class ModelText
             ],
             Caveats =
             [
-                isOfConsensus ? "Only consensus was simulated." : null,
-                !isOfConsensus && result.Samples.Take(1).SelectMany(sample => sample.Runs.Take(1)).Any(SkipsDkg)
-                    ? "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."
-                    : null,
-                isIdle ? "No transaction was measured, so the symptoms cover only blocks." : null,
-                .. result.Premises.Select(one => $"{one.Label}: {one.Text}"),
+                .. result.Premises.Select(one => (one.Label, (Prose?)one.Text)),
+                ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
+                ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
+                ("epochs", skipsDkg ? "They switch without a DKG, and so cannot fail; 'protocol' simulates it." : null),
+                ("load", isIdle ? "No transaction was measured, so Problems covers only blocks." : null),
+                ("time", result.TimeCompression is { } time ? Prose.Say($"It is compressed {time.Factor}x.") : null),
             ],
             Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
         };

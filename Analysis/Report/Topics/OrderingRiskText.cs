@@ -14,9 +14,6 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
-    /// <summary>Above this many strategies, short output shows only the first one's strata, plus all totals.</summary>
-    private const int MostTables = 3;
-
     private readonly OrderingScreening screening = result.Screening!;
 
     /// <summary>The strategies with a result; the strategy that defined the strata comes first.</summary>
@@ -24,10 +21,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         .Distinct(StringComparer.Ordinal)
         .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
 
-    public Claims Of(bool isShort)
+    public Claims Of()
     {
         DivergenceResult first = result.Samples[0].Result;
-        string[] told = isShort && Strategies.Length > MostTables ? Strategies[..1] : Strategies;
         int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
         return new Claims(Topic.Study)
         {
@@ -38,11 +34,11 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),
-            Details = told.SelectMany(Details),
-            Tables = [.. told.Select(Table), .. Strategies.Length > MostTables ? [Totals()] : (SummaryTable[])[]],
+            Details = Strategies.SelectMany(Details),
+            Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
             Minor = [.. WithoutGain(screening)],
-            Caveats = [.. Truncation()],
+            Caveats = Truncation().Select(text => ("period", (Prose?)text)),
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(), .. CommonNotes(result), .. first.Assumptions],
         };
@@ -113,19 +109,15 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         Prose one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
-            return Statement.Fitting($"The {risk} per upgrade is "
-                + Joined(totals.Select(total => Say($"{SizeOf(total)} under {Qualified(result, total.Strategy)}")),
-                    "and")
-                + ".",
-                worst.Events > 0 ? Say($"{one}; no other strategy has a higher estimate.")
-                    : Say($"No run halted; the {risk} per upgrade is {Below(worst)} under each strategy."));
+            return $"The {risk} per upgrade is " + Joined(
+                totals.Select(total => Say($"{SizeOf(total)} under {Qualified(result, total.Strategy)}")), "and") + ".";
         }
 
         return worst.Events == 0 ? Say($"{one}; no run halted.")
             : !IsOnlyBounded(worst) ? Say($"{one} (95% CI {Ends(worst)}).")
-            : Statement.Fitting(Say($"Under {name}, the {risk} is {Below(worst)}; ")
+            : Say($"Under {name}, the {risk} is {Below(worst)}; ")
                 + (Losing(worst) is { } lost ? $"upgrades predicted to lose {lost}" : "the strata with a halt")
-                + Say($" contribute {FigureOf(worst).Amount}."), $"{one}.");
+                + Say($" contribute {FigureOf(worst).Amount}.");
     }
 
     private IEnumerable<Prose> Details(string strategy)

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Sentences on conditions and assumptions that do not reach every set.</summary>
 internal static class OverrideText
 {
-    public const string Code = "override-cancelled", NotTested = "not tested";
+    public const string Code = "override-cancelled", NotTested = ContrastText.NotTested;
 
     private const int MostNamed = 4;
 

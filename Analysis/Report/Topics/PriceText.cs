@@ -21,7 +21,8 @@ internal static class PriceText
     public static Claims Of(ScenarioResult result, Claims evidence) => evidence with
     {
         Conclusion = DivergenceAnswer.Conclusion(result.Divergence!),
-        Details = [$"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."],
+        Provisos =
+            [("release", $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds.")],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Key = null,
     };

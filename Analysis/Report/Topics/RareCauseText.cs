@@ -52,9 +52,9 @@ public static class RareCauseText
     internal static Prose Range(IntervalEstimate risk) =>
         Figure.Of(risk, risk is { Low: < 0.01, High: < 0.1 } ? Notation.OneIn : Notation.RareRisk).Ends(UnitAt.Both)!;
 
-    internal static Claims Of(RareCauseResult result, bool isShort)
+    internal static Claims Of(RareCauseResult result)
     {
-        if (result.Screening is not null) return new OrderingRiskText(result).Of(isShort);
+        if (result.Screening is not null) return new OrderingRiskText(result).Of();
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct(StringComparer.Ordinal)];
         return new Claims(Topic.Study)
@@ -68,7 +68,7 @@ public static class RareCauseText
             Details = [.. Details(result, strategies)],
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
-            Caveats = first.Compression is { } time ? [CompressionText.Notes(time).First()] : [],
+            Caveats = first.Compression is { } time ? [("time", CompressionText.Notes(time).First())] : [],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(result), .. first.Assumptions],
         };
@@ -98,11 +98,7 @@ public static class RareCauseText
         Prose each = Prose.Join("; ", risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {Size(risk)}")));
         string others = anyway.Length == 0 ? ""
             : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
-        StratumRisk worst = risks.MaxBy(risk => (risk.Risk.Value, risk.Risk.High))!;
-        return Statement.Fitting($"{what}{each}{others}.",
-            $"Risk per upgrade of {Strings.NameOf(result.Role)} node {Strings.NameOf(result.Event)} and divergence: {each}{others}.",
-            Say($"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} with {Qualified(result, worst.Strategy)}")
-                + (anyway.Length == 0 ? "." : "; others diverge anyway."));
+        return $"{what}{each}{others}.";
 
         Prose Size(StratumRisk risk) => SizeOf(result, risk);
     }

@@ -9,27 +9,20 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
 internal static class RobustnessStatement
 {
-    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
         RobustnessResult robustness = result.Robustness!;
-        SummaryTable[] tables = [.. Tables(robustness)];
         Claims claims = new(Topic.Study)
         {
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
-            Tables = tables,
-            Key = tables.Length == 0 ? null : tables[0] with
-            {
-                Samples = new RowSamples("by case", [.. tables[0].Rows.Select(row => result.Samples
-                    .Where(one => row[0].Equals(one.Scope.Set, StringComparison.Ordinal))
-                    .Select(one => (row[0], one.Scope.Condition)).ToArray())]),
-            },
+            Tables = [.. Tables(robustness)],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
         claims = claims with
         {
-            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Caveats =
                 [.. SensitivityStatement.NotVaried(robustness.NotVaried), ContrastText.Evidence(null, result.Seeds)],
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
@@ -43,19 +36,19 @@ internal static class RobustnessStatement
                 : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
                     robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
+            Provisos = [DecisionText.DefaultMetric(result)],
             Details =
             [
                 result.Decision is { } decision
                     ? Say($"With the assumed model: {DecisionText.Answer(result, decision)}")
                     : null,
-                DecisionText.DefaultMetric(result),
                 .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
                     StringComparer.Ordinal).Select(set => Say($"{set} {Losses(robustness, set)}.")),
             ],
         };
     }
 
-    /// <summary>The report's conclusion in at most 25 words.</summary>
+    /// <summary>The report's conclusion.</summary>
     public static Prose Answer(RobustnessResult robustness, Decision? decision, int seeds, bool mayBeBest = true)
     {
         string cases = $"{robustness.DistinctCases.ToString(CultureInfo.InvariantCulture)} combinations of condition "
@@ -66,7 +59,7 @@ internal static class RobustnessStatement
             (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
             string tally = Invariant($"Not robust: {set} loses in {robustness.LossesOf(set).Count()} of ")
                 + Count(robustness.Cases.Count, "case");
-            return Statement.Fitting($"{tally}. It {Loss(loss)} {Where(first)}.", $"{tally}.");
+            return $"{tally}. It {Loss(loss)} {Where(first)}.";
         }
 
         if (decision is null) return Worst(robustness);
@@ -79,7 +72,7 @@ internal static class RobustnessStatement
         }
 
         IReadOnlyList<string> sets = robustness.Unbeaten;
-        string names = Joined(sets, "and"), many = Count(sets.Count, "set");
+        string names = Capped(sets, "and");
         if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
         {
             return Invariant($"Inconclusive: not every set is tested in {untested} of {robustness.Cases.Count} ")
@@ -95,11 +88,11 @@ internal static class RobustnessStatement
             string rest = sets.Count > 1 ? $"tie for {best}, and no set beats them"
                 : decision.NotRuledOut.Count > 0 ? "is among the leading sets, and no set beats it"
                 : $"is {best}, and no set beats it";
-            return Statement.Fitting($"Robust: {names} {rest} in any of {cases}.", $"Robust: {many} {rest} anywhere.");
+            return $"Robust: {names} {rest} in any of {cases}.";
         }
 
         string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
-        return Statement.Fitting($"No winner: {names} {unbeaten}", $"No winner: {many} {unbeaten}");
+        return $"No winner: {names} {unbeaten}";
     }
 
     /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>

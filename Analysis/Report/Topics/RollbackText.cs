@@ -13,8 +13,8 @@ internal static class RollbackText
     public static Claims Of(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
-        string[] sentences = [.. arms.Select(Tally.Of).Where(tally => tally.RolledBack > 0)
-            .OrderByDescending(tally => tally.RolledBack).Select(tally => Sentence(tally, isNamed: arms.Count > 1))];
+        string[] sentences = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0)
+            .OrderByDescending(tally => tally.Runs).Select(tally => Sentence(tally, isNamed: arms.Count > 1))];
         return new Claims(Topic.Divergence)
         {
             MayLead = false,
@@ -25,20 +25,16 @@ internal static class RollbackText
 
     private static string Sentence(Tally tally, bool isNamed) =>
         $"The old image does not repair a diverged state{(isNamed ? $" under {tally.Arm.Name}" : "")}: "
-        + $"{Count(tally.Unrepaired, "execution node")} in {Count(tally.Arm.Runs, "run")} stayed diverged to the end, "
-        + Invariant($"including {tally.RolledBack} that went back to it.");
+        + Invariant($"in {tally.Runs} of {Count(tally.Arm.Runs, "run")}, execution nodes went back to it and stayed ")
+        + "diverged.";
 
-    /// <param name="RolledBack">Those of the unrepaired nodes that started the old image after they diverged.</param>
-    private sealed record Tally(DivergenceArm Arm, int Unrepaired, int RolledBack)
+    /// <param name="Runs">Those in which a node started the old image after it diverged, and was not repaired.</param>
+    private sealed record Tally(DivergenceArm Arm, int Runs)
     {
-        public static Tally Of(DivergenceArm arm)
-        {
-            DivergenceCase[][] unrepaired = [.. arm.Cases.Where(one => one.Case.Role is Role.Execution)
-                .GroupBy(one => (one.Run, one.Case.Node), one => one.Case)
-                .Select(node => node.SkipWhile(one => one.Divergence is not { RepairedAt: null }).ToArray())
-                .Where(cases => cases.Length > 0)];
-            return new Tally(arm, unrepaired.Length, unrepaired.Count(WentBack));
-        }
+        public static Tally Of(DivergenceArm arm) => new(arm, arm.Cases.Where(one => one.Case.Role is Role.Execution)
+            .GroupBy(one => (one.Run, one.Case.Node), one => one.Case)
+            .Where(node => WentBack([.. node.SkipWhile(one => one.Divergence is not { RepairedAt: null })]))
+            .DistinctBy(node => node.Key.Run).Count());
 
         /// <param name="cases">A node's cases, from the one in which it diverged.</param>
         private static bool WentBack(DivergenceCase[] cases) => cases.Any(one =>

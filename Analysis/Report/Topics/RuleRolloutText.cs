@@ -18,7 +18,8 @@ internal static class RuleRolloutText
     {
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
-        Claims claims = new(Topic.Rules) { Caveats = [rolling.Any(one => one.AddsMessage) ? UnknownMessage : null] };
+        Claims claims = 
+            new(Topic.Rules) { Caveats = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
             return claims with { Details = [.. all.Select(Told)] };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
@@ -29,10 +30,11 @@ internal static class RuleRolloutText
             Details = [.. all.Where(one => one != first).Select(Told)],
         };
         if (!AsksOnlyThis(result)) return claims;
-        SummaryTable table = Table(all) with { Samples = RowSamples.BySet(result, all.Select(one => one.Set)) };
+        SummaryTable table = Table(all);
         return claims with { Tables = [table], Key = table, Caveats = [ContrastText.Evidence(null, first.Runs)] };
 
-        string Told(RuleRollout one) => $"{one.Set}{SymptomText.Beside(result, one.Set)}: {Verdict(result, one)}";
+        string Told(RuleRollout one) =>
+            $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";
     }
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>

@@ -46,13 +46,13 @@ internal static class SensitivityStatement
         return claims with
         {
             Conclusion = (leads ? "" : "Among the simulated variants: ")
-                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0], isSeveral)),
+                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0])),
             Favoured = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Details =
             [
                 .. Details(answers[0]),
-                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(one => Answer(one, isSeveral)),
+                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
                 .. Winners(result, sensitivity),
             ],
         };
@@ -64,14 +64,13 @@ internal static class SensitivityStatement
         .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
-    public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) =>
+    public static IEnumerable<(string, Prose?)> NotVaried(IReadOnlyList<string> assumptions) =>
         from names in assumptions.GroupBy(name => name.Contains('=', StringComparison.Ordinal))
-        select "Not varied, because "
-            + (names.Key ? "they do not fit this network" : "the scenario sets or does not use them")
-            + $": {string.Join(", ", names)}.";
+        let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
+        select ("variants", (Prose?)$"Not varied, because {why}: {string.Join(", ", names)}.");
 
-    /// <summary>How the model's assumptions affect one metric of one set, in at most 25 words.</summary>
-    public static Prose Answer(SensitivityAnswer answer, bool isSeveral)
+    /// <summary>How the model's assumptions affect one metric of one set.</summary>
+    public static Prose Answer(SensitivityAnswer answer)
     {
         string metric = Called(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
@@ -81,37 +80,29 @@ internal static class SensitivityStatement
         if (answer.Reference is null)
         {
             string start = $"{Digits.Capitalized(metric)} {influence}";
-            return Statement.Fitting($"{start}: it ranges from {Range(answer, answer.MostInfluential)}.", $"{start}.");
+            return $"{start}: it ranges from {Range(answer, answer.MostInfluential)}.";
         }
 
         bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse, Estimate: { } difference }
             && difference.Runs < SequentialTest.FewestForMean && !MetricCatalogue.Named(answer.Metric).IsOfWindow;
         string claim =
             $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
-        string[] claims =
-            [$"{claim} in {metric}", .. isSeveral ? [$"{claim} in {answer.Metric}"] : (string[])[], claim];
+        claim += $" in {metric}";
         if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)
         {
-            return Statement.Fitting([.. claims.Select(text => $"The verdict depends on {Subject(reversed)}: {text} as "
-                + $"assumed, but {Verdict(reversed)} with {reversed.Name}."),
-                $"The verdict on {answer.Set} depends on {Subject(reversed)}."]);
+            return $"The verdict depends on {Subject(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
+                + $"{reversed.Name}.";
         }
 
         if (answer.Variants.FirstOrDefault(one => one.MayReverse) is { } open)
-        {
-            return Statement.Fitting([.. claims.Select(text => $"The verdict may depend on {Subject(open)}: {text} as "
-                + $"assumed, but {open.Name} may reverse that."),
-                $"The verdict on {answer.Set} may depend on {Subject(open)}."]);
-        }
-
-        string[] starts = !answer.Assumed.IsDecided
-            ? [$"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}"]
-            : [.. claims.Select(text => answer.Variants.All(one => one.IsDecided) ? $"{text} under every model variant"
-                : answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left
-                    ? $"{text} as assumed; {left.Name} is {OverrideText.NotTested}"
-                : $"{text}; no model variant is shown to reverse that")];
-        return Statement.Fitting([.. starts.SelectMany(start => (string[])
-            [$"{start}. The difference {influence}.", $"{start}."])]);
+            return $"The verdict may depend on {Subject(open)}: {claim} as assumed, but {open.Name} may reverse that.";
+        string end = $". The difference {influence}.";
+        if (!answer.Assumed.IsDecided)
+            return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
+        if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every model variant{end}";
+        if (answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left)
+            return $"{claim} as assumed; {left.Name} is {OverrideText.NotTested}{end}";
+        return $"{claim}; no model variant is shown to reverse that{end}";
     }
 
     /// <summary>Names the variants that reverse, or may reverse, a verdict; null for none.</summary>
@@ -133,7 +124,6 @@ internal static class SensitivityStatement
         Digits amounts = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
-        string[] sets = isDifference ? [answer.Set, answer.Reference!] : [answer.Set];
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
             Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
@@ -150,8 +140,6 @@ internal static class SensitivityStatement
             ], [])
         {
             Tones = [.. rows.Select(one => one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain)],
-            Samples = new RowSamples(string.Join(", ", sets),
-                [.. rows.Select((one, i) => sets.Select(set => (set, i == 0 ? null : one.Name)).ToArray())]),
         };
     }
 

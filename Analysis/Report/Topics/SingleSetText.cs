@@ -21,7 +21,7 @@ internal static class SingleSetText
                 ? "Finality latency covers only blocks; clients waited longer."
                 : null],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
-        Tables = ResultTables.Of(result, isShort: true),
+        Tables = ResultTables.Of(result),
     };
 
     /// <summary>
@@ -73,7 +73,7 @@ internal static class SingleSetText
         Prose remark = main switch
         {
             { RunsWithAny: { } any } => Invariant($" (any in {any.Events} of {Count(any.Total, "run")})"),
-            { Estimate.Censoring: not Bound.None } => " (censored)",
+            { Estimate.Censoring: not Bound.None } => "",
             { SkewedMean: { } mean } => Say($" in the median run, but {amounts.Text(mean)} on average"),
             _ => amounts.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
@@ -81,7 +81,7 @@ internal static class SingleSetText
             .MaxBy(one => Math.Abs(one.Estimate!.Value - estimate.Value));
         Prose under = furthest is null ? ""
             : Say($", and {amounts.Text(furthest.Estimate!)}{Digits.Under(furthest.Condition, result)}");
-        return Statement.Fitting($"{start}{remark}{under}.", $"{start}{under}.");
+        return $"{start}{remark}{under}.";
     }
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>

@@ -12,7 +12,7 @@ internal sealed class StageBudget
 
     public static readonly Notation Seconds = Notation.WithDecimals(2, " s");
 
-    private const int MostSets = 12, MostColumns = 4, MostNamed = 3;
+    private const int MostSets = 12, MostNamed = 3;
 
     /// <summary>A smaller change of a stage, as a share of all the compared stages, is not named.</summary>
     private const double LeastChange = 0.01;
@@ -51,7 +51,7 @@ internal sealed class StageBudget
     /// <summary>The stages, without emergency sealing unless it occurred.</summary>
     public StageText[] Stages => field ??= [.. StageText.All.Where(stage =>
         stage.Stage is not LatencyStage.WaitForEmergencySeal
-        || Sets.Any(set => set.Runs > 0 && set.Means[stage.Index] > 0))];
+        || all.Any(set => set.Runs > 0 && set.Means[stage.Index] > 0))];
 
     /// <summary>The stages in which the compared sets differ most, of those that the question is about.</summary>
     public StageText[] Differing
@@ -77,7 +77,7 @@ internal sealed class StageBudget
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
         All(result, Reported(result), subject);
 
-    public static Claims? Of(ScenarioResult result, bool isShort)
+    public static Claims? Of(ScenarioResult result)
     {
         SampleBudget[] budgets = Reported(result);
         if (All(result, budgets, null) is not [var first, ..] conditions)
@@ -86,14 +86,13 @@ internal sealed class StageBudget
                 : new Claims(Topic.Budget) { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
         }
 
-        SampleBudget[] shown = first.Leading(isShort ? MostColumns : MostSets);
         bool isCompared = IsAsked(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
-        SummaryTable[] tables = isShort ? [first.Table(shown)] : [.. conditions.Select(one => one.Table(one.Sets))];
+        SummaryTable[] tables = [.. conditions.Select(one => one.Table(one.all))];
         return new Claims(Topic.Budget)
         {
             MayLead = false,
-            Details = [isCompared ? first.Sentence() : null],
-            Tables = [.. tables[..^1], tables[^1] with { Notes = [.. first.Notes(shown.Length)] }],
+            Explanations = [isCompared ? first.Sentence() : null],
+            Tables = [.. tables[..^1], tables[^1] with { Notes = [.. first.Notes(first.all.Length)] }],
         };
     }
 

@@ -150,25 +150,18 @@ internal sealed class SweepText(ScenarioResult result)
         from shown in Metrics(result)
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
-        select Table([shown], [condition], BySeries);
+        select Table([shown], [condition]);
 
     /// <summary>The primary metric and what explains it, under all conditions; null if the metric is weighted by
     /// their chances.</summary>
-    /// <remarks>If rows must be left out, the series of the conclusion come first, and then the ends of the second
-    /// factor.</remarks>
     public SummaryTable? Key()
     {
         if (result.Conditions.Count > 1 && Digits.IsWeighted(result, metric)) return null;
-        string[] shown = Explained(result);
-        int each = shown.Length * result.Conditions.Count;
-        if (lines.Length * each <= KeyTable.MostRows) return Table(shown, result.Conditions, BySeries);
-        StudyArm[][] first = [.. Compared.Concat(SweepLabels.Ends(result, result.Sets, factors: 1..)).SelectMany(set =>
-            lines.Where(line => line.Any(arm => arm.Set.Equals(set, StringComparison.Ordinal)))).Distinct()];
-        return Table(shown, result.Conditions, first.Union(BySeries)) with { KeyRows = first.Length * each };
+        return Table(ExposureTable.IsInResults(result) ? Explained(result) : [Told], result.Conditions);
     }
 
     /// <summary>A row per series, condition and metric, and a column per level of the first sweep factor.</summary>
-    private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions, IEnumerable<StudyArm[]> series)
+    private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
     {
         string shown = metrics[0];
         MetricDefinition definition = MetricCatalogue.Named(shown);
@@ -176,7 +169,7 @@ internal sealed class SweepText(ScenarioResult result)
             [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct(StringComparer.Ordinal)];
         (StudyArm First, string Condition, string Metric, string[] Sets)[] rows =
         [
-            .. from line in series
+            .. from line in BySeries
                from condition in conditions
                from own in metrics
                where IsFirst(own) || line.Any(arm => result.Find(own, arm.Set, condition)?.Estimate?.High > 0)
@@ -197,13 +190,7 @@ internal sealed class SweepText(ScenarioResult result)
             ])],
             rows.Any(row => row.Sets.Any(set => Cell(row.Metric, set, row.Condition).Text is DivergenceRows.Zero))
                 ? [DivergenceRows.ZeroNote]
-                : [])
-        {
-            Samples = new RowSamples($"{levels[0]} to {levels[^1]}", [.. rows.Select(row => row.Sets
-                .Where(_ => IsFirst(row.Metric))
-                .Select(set => (result.IsCancelled(set, row.Condition) ? "" : set, (string?)row.Condition))
-                .ToArray())]),
-        };
+                : []);
 
         string Period() => PeriodText.Over(result, shown);
 

@@ -5,73 +5,48 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The symptoms that precede a conclusion, and the table of all symptoms.</summary>
+/// <summary>The symptoms that precede the conclusion in result.json, and what limits the counts of symptoms.</summary>
 internal static class SymptomClaims
 {
     /// <summary>The codes of the findings that report symptoms, the gravest first.</summary>
     private static readonly string[] Codes =
         [.. Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(StringComparer.Ordinal)];
 
-    /// <summary>Separates the symptoms of the favoured sets, and those that all sets have, from other findings.
+    /// <summary>A finding's place among the symptoms, the gravest first; null if it reports none.</summary>
+    public static int? RankOf(string code) => Array.IndexOf(Codes, code) is >= 0 and var rank ? rank : null;
+
+    /// <summary>The symptoms of the favoured sets, and those that all sets have. Only result.json has these claims.
     /// </summary>
     /// <param name="favoured">The sets that the conclusion speaks well of. Without any, it speaks of all.</param>
-    /// <returns>Those symptoms, the gravest first, and the findings that remain to be told as warnings.</returns>
-    public static (Diagnostic[] Leading, Diagnostic[] Untold) Split(
-        ScenarioResult result, Diagnostic[] all, IReadOnlyList<string> favoured, bool isShort)
+    public static IEnumerable<AnswerClaim> Leading(
+        ScenarioResult result, Diagnostic[] all, IReadOnlyList<string> favoured)
     {
-        (Diagnostic Whole, Occurrence[] Own)[] parts = [.. all.Select(one => (one, Leading(one)))];
-        return (
-            [.. from part in parts
-                where part.Own.Length > 0
-                orderby Array.IndexOf(Codes, part.Whole.Code)
-                select part.Whole.Of(part.Own, result, isShort: true)],
-            [.. from part in parts
-                // The answer is the same in every format, so the full summary repeats what it has pooled.
-                let told = isShort || part.Own.Length < FindingText.MostNamed ? part.Own : []
-                let rest = part.Whole.Occurrences.Except(told).ToArray()
-                where rest.Length > 0
-                select told.Length == 0 ? part.Whole : part.Whole.Of(rest, result, isShort)]);
-
-        Occurrence[] Leading(Diagnostic one)
+        foreach (Diagnostic one in ProblemRows.InOrder(all))
         {
-            if (one.Severity is FindingSeverity.Error || !Codes.Contains(one.Code, StringComparer.Ordinal)) return [];
-            // With one set, there is room to say what a stall costs its clients.
-            if (one.IsImplied && result.Sets.Count > 1) return [];
-            if (result.Runs > 1 && one.Occurrences.All(found => found.FollowsDivergence)) return [];
+            if (one.Severity is FindingSeverity.Error || RankOf(one.Code) is null) continue;
+            if (result.Sets.Count > 1 && one.Occurrences.All(found => found.IsConsequence)) continue;
+            if (result.Runs > 1 && one.Occurrences.All(found => found.FollowsDivergence)) continue;
             string[] sets = SetsOf(one.Occurrences);
+
             // A leader's count alone would hide that its rival has more.
             bool isOfAll = favoured.Count == 0 || sets.Length == result.Sets.Count
                 || (one.Occurrences.Count < FindingText.MostNamed
                     && sets.Intersect(favoured, StringComparer.Ordinal).Any());
-            return [.. one.Occurrences.Where(found =>
-                !found.IsTrendOnly && (isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal)))];
+            Occurrence[] own = [.. one.Occurrences.Where(found => !found.IsTrendOnly
+                && (isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal)))];
+            if (own is []) continue;
+            Prose sentence = one.Of(own, result, isShort: true).Content;
+            yield return new(Topic.Symptoms, ClaimRank.Symptom, sentence) { Code = one.Code, Sets = SetsOf(own) };
         }
     }
 
-    public static AnswerClaim ClaimOf(Diagnostic symptom) => new(Topic.Symptoms, ClaimRank.Symptom, symptom.Content)
-    { Code = symptom.Code, Sets = SetsOf(symptom.Occurrences) };
-
-    /// <summary>Planned pauses, the limits of compression, and a table of every sample that has symptoms.</summary>
-    public static Claims Of(ScenarioResult result)
+    /// <summary>Planned pauses, and the limits of compression.</summary>
+    public static Claims Of(ScenarioResult result) => new(Topic.Symptoms)
     {
-        string[][] rows =
-        [
-            .. from sample in result.Samples
-               where sample.Symptoms.Count > 0
-               select (string[])[sample.Scope.Set + FindingText.Where(result, sample.Scope), SymptomText.Cell(sample)],
-        ];
-        return new Claims(Topic.Symptoms)
-        {
-            MayLead = false,
-            Details =
-            [
-                Alternative(result),
-                Planned(result),
-                Understated(result),
-            ],
-            Tables = rows.Length == 0 ? [] : [new("Runs with each symptom", ["", SymptomText.Heading], rows, [])],
-        };
-    }
+        MayLead = false,
+        Details = [Alternative(result)],
+        Provisos = [("pause", Planned(result)), ("time", Understated(result))],
+    };
 
     /// <summary>Says how to measure the stalls that compression may shorten or hide, on the run that needs it most.
     /// </summary>
@@ -104,7 +79,7 @@ internal static class SymptomClaims
         result is { Tune: null, Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
         && !result.MayBeBest(leader)
         && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
-            ? $"Without such symptoms, {other} ranks first. A limit on 'symptoms' rules sets out."
+            ? $"Without such problems, {other} ranks first. A limit on 'symptoms' rules sets out."
             : null;
 
     private static Prose? Planned(ScenarioResult result)
@@ -118,7 +93,7 @@ internal static class SymptomClaims
         ];
         if (pauses.Length == 0) return null;
         string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
-        return "The symptoms do not include a planned pause of up to "
+        return "Problems does not count a planned pause of up to "
             + Figure.Duration(pauses.Max(one => one.Seconds)).Words
             + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".")
             + (result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)

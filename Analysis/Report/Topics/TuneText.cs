@@ -14,20 +14,21 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
 
-    public Claims Of(bool isShort)
+    public Claims Of()
     {
         Claims claims = new(Topic.Study)
         {
-            Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
+            Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result) : []],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
         claims = claims with
         {
-            Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds(),
+            Caveats = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (Prose?)text)),
+                .. RangeEnds().Select(text => ("search", (Prose?)text)),
                 Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds)],
             Drawbacks =
-                [.. DrawbackText.Lines(result, result.Drawbacks, isShort), .. tune.Chosen.SelectMany(Fragility)],
+                [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Fragility)],
             Notes =
             [
                 .. tune.Chosen.SelectMany(Checks), "All values come from seeds that the search did not use.",
@@ -40,11 +41,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             Conclusion = Answer(),
             Favoured = [.. new[] { tune.Overall.Set ?? Recommended, Stopgap }.OfType<string>()],
-            Details = [.. Details(), DecisionText.DefaultMetric(result)],
+            Details = Details(),
+            Provisos = [DecisionText.DefaultMetric(result)],
             Minor =
             [
                 .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
-                .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
+                .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking),
             ],
         };
     }
@@ -122,7 +124,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         ProposedSet set = tune.Find(choice.Set);
-        string[] names = [Changes(set), Changes(set, hasToday: false), Named(set)];
         if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner && Missed(set) is { } missed)
         {
             return $"Not recommended yet: the leading set, {set.Set}, misses the expectation on {missed.Metric} "
@@ -130,39 +131,30 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         Prose warning = choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner ? Warning(set) : "";
-        string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its symptoms: ";
-        return Statement.Fitting(
-        [
-            .. from name in names
-               from detail in (int[])[2, 1, 0]
-               // To shorten the sentence, drop the current parameter values (the table has them) before the effect
-               // size.
-               where detail == 2 || warning.Text.Length > 0 || !Same(name, names[0])
-               select (choice.Advice is TuneAdvice.Change ? advice : "") + Sentence(choice, name, detail) + warning,
-        ]);
+        string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its problems: ";
+        return (choice.Advice is TuneAdvice.Change ? advice : "") + Sentence(choice, Changes(set)) + warning;
     }
 
-    /// <summary>The advice on a set, at a detail level from 0 (bare) to 2 (with effect sizes).</summary>
-    private Prose Sentence(TuneChoice choice, string name, int detail)
+    /// <summary>The advice on a set.</summary>
+    private Prose Sentence(TuneChoice choice, string name)
     {
         Contrast? gain = Gain(choice);
         Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
             ?? Serious(choice.Set!)?.Contrast;
         Prose why = choice.Decision.PlaceOf(tune.Today).Place switch
         {
-            _ when detail == 0 => "",
             SetPlace.Halts => " Today's values halt.",
             SetPlace.SealsIncorrectly => " Today's values seal incorrect results.",
             SetPlace.BreaksLimit => " Today's values break a limit.",
             _ when gain is null => "",
-            _ => (gain.IsOfMostRuns ? " It typically " : " It ") + Effect(gain, hasAmount: detail == 2)
+            _ => (gain.IsOfMostRuns ? " It typically " : " It ") + Effect(gain)
                 + $"{Where(gain)}.",
         };
         return choice.Advice switch
         {
             TuneAdvice.Change => Say($"{name}.{why}"),
             TuneAdvice.NoSingleWinner => Say($"No single winner, but prefer {name} to today's values.{why}"),
-            TuneAdvice.TradeOff when detail == 0 || gain is null =>
+            TuneAdvice.TradeOff when gain is null =>
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
                 + (cost is null ? "not both typically and on average." : Say($"{Effect(cost, false)}{Where(cost)}.")),
@@ -239,8 +231,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
         { Set: null } => $"{Unconfirmed(choice)}.",
         _ when KeepsFlags(choice) =>
-            Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set), 2)}"),
-        _ => Sentence(choice, Changes(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set), 2),
+            Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set))}"),
+        _ => Sentence(choice, Changes(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set)),
     };
 
     private bool KeepsFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive

@@ -14,7 +14,8 @@ internal static class UnchangedText
         return new Claims(Topic.Unchanged)
         {
             Conclusion = Answer(result),
-            Caveats = [builtIn is [] ? null : $"Not tested, as no run changed: {OverrideText.Named(builtIn)}."],
+            Caveats = builtIn is [] ? []
+                : [("variants", $"Not tested, as no run changed: {OverrideText.Named(builtIn)}.")],
         };
     }
 

@@ -3,192 +3,126 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lays out a key table for a terminal.</summary>
-internal static class KeyTableWriter
+/// <summary>Lays out a key table for a terminal. To fit, it wraps the headings, then the labels, and at last splits
+/// the columns into blocks. It leaves nothing out.</summary>
+internal sealed class KeyTableWriter(KeyTable table, int width)
 {
-    private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36, NarrowCell = 24;
+    private const int Gap = 2, NarrowestLabel = 24, MostHeadingLines = 6, UsualHeadingLines = 3;
 
-    /// <summary>Writes the richest layout that fits. It first narrows the headings, then moves the descriptions below
-    /// the table, then omits optional columns, then wraps long cells, then moves a set's mark below its name, and at
-    /// last splits the table into blocks.</summary>
-    /// <param name="hasBars">Whether spare room is used for bars.</param>
-    public static void Write(TextWriter text, KeyTable table, int width, bool hasBars)
+    private readonly int labelWidth = table.Rows.Select(row => Indent(row).Length + row.Label.Length)
+        .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
+
+    public void Write(TextWriter text)
     {
-        Layout[] layouts =
-        [
-            .. from shape in new[] { table, WithMarksBelow(table) }
-               from room in new[] { int.MaxValue, NarrowCell, 0 }
-               from omitted in Enumerable.Range(0, shape.Columns.Count(column => column.IsOptional) + 1)
-               let columns = shape.Columns.Except(shape.Columns.Where(one => one.IsOptional).TakeLast(omitted))
-               from isDescribed in new[] { true, false }
-               from lines in new[] { 1, 2, 3 }
-               select new Layout(WithCellsWrapped(shape with { Columns = [.. columns] }, room), isDescribed, lines),
-        ];
-        Layout narrowest = new(WithCellsWrapped(
-            table with { Columns = [.. table.Columns.Where(one => !one.IsOptional)] }, 0), IsDescribed: false, 3);
-        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, narrowest with { HasCorner = false });
-        Layout taller = layout with { HeadingLines = Math.Max(2, layout.HeadingLines) };
-        if (hasBars) layout = layout.WithBars(width) ?? taller.WithBars(width) ?? layout;
-        if (!layout.HasCorner) Line(table.Caption);
-        foreach (KeyCell[][] block in layout.Blocks(width)) WriteBlock(text, block);
-        foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
-            Line($"{row.Label}: {row.Description}");
-        bool hasZero = layout.Table.Columns.Any(column => column.Cells.Any(cell => cell.Text is DivergenceRows.Zero));
-        string[] legend = hasZero ? [DivergenceRows.ZeroNote] : [];
-        foreach (string note in legend.Union(table.Notes, StringComparer.Ordinal)) Line(note);
-
-        void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
-    }
-
-    /// <summary>Gives a second line to each set that is not in flow-go and has only one.</summary>
-    private static KeyTable WithMarksBelow(KeyTable table) => WithHeights(table,
-        [.. table.Rows.Select(row => !row.IsInFlowGo && table.Rows.Count(row.Equals) == 1 ? 2 : 1)], cell => [cell]);
-
-    /// <summary>Breaks the cells that have parts, and repeats their rows for the further lines.</summary>
-    private static KeyTable WithCellsWrapped(KeyTable table, int room)
-    {
-        int[] heights =
-            [.. table.Rows.Select((_, i) => table.Columns.Select(one => Lines(one.Cells[i]).Length).Append(1).Max())];
-        return WithHeights(table, heights, Lines);
-
-        KeyCell[] Lines(KeyCell cell) => cell.Parts is null ? [cell]
-            : [.. Wrapped([.. cell.Parts.Select(part => $"{part} ")], room)
-                .Select(line => cell with { Content = line })];
-    }
-
-    private static KeyTable WithHeights(KeyTable table, int[] heights, Func<KeyCell, KeyCell[]> linesOf) => table with
-    {
-        Rows = [.. table.Rows.SelectMany((row, i) => Enumerable.Repeat(row, heights[i]))],
-        Columns = [.. table.Columns.Select(column => column with
+        if (table.Rows.Count == 0) return;
+        ILookup<bool, KeyColumn> isLabel = table.Columns.ToLookup(column => column.IsLabel);
+        KeyColumn[] rest = [.. isLabel[false]];
+        do
         {
-            Cells = [.. column.Cells.SelectMany((cell, i) =>
-                linesOf(cell).Concat(Enumerable.Repeat(new KeyCell(""), heights[i])).Take(heights[i]))],
-        })],
-    };
-
-    private static string[] Wrapped(string[] words, int room)
-    {
-        List<string> lines = [words[0]];
-        foreach (string word in words.Skip(1))
-        {
-            if (lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
-            else lines[^1] += word;
+            int count = Math.Min(1, rest.Length);
+            while (count < rest.Length && Fits([.. isLabel[true], .. rest[..(count + 1)]])) count++;
+            WriteBlock(text, [.. isLabel[true], .. rest[..count]]);
+            rest = rest[count..];
+            if (rest.Length > 0) text.Write("\n");
         }
-
-        return [.. lines.Select(line => line.TrimEnd())];
+        while (rest.Length > 0);
     }
 
-    private static int WidthOf(KeyCell[] column) => Gap + column.Max(cell => cell.Text.Length);
+    private bool Fits(KeyColumn[] columns) =>
+        RoomBeside(Widths(columns, MostHeadingLines)) >= Math.Min(labelWidth, NarrowestLabel);
 
-    private static void WriteBlock(TextWriter text, KeyCell[][] columns)
+    private int RoomBeside(int[] widths) => width - Gap - widths.Sum(one => one + Gap);
+
+    private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
-        foreach (int line in Enumerable.Range(0, columns[0].Length)
-            .Where(line => columns.Any(column => column[line].Text.Length > 0)))
+        int least = Math.Min(labelWidth, NarrowestLabel);
+        int lines = Enumerable.Range(1, MostHeadingLines).FirstOrDefault(
+            most => RoomBeside(Widths(columns, most)) >= (most < UsualHeadingLines ? labelWidth : least),
+            MostHeadingLines);
+        int[] values = Widths(columns, lines);
+        int first = Math.Clamp(RoomBeside(values), least, Math.Max(labelWidth, table.Corner.Length));
+        int[] widths = [first, .. values];
+        WriteRow(text, [first, .. Groups(columns).Select(group => Span(values[group]))],
+            [[], .. Groups(columns).Select(group => Wrapped(columns[group][0].Group, Span(values[group])))]);
+        WriteRow(text, widths,
+            [Wrapped(table.Corner, first), .. columns.Select((one, i) => Wrapped(one.Heading, values[i]))]);
+        foreach ((int i, KeyRow row) in table.Rows.Index())
+        {
+            KeyRow? above = table.Rows.ElementAtOrDefault(i - 1);
+            if (row.Group is not "" && !Strings.Same(row.Group, above?.Group)) text.Write($"  {row.Group}\n");
+            string label = row == above && columns is [{ IsLabel: true }, ..] ? "" : Indent(row) + row.Label;
+            string[][] cells =
+            [
+                [.. StatementWriter.Wrapped(label, first, Indent(row) + " ")],
+                .. columns.Select((one, at) => StatementWriter.Wrapped(one.Cells[i].Text, values[at], "").ToArray()),
+            ];
+            WriteRow(text, widths, cells, [Tone.Plain, .. columns.Select(column => column.Cells[i].Tone)]);
+        }
+    }
+
+    /// <param name="tones">Null for headings, whose last lines align.</param>
+    private static void WriteRow(TextWriter text, int[] widths, string[][] cells, Tone[]? tones = null)
+    {
+        int height = cells.Max(cell => cell.Length);
+        for (int line = 0; line < height; line++)
         {
             int spaces = Gap;
-            foreach (KeyCell[] column in columns)
+            foreach ((int i, string[] cell) in cells.Index())
             {
-                if (column[line] is { Text.Length: > 0 } cell)
+                if (cell.ElementAtOrDefault(tones is null ? line - height + cell.Length : line) is [_, ..] words)
                 {
-                    text.Write(new string(' ', spaces));
-                    StatementWriter.Write(text, cell.Text, cell.Tone);
-                    spaces = -cell.Text.Length;
+                    text.Write(new string(' ', Math.Max(Gap, spaces)));
+                    StatementWriter.Write(text, words, tones?[i] ?? Tone.Plain);
+                    spaces = -words.Length;
                 }
 
-                spaces += WidthOf(column);
+                spaces += widths[i] + Gap;
             }
 
             text.Write("\n");
         }
     }
 
-    /// <summary>One way to print a table.</summary>
-    /// <param name="IsDescribed">Whether the labels include the descriptions.</param>
-    private sealed record Layout(KeyTable Table, bool IsDescribed, int HeadingLines, int BarWidth = 0)
+    /// <summary>The columns' widths if their headings may take so many lines.</summary>
+    private int[] Widths(KeyColumn[] columns, int lines)
     {
-        public int Width => Columns().Sum(WidthOf);
+        int[] widths = [.. columns.Select(column => column.IsText
+            ? Math.Max(NarrowestLabel, width - labelWidth - 2 * Gap)
+            : Math.Max(column.Cells.Max(cell => cell.Text.Length), Narrowest(column.Heading, lines)))];
+        foreach (Range group in Groups(columns))
+            widths[group.End.Value - 1] += Math.Max(0, Narrowest(columns[group][0].Group, lines) - Span(widths[group]));
+        return widths;
+    }
 
-        /// <summary>Whether the caption is short enough to head the labels.</summary>
-        public bool HasCorner { get; init; } = Table.Corner is "" && Table.Caption.Length <= LongestCorner;
+    private static IEnumerable<Range> Groups(KeyColumn[] columns)
+    {
+        int[] starts = [.. Enumerable.Range(0, columns.Length)
+            .Where(i => i == 0 || !Strings.Same(columns[i].Group, columns[i - 1].Group)), columns.Length];
+        return starts.Zip(starts.Skip(1), (from, until) => from..until);
+    }
 
-        public Layout? WithBars(int width) => Enumerable.Range(ShortestBar, LongestBar - ShortestBar + 1)
-            .Select(bar => this with { BarWidth = bar }).LastOrDefault(one => one.Width <= width);
+    private static int Span(int[] widths) => widths.Sum(one => one + Gap) - Gap;
 
-        /// <summary>The columns in blocks that fit. Each block repeats the rows' labels and conditions, and the ranks
-        /// stay beside the last value.</summary>
-        public IEnumerable<KeyCell[][]> Blocks(int width)
+    private static string Indent(KeyRow row) => row.IsPart || row.Group is not "" ? "  " : "";
+
+    private static int Narrowest(string heading, int lines)
+    {
+        int room = Wrapped(heading, 0).Select(word => word.Length).Append(heading.Length / lines - 1).Max();
+        while (Wrapped(heading, room).Length > lines) room++;
+        return room;
+    }
+
+    /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not in a code or a short aside.</summary>
+    private static string[] Wrapped(string heading, int room)
+    {
+        List<string> lines = [];
+        foreach (string word in Regex.Split(heading, @"(?<=[ +-])(?![^\[]*\]|[^(]{0,6}\))"))
         {
-            KeyCell[][] all = Columns();
-            ILookup<bool, int> labels = Enumerable.Range(0, all.Length)
-                .ToLookup(i => i == 0 || Table.Columns[i - 1].IsLabel);
-            for (int[] rest = [.. labels[false]]; rest.Length > 0;)
-            {
-                int count = Enumerable.Range(1, rest.Length)
-                    .LastOrDefault(n => Block(rest[..n]).Sum(WidthOf) <= width, 1);
-                if (count > 1 && count == rest.Length - 1 && Table.Columns[^1].Heading is "") count--;
-                KeyCell[][] block = Block(rest[..count]);
-                // A later block leaves out the rows that have no cell in it, unless they carry a set's label.
-                int[] values = [0, .. rest[..count]];
-                yield return rest.Length == labels[false].Count() ? block : [.. block.Select(column => column.Where(
-                    (_, line) => line < HeadingLines || values.Any(i => all[i][line].Text.Length > 0)).ToArray())];
-                rest = rest[count..];
-            }
-
-            KeyCell[][] Block(int[] values) => [.. labels[true].Concat(values).Order().Select(i => all[i])];
+            if (word is "") continue;
+            if (lines is [] || lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
+            else lines[^1] += word;
         }
 
-        /// <summary>The labels and then each column, from its heading down.</summary>
-        private KeyCell[][] Columns() =>
-        [
-            Headed(HasCorner ? Regex.Split(Table.Caption, "(?<=, )|(?<= )(?=of )") : Words(Table.Corner),
-                [.. Table.Rows.Select((_, i) => new KeyCell(Label(i)))]),
-            .. Table.Columns.Select(column => Headed(Words(column.Heading), Barred(column.Cells))),
-        ];
-
-        /// <summary>A set's name, mark and description each take one of its rows. The last row takes the rest.
-        /// </summary>
-        private string Label(int i)
-        {
-            KeyRow row = Table.Rows[i];
-            string[] parts = [row.Label, row.IsInFlowGo ? "" : ArmLabels.NotInFlowGo,
-                IsDescribed && row.Description is { } text ? $" ({text})" : ""];
-            return string.Concat(parts.Where(part => part.Length > 0)
-                .Skip(Table.Rows.Take(i).Reverse().TakeWhile(row.Equals).Count())
-                .Take(Table.Rows.ElementAtOrDefault(i + 1) == row ? 1 : parts.Length));
-        }
-
-        private KeyCell[] Barred(IReadOnlyList<KeyCell> cells)
-        {
-            if (BarWidth == 0 || cells.Any(cell => cell.Bar < 0) || cells.Count(cell => cell.Bar is not null) < 2
-                || cells.Max(cell => cell.Bar) is not (> 0 and var most)) return [.. cells];
-            int usual = cells.Where(cell => cell.Bar > 0).Max(cell => cell.Text.Length);
-            // A long text without a bar extends into the bars' room.
-            return [.. cells.Select(cell => cell with
-            {
-                Content = cell.Bar > 0 ? $"{Bar(cell.Bar.Value / most)} {cell.Text}"
-                    : cell.Text.PadRight(usual).PadLeft(BarWidth + 1 + usual).TrimEnd(),
-            })];
-        }
-
-        /// <summary>Uses whole and half blocks only, which every console font has.</summary>
-        private string Bar(double share)
-        {
-            int halves = Math.Max(1, (int)Math.Round(2 * BarWidth * share));
-            return (new string('█', halves / 2) + new string('▌', halves % 2)).PadRight(BarWidth);
-        }
-
-        /// <summary>Wraps a heading evenly, if that narrows its column by more than a letter per line.</summary>
-        private KeyCell[] Headed(string[] words, KeyCell[] cells)
-        {
-            int least = cells.Select(cell => cell.Text.Length).DefaultIfEmpty().Max();
-            string[] lines = Enumerable.Range(0, words.Sum(word => word.Length) + 1)
-                .Select(room => Wrapped(words, room)).Where(one => one.Length <= HeadingLines)
-                .MinBy(one => (Math.Max(least, one.Max(line => line.Length)) + one.Length, one.Length))!;
-            return [.. Enumerable.Repeat("", HeadingLines - lines.Length).Concat(lines)
-                .Select(line => new KeyCell(line)), .. cells];
-        }
-
-        /// <summary>Splits after spaces and hyphens, except within brackets.</summary>
-        private static string[] Words(string heading) => Regex.Split(heading, @"(?<=[ -])(?![^(\[]*[)\]])");
+        return [.. lines.Select(line => line.TrimEnd())];
     }
 }

@@ -33,7 +33,7 @@ public sealed partial class Batch(
     internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns)
     {
         IsShort = options.IsShort,
-        Explain = run => CommandHint.OnRun("explain", options, run),
+        Context = CommandHint.OfAnswer(options),
     };
 
     internal FolderExporter Files => field ??= new FolderExporter(Folder, options, output)

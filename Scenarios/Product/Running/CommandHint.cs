@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
-using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
@@ -43,21 +42,10 @@ internal static class CommandHint
         string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
             .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
 
-    /// <summary>
-    /// A hint to rerun with more seeds until the best parameter set is known; empty if more seeds would not help or
-    /// <c>compare</c> does not apply.
-    /// </summary>
-    public static string Decide(RunOptions options, ScenarioResult result) =>
-        result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
-            and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
-            and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
-            ? $"To decide: {Program} compare "
-                + Arguments(options with
-                {
-                    Selection = new Selection(result.Scenario, null, null) { Seeds = options.Selection.Seeds },
-                })
-                + FormattableString.Invariant($" --until-decided {Math.Clamp(needed / 100 * 100 + 100, 200, 500)}\n")
-            : "";
+    /// <summary>What the commands that follow an answer share.</summary>
+    public static AnswerContext OfAnswer(RunOptions options) =>
+        new(Quote.Argument(options.File), Options(null, options.Out))
+        { Program = Program, Seeds = SeedsOption(options.Selection.Seeds) };
 
     /// <summary>The arguments that the commands in a file's HTML report share.</summary>
     public static PageCommand OfPage(RunOptions options) =>

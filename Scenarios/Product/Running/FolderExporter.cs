@@ -21,7 +21,6 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
-        output.Write(CommandHint.Decide(options, outcome.Result));
         if (options.IsShort)
         {
             Closing = Closing is "" ? $"Results: {Last} (data: {AllRunsCsv.File}; --details prints more)\n"

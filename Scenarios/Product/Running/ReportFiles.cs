@@ -35,7 +35,7 @@ internal static class ReportFiles
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {
         ComparedInputs.DeleteStale(outcome, reports);
-        string head = outcome.Tables is null ? HeadOf(outcome.Result) + ComparedInputs.Mark(outcome) : "";
+        string head = outcome.Tables is null ? HeadOf(outcome.Result, outcome) + ComparedInputs.Mark(outcome) : "";
         // Without runs, overwrite any earlier report with just the summary statement.
         if (outcome.Runs.Count == 0 && outcome.Tables is null)
         {
@@ -52,7 +52,7 @@ internal static class ReportFiles
         Conditions(outcome.Costs, outcome.Judged?.Shortlist, reports);
         SummaryTable[] starts = StartsOf(outcome, reports) is { } table ? [table] : [];
         if (outcome.Rates.Result is { Divergence: { } rates } result)
-            reports.Page("divergence.md", HeadOf(result), [.. DivergenceTable.Details(rates),
+            reports.Page("divergence.md", HeadOf(result, outcome), [.. DivergenceTable.Details(rates),
                 .. outcome.On!.IsStudy ? [] : starts.Select(DivergenceTable.OfStarts)]);
         else if (starts.Length > 0) reports.Page("divergence.md", starts);
     }
@@ -190,8 +190,8 @@ internal static class ReportFiles
     public static HashSet<MetricDefinition> Listed(JudgedStudy judged) =>
         [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric)];
 
-    private static string HeadOf(ScenarioResult result) =>
-        StatementWriter.Markdown(ResultText.Of(result, isShort: false));
+    private static string HeadOf(ScenarioResult result, ScenarioOutcome outcome) => StatementWriter.Markdown(
+        ResultText.Of(result, new AnswerContext { Story = result.Runs == 1 ? outcome.Story : null }));
 
     private static SummaryTable? StartsOf(ScenarioOutcome outcome, ReportFolder reports) =>
         reports.Compression is null && outcome.Result.Limitations is null ? RatesTable.Of(outcome.Rates.Runs) : null;

@@ -70,6 +70,9 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     public CruiseCharts? Cruise =>
         Result.IsOfCruiseControl && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
 
+    /// <inheritdoc cref="AnswerContext.Story"/>
+    public RunStory? Story => On is not null && ResultsTable.IsStory(Result) ? new PlayedRuns(this).First?.Story : null;
+
     public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
 
     /// <summary>Whether the outcome's runs come from several model variants.</summary>

@@ -15,18 +15,16 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// <summary>Whether each result is printed as its answer, without the details.</summary>
     public bool IsShort { get; init; }
 
-    /// <summary>The command that tells a run's story, which follows the warnings of a short result.</summary>
-    public Func<RunKey, string>? Explain { get; init; }
+    /// <summary>What the printed commands share.</summary>
+    public AnswerContext Context { get; init; } = new();
 
     /// <summary>The results so far, which determine the exit code.</summary>
     public IReadOnlyList<ScenarioResult> Results => results;
 
     public void Export(ScenarioOutcome outcome)
     {
-        Statement statement = ResultText.Of(outcome.Result);
-        bool isStory = IsShort && outcome.On is not null && AnswerWriter.IsStory(outcome.Result);
-        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] },
-            isStory ? new PlayedRuns(outcome).First : null);
+        Statement statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
+        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } on })
         {
@@ -42,7 +40,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public Statement Head(ScenarioResult frame)
     {
         frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
-        Statement statement = ResultText.Of(frame with { Expectations = [] });
+        Statement statement = ResultText.Of(frame with { Expectations = [] }, Context);
         Print(frame, statement);
         return statement;
     }
@@ -77,11 +75,11 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
             options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
     }
 
-    private void Print(ScenarioResult result, Statement statement, PlayedRun? played = null)
+    private void Print(ScenarioResult result, Statement statement)
     {
         if (results.Count > 0) output.Write("\n");
         results.Add(result);
-        if (IsShort) new AnswerWriter(output, columns) { Explain = Explain }.Write(result, statement, played);
+        if (IsShort) new AnswerWriter(output, columns).Write(statement.Parts);
         else StatementWriter.WriteTerminal(output, statement, columns);
     }
 }

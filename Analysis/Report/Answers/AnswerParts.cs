@@ -1,0 +1,36 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>An answer as every format prints it: all of these parts, in this order.</summary>
+/// <param name="Question">The scenario's name and question.</param>
+/// <param name="Errors">Why the answer must not be used.</param>
+/// <param name="Answer">Paragraphs, the main one first.</param>
+/// <param name="Results">Null without values.</param>
+/// <param name="Problems">Without any, it has only a caption that says so. Null if there are no runs either.</param>
+/// <param name="Next">Commands.</param>
+internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
+    KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next);
+
+/// <summary>What <c>--details</c> adds to an answer: why things happened, and how they were computed.</summary>
+/// <param name="Sentences">The size of the study, and what explains its answer.</param>
+/// <param name="Findings">A line for each finding in each set and condition, with its times and causes.</param>
+/// <param name="Notes">The tables' notes, the drawbacks, the methods and all inputs.</param>
+internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyList<SummaryTable> Tables,
+    IReadOnlyList<string> Findings, IReadOnlyList<string> Notes);
+
+/// <summary>A row of Assumptions or of Next.</summary>
+internal sealed record LabelledLine(string Label, string Text);
+
+/// <summary>What an answer needs beyond its result.</summary>
+/// <param name="File">The scenario file, quoted for a shell.</param>
+/// <param name="Options">The options that end every command, each after a space.</param>
+internal sealed record AnswerContext(string File = "FILE", string Options = "")
+{
+    /// <summary>The command that starts this program.</summary>
+    public string Program { get; init; } = "flowsim";
+
+    /// <summary>The option <c>--seeds</c> after a space, if the command had it.</summary>
+    public string Seeds { get; init; } = "";
+
+    /// <summary>The story of the only run, if that is what the scenario asks for.</summary>
+    public RunStory? Story { get; init; }
+}

@@ -1,0 +1,62 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A formatted value of a <see cref="KeyTable"/>.</summary>
+internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
+{
+    /// <summary>A narrow cell with a figure and its interval.</summary>
+    public KeyCell(Figure figure)
+        : this(figure.Compact) => Figure = figure;
+
+    /// <summary>The estimate that the text gives; null for a label or a count.</summary>
+    public Figure? Figure { get; init; }
+
+    public string Text => Content.Text;
+
+    /// <summary>Whether it is a value of the main metric, which a page draws as a bar.</summary>
+    public bool HasBar { get; init; }
+
+    /// <summary>One of the runs that the cell counts; null for none.</summary>
+    public RunKey? Run { get; init; }
+}
+
+/// <summary>A column of a <see cref="KeyTable"/>, with a cell for each row.</summary>
+internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
+{
+    /// <summary>The heading that it shares with its neighbours; empty for none.</summary>
+    public string Group { get; init; } = "";
+
+    /// <summary>Whether it completes the rows' labels.</summary>
+    public bool IsLabel { get; init; }
+
+    /// <summary>Whether its cells are sentences, which may wrap.</summary>
+    public bool IsText { get; init; }
+}
+
+/// <summary>A row of a <see cref="KeyTable"/>.</summary>
+internal sealed record KeyRow(string Label)
+{
+    /// <summary>The heading that it shares with its neighbours, such as their condition; empty for none.</summary>
+    public string Group { get; init; } = "";
+
+    /// <summary>Whether it is a part of a row above, such as a problem's cause.</summary>
+    public bool IsPart { get; init; }
+}
+
+/// <summary>The Results or the Problems of an answer, independent of any layout.</summary>
+/// <param name="Caption">What the cells are. It follows the part's heading and a comma, and may be empty.</param>
+/// <param name="Notes">The legend, and what the table leaves out.</param>
+internal sealed record KeyTable(
+    string Caption, IReadOnlyList<KeyRow> Rows, IReadOnlyList<KeyColumn> Columns, IReadOnlyList<string> Notes)
+{
+    /// <summary>The heading of the labels; empty for none.</summary>
+    public string Corner { get; init; } = "";
+
+    /// <summary>The rows that have a sentence instead of cells. They follow the others.</summary>
+    public IReadOnlyList<string> Sentences { get; init; } = [];
+
+    /// <summary>The part's name with the caption. Scripts take <c>Results: </c> for the line on the results folder.
+    /// </summary>
+    public string Heading(string name) => Caption is "" ? name : $"{name}{(Rows.Count == 0 ? ':' : ',')} {Caption}";
+}

@@ -1,0 +1,19 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The emphasis of a piece of text, which terminals show as colour.</summary>
+public enum Tone
+{
+    Plain,
+
+    Good,
+
+    Bad,
+
+    Strong,
+}
+
+/// <summary>A writer that can show tones.</summary>
+public interface IToneWriter
+{
+    void Write(string text, Tone tone);
+}

@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says in a clause what some occurrences of a finding have in common, with the largest size.</summary>
+internal static class ProblemLabels
+{
+    public static Prose Of(ScenarioResult result, Diagnostic finding, Occurrence[] some)
+    {
+        if (Sized(finding.Code, some) is { } sized) return Digits.Capitalized(sized);
+        if (ByKind(finding.Code, some) is [{ Key: { } only }]) return only;
+        bool hasDetail = result.Samples.Count == 1 && some is [{ Detail: not null, IsTrendOnly: false }]
+            && finding.Severity is not FindingSeverity.Error;
+        return finding.Rule.Label + (hasDetail ? Say($" ({some[0].Detail})") : "");
+    }
+
+    /// <summary>Splits a finding into the kinds that a reader must tell apart.</summary>
+    public static IGrouping<string?, Occurrence>[] ByKind(string code, IEnumerable<Occurrence> all) =>
+        [.. all.GroupBy(one => code switch
+        {
+            "halt" => HaltEnding(one),
+            "outage" or "collection-outage" or "off-schedule" => one.Evidence.Cause,
+            "overload" => one.Overload?.Stage.ToString(),
+            "early-end" => UnfinishedFindings.LeadOf(one),
+            "plan-deviation" => UpgradeFindings.Deviation(one).What,
+            _ => one.Label,
+        }, StringComparer.Ordinal)];
+
+    /// <summary>What follows from a finding, or what to do about it.</summary>
+    public static IEnumerable<string> Remarks(Diagnostic finding) => finding.Code switch
+    {
+        "halt" when finding.Occurrences.Any(one => one.Evidence.OfRuns > 1) => ["A halt can hide later problems."],
+        "missed-expectation" or "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
+            [finding.Text],
+        "early-end" => ByKind(finding.Code, finding.Occurrences).SelectMany(Remedies),
+        "outside-window" => ["To count all divergences, write a longer 'divergence-window'."],
+        "procedure-overrun" => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
+        "wrong-rules" => ["Only chance kept the nodes with the wrong version from diverging."],
+        BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
+        _ => [],
+    };
+
+    private static IEnumerable<string> Remedies(IGrouping<string?, Occurrence> same) =>
+        UnfinishedFindings.Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
+        : same.DistinctBy(one => one.Evidence.Cause, StringComparer.Ordinal)
+            .Select(one => $"{same.Key}: {one.Detail}.");
+
+    private static string? HaltEnding(Occurrence one) => one.Evidence.Cause switch
+    {
+        "finalization-may-resume" => "Finalization stalled until the end",
+        "resumed" => "The chain stalled beyond the counted period",
+        "recovered" => "The chain halted until it was repaired",
+        _ => null,
+    };
+
+    private static Prose? Sized(string code, Occurrence[] some) => code switch
+    {
+        "halt" when some.Any(one => HaltEnding(one) is not null) => null,
+        "halt" => Stages(some, cause => cause is "sealing" ? cause : "finalization") + " halted",
+        "outage" => Stages(some, cause => cause.Split('-')[0]) + Stalled(some),
+        "collection-outage" => "collection" + Stalled(some),
+        "unsealed-transactions" =>
+            Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
+        "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
+        "off-schedule" => Say($"the epoch ran {Largest(some)} {Stages(some, side => side)}"),
+        "overload" when some.All(one => one.Overload is not null) =>
+            OverloadText.Clause(some.Select(one => one.Overload!))
+            + (some is [var only] ? Say($" ({only.Detail})") : ""),
+        _ => null,
+    };
+
+    private static string Stages(Occurrence[] some, Func<string, string> ofCause) => Joined(
+        some.Select(one => ofCause(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),
+        some.All(one => one.Evidence.Runs == one.Evidence.OfRuns && one.Scope == some[0].Scope) ? "and" : "or");
+
+    private static Prose Stalled(Occurrence[] some)
+    {
+        bool isOpen = some.All(one => one.Evidence.Cause!.EndsWith(HaltFindings.Open, StringComparison.Ordinal));
+        return $" stalled {(isOpen ? "until the end, " : "")}for {Figure.Largest(some.Select(one => one.Size!))}";
+    }
+
+    /// <summary>A drift is pooled over the runs of its set. Any other share is that of the worst run.</summary>
+    private static Prose Largest(Occurrence[] some) =>
+        (some is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
+        + Digits.Percent(some.Max(one => Math.Abs(one.Evidence.Value!.Value)));
+}

@@ -1,0 +1,65 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The runs of one set and condition that have a problem.</summary>
+/// <param name="IsLowerBound">Whether it is unknown how far the runs with its several kinds overlap.</param>
+internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLowerBound = false)
+{
+    public double Share => (double)Runs / OfRuns;
+}
+
+/// <summary>A finding, or one of its kinds or causes, with the affected runs of each set and condition.</summary>
+internal sealed record ProblemRow(Diagnostic Finding, string Label, IReadOnlyDictionary<FindingScope, RunCount> Counts)
+{
+    public bool IsPart { get; init; }
+}
+
+/// <summary>Counts the runs that have each finding.</summary>
+internal static class ProblemRows
+{
+    /// <summary>Errors, then symptoms by their gravity, then other findings.</summary>
+    public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
+        (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue));
+
+    /// <summary>A finding's row, a row for each of its kinds if it has several, and its main causes.</summary>
+    public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
+    {
+        ProblemRow whole = Row([.. finding.Occurrences]);
+        var kinds = ProblemLabels.ByKind(finding.Code, finding.Occurrences);
+        IEnumerable<ProblemRow> parts = kinds.Where(_ => kinds.Length > 1).Select(kind => Row([.. kind]));
+        if (finding.Code is not "epoch-fallback") parts = parts.Concat(Causes(result, whole));
+        return parts.Select(part => part with { IsPart = true })
+            .Prepend(whole with { Label = $"{whole.Label} [{finding.Code}]" });
+
+        ProblemRow Row(Occurrence[] some) =>
+            new(finding, ProblemLabels.Of(result, finding, some).Text, Counts(result, some));
+    }
+
+    public static Dictionary<FindingScope, RunCount> Counts(ScenarioResult result, IEnumerable<Occurrence> all) =>
+        all.GroupBy(one => result.AsSampled(one.Scope)).ToDictionary(same => same.Key, same => Count([.. same]));
+
+    private static RunCount Count(Occurrence[] same)
+    {
+        int most = same.Max(one => one.Evidence.Runs!.Value), total = same.Max(one => one.Evidence.OfRuns!.Value);
+        RunKey? example = same.SelectMany(one => one.Runs).MaxBy(Symptoms.Gravity)?.Key ?? same[0].Unmeasured;
+        if (same.Length == 1 || most == total) return new RunCount(most, total, example);
+        if (same.Any(one => one.Keys.Length != one.Evidence.Runs)) return new(most, total, example, IsLowerBound: true);
+        return new RunCount(same.SelectMany(one => one.Keys).Distinct().Count(), total, example);
+    }
+
+    /// <summary>A row for each cause that is the most frequent one in some set and condition.</summary>
+    private static IEnumerable<ProblemRow> Causes(ScenarioResult result, ProblemRow whole)
+    {
+        var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
+            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same),
+                (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
+        var byName = causes.ToLookup(one => one.Name, StringComparer.Ordinal);
+        return causes.DistinctBy(one => one.Scope).OrderByDescending(one => one.Runs.Length)
+            .DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .Select(main => new ProblemRow(whole.Finding, $"cause: {main.Name}", byName[main.Name].ToDictionary(
+                one => one.Scope, one => new RunCount(one.Runs.Length, whole.Counts[one.Scope].OfRuns, one.Runs[0]))));
+    }
+}

@@ -1,0 +1,27 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Explains the marks and terms that a table uses.</summary>
+internal static class KeyLegend
+{
+    private static readonly (string Mark, string Meaning)[] Entries =
+    [
+        ("≥", "≥ Lower bound: the runs did not show all of it, as after a halt."),
+        ("≤", "≤ Upper bound: the runs ended before the value settled."),
+        ("†", DivergenceRows.ZeroNote),
+        (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
+        ("until halt", "until halt: the value covers only the time before the chain halted."),
+        ("(n=", "n: the runs that measured the value."),
+        ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
+    ];
+
+    public static KeyTable? AddedTo(KeyTable? table)
+    {
+        if (table is null) return null;
+        string text = string.Join('\n', table.Columns
+            .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
+            .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
+        IEnumerable<string> used =
+            Entries.Where(entry => text.Contains(entry.Mark, StringComparison.Ordinal)).Select(entry => entry.Meaning);
+        return table with { Notes = [.. used.Union(table.Notes, StringComparer.Ordinal)] };
+    }
+}

@@ -1,0 +1,124 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The Problems of an answer: a row for each finding, and a column for each set and condition.</summary>
+/// <param name="result">The result, with the labels of its arms.</param>
+internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnostic> findings)
+{
+    /// <summary>With more columns, each set shows its worst condition, or else rows and columns swap.</summary>
+    private const int MostColumns = 8;
+
+    private readonly ProblemRow[] rows =
+        [.. ProblemRows.InOrder(findings).Where(one => one.CountsRuns).SelectMany(one => ProblemRows.Of(result, one))];
+
+    /// <summary>The number of runs in each set and condition that has a problem.</summary>
+    private ILookup<FindingScope, int> Totals =>
+        field ??= rows.SelectMany(row => row.Counts).ToLookup(one => one.Key, one => one.Value.OfRuns);
+
+    private int[] Sizes => field ??= [.. Totals.SelectMany(scope => scope).Distinct()];
+
+    private IGrouping<string?, FindingScope>[] Sets => field ??=
+    [
+        .. result.Sets.SelectMany(result.SamplesOf).Select(sample => sample.Scope).Where(Totals.Contains)
+            .Union(Totals.Select(scope => scope.Key)).GroupBy(scope => scope.Set, StringComparer.Ordinal),
+    ];
+
+    private bool ShowsWorstConditions =>
+        Totals.Count > MostColumns && Sets.Length is > 2 and <= MostColumns && result.RareCause is null;
+
+    /// <summary>Null if there are neither findings nor runs.</summary>
+    public KeyTable? Table()
+    {
+        string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
+            .Select(one => $"{one.Text} [{one.Code}]")];
+        if (rows.Length + sentences.Length > 0) return Counts() with { Sentences = sentences, Notes = [.. Notes()] };
+        return result.Samples.Count == 0 ? null : new($"none in {Count(result.Runs, "run")}", [], [], [.. Notes()]);
+    }
+
+    private KeyTable Counts()
+    {
+        KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
+        if (rows is [] || (result.Runs == 1 && Totals.Count == 1 && Sizes is [1])) return new("", labels, [], []);
+        string caption = Sizes is [var size] ? Invariant($"runs of {size}") : "affected runs";
+        if (ShowsWorstConditions)
+        {
+            return new KeyTable($"{caption}, under the set's worst condition for each problem", labels,
+                [.. Sets.Select(set => Column(NameOf(set.Key), [.. set]))], []);
+        }
+
+        FindingScope[] scopes = [.. Sets.SelectMany(set => set)];
+        bool isBySet = result.Sets.Count > 1 && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
+        if (isBySet) caption += FindingText.Where(result, scopes[0]);
+        KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
+            : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
+        KeyTable table = new(caption, labels, columns, []);
+        return columns.Length > MostColumns ? Swapped(table) : table;
+    }
+
+    private static KeyTable Swapped(KeyTable table) => table with
+    {
+        Rows = [.. table.Columns.Select(column => new KeyRow(column.Heading) { Group = column.Group })],
+        Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
+            (row.IsPart ? "of these, " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
+    };
+
+    /// <summary>Of several scopes, a finding and its parts show the one in which the finding is most frequent.
+    /// </summary>
+    private KeyColumn Column(string heading, params FindingScope[] scopes) => new(heading,
+    [
+        .. from finding in rows.GroupBy(row => row.Finding.Code, StringComparer.Ordinal)
+           let worst = scopes.MaxBy(scope => finding.First().Counts.GetValueOrDefault(scope)?.Share ?? 0)!
+           from row in finding
+           select Cell(row, row.Counts.GetValueOrDefault(worst) ?? new RunCount(0, Totals[worst].Max(), null)),
+    ]);
+
+    private KeyCell Cell(ProblemRow row, RunCount count)
+    {
+        bool isGrave = count.Runs > 0 && !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
+        string total = Sizes is [_] ? "" : Invariant($"/{count.OfRuns}");
+        string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs}{total}");
+        return new KeyCell(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example };
+    }
+
+    private string NameOf(string? set)
+    {
+        if (result.Sets.Count == 1) return "";
+        return set is null ? "any set" : SweepLabels.InFull(result, set);
+    }
+
+    private string Heading(FindingScope scope)
+    {
+        if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
+        bool isOnly = result.Samples.Count <= 1 && Totals.Count == 1 && scope.Condition is null;
+        return isOnly ? "" : BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+    }
+
+    private IEnumerable<string> Notes()
+    {
+        if (Unaffected() is { } others) yield return others;
+        if (!result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored))
+            yield return $"Some problems of these runs are {SymptomText.NotStored}.";
+        if (rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
+            yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
+        foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
+            yield return remark;
+        if (findings.Where(one => one.Fails).Select(one => one.Code).ToArray() is [_, ..] codes)
+            yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
+    }
+
+    /// <summary>Says that the sets and conditions without a column have only zeros; null if there are none.</summary>
+    private string? Unaffected()
+    {
+        FindingScope[] left = [.. result.Samples.Select(one => one.Scope).Where(scope => !Totals.Contains(scope))];
+        if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
+        if (rows is [] || left is [] || Sets.Any(set => set.Key is null)) return null;
+        var bySet = left.ToLookup(scope => scope.Set!, StringComparer.Ordinal);
+        if (bySet.All(set => set.Count() == result.SamplesOf(set.Key).Count()))
+            return $"None of these occurred with {OverrideText.Named(bySet.Select(set => NameOf(set.Key)))}.";
+        return "None of these occurred in the cases that are not shown.";
+    }
+}

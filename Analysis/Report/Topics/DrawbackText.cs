@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Prose;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The drawbacks of a result as sentences.</summary>
+internal static class DrawbackText
+{
+    /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
+    public static IEnumerable<Prose> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
+        from same in drawbacks.GroupBy(one => Line(result, one, ""))
+        let sets = same.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)
+        select Line(result, same.First(), Strings.Capped(sets, "and"));
+
+    /// <summary>The work that a higher block rate adds.</summary>
+    public static Prose MoreBlocks(Contrast rate) =>
+        $"{Digits.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
+
+    private static Prose Line(ScenarioResult result, Drawback drawback, string sets)
+    {
+        Contrast contrast = drawback.Contrast;
+        Digits amounts = new(contrast);
+        string start =
+            $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {sets}: ";
+        string where = Digits.Under(contrast, result);
+        if (drawback.Kind is DrawbackKind.MoreBlocks)
+            return $"{start}{MoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
+        if (drawback.Kind is DrawbackKind.RareHarm)
+        {
+            double mean = contrast.MeanDifference!.Value;
+            return Say($"{start}rare runs make {amounts.Called} "
+                + $"{new Digits(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
+                + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");
+        }
+
+        return Say($"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
+            + ContrastText.Gap(contrast)
+            + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
+                : contrast.Verdict is Claim.Incomplete ? "; censored)."
+                : InconclusiveText.Hint(contrast) is { } hint ? $"; inconclusive: {hint})."
+                : "; inconclusive after adjustment).");
+    }
+}

@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Comparison;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says in how many upgrades nodes diverged, with each set and under each condition.</summary>
+internal static class FrequencyText
+{
+    /// <summary>More counts or conditions than this are given as a range. Problems has them all.</summary>
+    private const int MostListed = 3;
+
+    public static string Of(DivergenceResult result)
+    {
+        DivergenceArm[][] conditions = [.. result.Arms.Where(arm => arm.Runs > 0)
+            .GroupBy(arm => arm.Condition, StringComparer.Ordinal).Select(same => same.ToArray())];
+        if (conditions is [var only]) return $"Nodes diverged {Counts(only)}.";
+        DivergenceArm[] others = [.. conditions.Skip(1).SelectMany(arms => arms)];
+        bool areBugs = !conditions[0].Any(arm => arm.HasBug) && others.All(arm => arm.HasBug);
+        string first = $"{(areBugs ? "Without a bug" : Under(conditions[0]))}, nodes diverged {Counts(conditions[0])}.";
+        if (conditions.Length > MostListed) return $"{first} Under the other conditions, they did {Range(others)}.";
+        return first + string.Concat(conditions.Skip(1).Select(arms => $" {Under(arms)}, they did {Counts(arms)}."));
+    }
+
+    /// <summary>The sets without a divergence under some condition.</summary>
+    public static string[] Spared(DivergenceResult result) =>
+        [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events == 0).Select(arm => arm.Set)];
+
+    private static string Under(DivergenceArm[] arms) =>
+        arms[0].Condition is { } name ? $"Under condition '{name}'" : "In the base case";
+
+    private static string Counts(DivergenceArm[] arms)
+    {
+        IGrouping<string, DivergenceArm>[] alike = [.. arms.OrderBy(arm => arm.RunsWithDivergence.Events == 0)
+            .GroupBy(arm => Number(arm) + (arm.Runs == arms[0].Runs ? "" : Total(arm)), StringComparer.Ordinal)];
+        if (alike.Length > MostListed) return $"{Range(arms)}, depending on the set";
+        if (alike.Length == 1)
+            return $"in {Number(arms[0])}{Total(arms[0])}{(arms.Length > 1 ? " with every set" : "")}";
+        bool isUniform = arms.All(arm => arm.Runs == arms[0].Runs);
+        string[] parts = [.. alike.Select((same, i) => $"in {Number(same.First())}"
+            + $"{(i > 0 && isUniform ? "" : Total(same.First()))} with {OverrideText.Named(same.Select(NameOf))}")];
+        return $"{string.Join(", ", parts[..^1])}, and {parts[^1]}";
+    }
+
+    private static string Range(DivergenceArm[] arms)
+    {
+        DivergenceArm[] all = [.. arms.OrderBy(arm => (double)arm.RunsWithDivergence.Events / arm.Runs)];
+        (string least, string most) = (Number(all[0]) + Total(all[0]), Number(all[^1]) + Total(all[^1]));
+        return Same(least, most) ? $"in {most} each" : $"in {least} at best, and in {most} at worst";
+    }
+
+    private static string Number(DivergenceArm arm) => arm.RunsWithDivergence switch
+    {
+        { Events: 0, Censored: 0 } when arm.Unobserved + arm.NodesOutsideWindow == 0 => "none",
+        { Events: 0 } => "an unknown number",
+        var some => Invariant($"{(some.Censored > 0 ? "at least " : "")}{some.Events}"),
+    };
+
+    private static string Total(DivergenceArm arm) => $" of {Count(arm.Runs, "upgrade")}";
+
+    private static string NameOf(DivergenceArm arm) =>
+        DivergenceText.Qualified(arm with { Name = arm.Name.Split('@')[0] });
+}

@@ -1,0 +1,72 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells the gravest problem of each set that an Answer speaks well of, or else the gravest of all.</summary>
+internal static class GravestProblems
+{
+    /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
+    private static readonly string[] OtherHarms =
+        ["divergence", "not-activated", "spork", "outside-window", "wrong-rules", BeaconKeyFindings.Code];
+
+    public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
+    {
+        if (lead is null) yield break;
+        Diagnostic[] harms = [.. ProblemRows.InOrder(findings).Where(IsHarm)];
+        HashSet<string?> untold = [.. lead.Favoured, .. lead.Praised];
+        bool hasVerdict = lead.Favoured.Count > 0
+            && result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Gains.Count: 0 };
+
+        // Without a divergence to report, a failure of the only set matters more than its metrics.
+        bool isFirst = result.Sets.Count == 1 && (result.Runs == 1 || !result.Subject.IsOfUpgrade());
+        foreach ((int rank, Diagnostic harm) in harms.Index())
+        {
+            Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
+            var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
+                .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
+            var told = worst.Where(one => untold.Remove(one.Key.Set) || (rank == 0 && !hasVerdict)).ToArray();
+            if (told is [] || (lead.Topic is Topic.Liveness && LivenessText.Tells(harm))) continue;
+
+            // Rivals that fared alike are named too, or the problem would seem to be the leader's own.
+            var places = worst.GroupBy(one => Runs(result, one.Key, one.Value), one => one.Key)
+                .IntersectBy(told.Select(one => Runs(result, one.Key, one.Value)), same => same.Key)
+                .OrderByDescending(same => counts[same.First()].Share).ToArray();
+            yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
+            {
+                Place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion,
+                Code = harm.Code,
+                Sets = [.. places.SelectMany(same => same).Select(scope => scope.Set).OfType<string>()],
+            };
+        }
+    }
+
+    private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
+        && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code, StringComparer.Ordinal));
+
+    private static (string Runs, string Where) Runs(ScenarioResult result, FindingScope scope, RunCount count) =>
+        (Invariant($"{(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Count(count.OfRuns, "run")}"),
+            FindingText.Where(result, scope));
+
+    private static Prose Sentence(
+        ScenarioResult result, Diagnostic harm, IGrouping<(string Runs, string Where), FindingScope>[] places)
+    {
+        HashSet<FindingScope> scopes = [.. places.SelectMany(same => same)];
+        Occurrence[] some = [.. harm.Occurrences.Where(one => scopes.Contains(result.AsSampled(one.Scope)))];
+        Prose what = ProblemLabels.Of(result, harm, some);
+        if (result.PlannedRuns == 1) return Say($"{what}{new FindingText(result, some, isShort: false).When()}.");
+        if (places.Length > FindingText.MostNamed)
+            return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
+        return $"{what} {Joined(places.Select(same => $"in {same.Key.Runs}{With(same)}{same.Key.Where}"), "and")}.";
+
+        string With(IEnumerable<FindingScope> same)
+        {
+            string[] sets = [.. same.Select(scope => scope.Set).OfType<string>()];
+            if (result.Sets.Count == 1 || sets is []) return "";
+            if (sets.Length == result.Sets.Count) return " with every set";
+            return $" with {OverrideText.Named(sets.Select(set => SweepLabels.InFull(result, set)))}";
+        }
+    }
+}

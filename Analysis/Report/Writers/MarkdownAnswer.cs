@@ -1,0 +1,50 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Writes an answer and its details as Markdown.</summary>
+internal static class MarkdownAnswer
+{
+    public static string Of(AnswerParts answer, AnswerDetails details)
+    {
+        string[] blocks =
+        [
+            Literal(answer.Question), .. answer.Errors.Select(Literal),
+            .. Part("Answer", [.. answer.Answer.Select(paragraph => $"**{Literal(paragraph)}**")]),
+            .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
+            .. Part("Assumptions", List(answer.Assumptions.Select(row => $"{row.Label}: {row.Text}"))),
+            .. Part("Next", List(answer.Next.Select(row => $"{row.Label}: {row.Text}"))),
+            .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Tables.Select(Text),
+                List(details.Findings.Concat(details.Notes))]),
+        ];
+        return string.Concat(blocks.Where(block => block.Length > 0).Select(block => $"{block}\n\n"));
+    }
+
+    private static string[] Part(string name, params string[] blocks) =>
+        blocks.All(block => block is "") ? [] : [$"## {name}", .. blocks];
+
+    private static string[] Table(string name, KeyTable? table)
+    {
+        if (table is null) return [];
+        string[][] rows = [.. table.Rows.Select((row, i) => (string[])
+            [row.IsPart ? $"… {row.Label}" : Within(row.Group, row.Label),
+                .. table.Columns.Select(one => one.Cells[i].Text)])];
+        string[] header = [table.Corner, .. table.Columns.Select(column => Within(column.Group, column.Heading))];
+        string cells = rows is [] ? "" : Text(new SummaryTable("", header, rows, []));
+        return [$"## {Literal(table.Heading(name))}", cells, List(table.Sentences.Concat(table.Notes))];
+    }
+
+    private static string Within(string group, string label) => group is "" ? label : $"{group}: {label}";
+
+    private static string Text(SummaryTable table)
+    {
+        using StringWriter text = new(CultureInfo.InvariantCulture);
+        table.WriteText(text);
+        return text.ToString().TrimEnd('\n');
+    }
+
+    private static string List(IEnumerable<string> items) =>
+        string.Join('\n', items.Select(one => $"- {Literal(one)}"));
+
+    private static string Literal(string text) => Quote.Markdown(text);
+}

@@ -1,0 +1,92 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A table as aligned columns, split into blocks that fit the width.</summary>
+internal static class PlainTable
+{
+    /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
+    public const string GroupMark = ": ";
+
+    private const int Gap = 3;
+    private const int LeastLabel = 16;
+
+    /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
+    public static void Write(TextWriter text, SummaryTable table, int width)
+    {
+        List<(string[] Cells, Tone Tone)> lines = Lines(table);
+        for (int column = 1; column < table.Header.Count; column++)
+            AlignRates(lines.Select(line => line.Cells), column);
+        int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
+        // Narrow the gap and wrap the labels before splitting the table into blocks.
+        int room = width - widths.Skip(1).Sum(one => one + Gap - 1);
+        int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], LeastLabel) ? Gap : Gap - 1;
+        if (gap < Gap && room < widths[0])
+        {
+            lines = [.. lines.SelectMany(
+                line => WithWrappedLabel(line.Cells, room), (line, cells) => (cells, line.Tone))];
+            widths[0] = lines.Max(line => line.Cells[0].Length);
+        }
+
+        if (table.Title.Length > 0)
+            text.Write(string.Join('\n', StatementWriter.Wrapped(table.Title, width, "  ")) + "\n");
+        for (int first = 1, count; first < widths.Length; first += count)
+        {
+            count = 1;
+            while (first + count < widths.Length
+                && widths[0] + widths[first..(first + count + 1)].Sum(one => one + gap) <= width) count++;
+            int last = first + count - 1;
+            int[] before = [0, .. Enumerable.Range(first, count - 1)];
+            foreach ((string[] cells, Tone tone) in lines)
+            {
+                string start = string.Concat(before.Select(column => cells[column].PadRight(widths[column] + gap)));
+                text.Write(cells[last].Length == 0 ? start.TrimEnd() : start);
+                StatementWriter.Write(text, cells[last], last == widths.Length - 1 ? tone : Tone.Plain);
+                text.Write("\n");
+            }
+
+            text.Write("\n");
+        }
+    }
+
+    /// <summary>Wraps a row's label over several lines, with the cells on the last.</summary>
+    private static IEnumerable<string[]> WithWrappedLabel(string[] cells, int width)
+    {
+        string[] label = [.. StatementWriter.Wrapped(cells[0], width, "    ")];
+        return label.Select((part, i) =>
+            (string[])[part, .. cells.Skip(1).Select(cell => i == label.Length - 1 ? cell : "")]);
+    }
+
+    private static List<(string[], Tone)> Lines(SummaryTable table)
+    {
+        List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
+        string? group = null, whole = null;
+        foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
+        {
+            // Indent a row whose label extends the label of the grouped row above it.
+            if (whole is not null && row[0].StartsWith(whole, StringComparison.Ordinal))
+            {
+                lines.Add(([$"    {row[0][whole.Length..]}", .. row.Skip(1)], table.ToneOf(i)));
+                continue;
+            }
+
+            string[] label = row[0].Split(GroupMark, 2);
+            whole = label.Length > 1 ? row[0] + GroupMark : null;
+            if (label is [var own, _] && !string.Equals(own, group, StringComparison.Ordinal))
+                lines.Add(([group = own, .. row.Skip(1).Select(_ => "")], Tone.Plain));
+            lines.Add(([label.Length > 1 ? $"  {label[1]}" : row[0], .. row.Skip(1)], table.ToneOf(i)));
+        }
+
+        return lines;
+    }
+
+    /// <summary>Pads the cells of the form <c>3/7 = 43% (10-82)</c> so that their rates line up.</summary>
+    private static void AlignRates(IEnumerable<string[]> lines, int column)
+    {
+        (string[] Line, string[] Parts)[] rates = [.. lines.Skip(1).Select(line => (line, line[column].Split(' ')))
+            .Where(cell => cell.Item2 is [_, "=", _, _])];
+        int width = rates.Select(cell => cell.Parts[0].Length + cell.Parts[2].Length).DefaultIfEmpty().Max() + 1;
+        foreach ((string[] line, string[] parts) in rates)
+            line[column] = $"{parts[0]}{parts[2].PadLeft(width - parts[0].Length)} {parts[3]}";
+    }
+}
