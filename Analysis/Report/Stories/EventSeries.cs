@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A kind of event in a run's timeline. Its repeats share a row.</summary>
 /// <param name="Plural">What its events are called when they are counted.</param>
 /// <param name="Most">Up to this many are told one by one.</param>
-internal sealed record EventSeries(string Plural, int Most = 3)
+/// <param name="IsPartial">Whether a run records only the largest, so that their number is a lower bound.</param>
+internal sealed record EventSeries(string Plural, int Most = 3, bool IsPartial = false)
 {
     /// <summary>The events of which a run has few, however long it is.</summary>
     public static readonly EventSeries Unique = new("events", int.MaxValue);
@@ -21,7 +22,8 @@ internal sealed record EventSeries(string Plural, int Most = 3)
         var events = chapters.GroupBy(one => one.Episode ?? one).OrderBy(same => same.First().Kind).ToArray();
         if (events.Length <= Most) return chapters;
         SimTime[] others = [.. events.Skip(Most - 1).Select(same => same.First().At).Order()];
-        string text = Invariant($"There are {others.Length} more {Plural}, the last at {words.Time(others[^1])}.");
+        string text = IsPartial ? Invariant($"There are at least {others.Length} more {Plural}.")
+            : Invariant($"There are {others.Length} more {Plural}, the last at {words.Time(others[^1])}.");
         return events.Take(Most - 1).SelectMany(same => same).Append(new Chapter(others[0], ChapterKind.Detail, text));
     }
 }

@@ -9,7 +9,7 @@ internal static class LoadChapters
 {
     public static IEnumerable<Chapter> Of(RunSpec spec, Measurement run) => run.Health is not { } health ? []
         : [.. Steps(spec, health), .. health.Overloads.SelectMany(Of,
-            (one, chapter) => chapter with { Series = new EventSeries("overloads"), Episode = one })];
+            (one, chapter) => chapter with { Series = new EventSeries("overloads", IsPartial: true), Episode = one })];
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)

@@ -14,6 +14,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
 internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
+    /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
+    private const double SecondsToResume = 20;
+
     private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.InSet(run with { SetTrend = null });
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
@@ -84,9 +87,9 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     {
         if (IsFurtherCause(one)) return null;
         if (one == Main || one.During.Until is null) return EventSeries.Unique;
-        if (IsPlanned(one)) return new EventSeries("planned pauses");
+        if (IsPlanned(one)) return new EventSeries("planned pauses", IsPartial: true);
         string what = $"{(one.HasLength ? "stalls" : "disruptions")} of {Strings.NameOf(one.Of)}";
-        return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Most: 2);
+        return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Most: 2, IsPartial: true);
     }
 
     private bool IsToldAsOverload(Disruption one) => one.Of is Progression.Execution && (run.Health?.Overloads ?? [])
@@ -192,19 +195,17 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
         && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
-    /// <summary>Whether a stall is a pause that the plan has, and that nothing else prolonged.</summary>
+    /// <summary>Whether a stall is a pause that the plan has, and kept to its planned length.</summary>
     private bool IsPlanned(Disruption one)
     {
         if (one.WasDiagnosed || one.During.Until is null || IsGrave(one)) return false;
         Involvement[] nodes = [.. one.Obstacle.Nodes.Select(node => node.How)];
-        if (!IsAtBoundary(one)) return nodes.Contains(Involvement.StoppedByOperator) && IsWithinPlan(one);
-        return IsWithinPlan(one) || nodes.All(how => how is Involvement.Outdated or Involvement.Result);
+        // A run's health keeps no plan for a short stall that waited for no operator.
+        if (StallOf(one) is not { Simulated.Planned: not null } stall)
+            return IsAtBoundary(one) && nodes.All(how => how is Involvement.Outdated or Involvement.Result);
+        return (IsAtBoundary(one) || nodes.Contains(Involvement.StoppedByOperator))
+            && stall.OwnLength.Seconds.Value <= RealLengths.PlannedOf(run, stall.Simulated) + SecondsToResume;
     }
-
-    /// <summary>The plan ends when the nodes are back. The stage then needs a moment for its first progress.</summary>
-    private bool IsWithinPlan(Disruption one) => StallOf(one) is { Simulated.Planned: not null } stall
-        && stall.OwnLength.Seconds.Value - RealLengths.PlannedOf(run, stall.Simulated)
-            <= Causes.StallTracker.Onset.TotalSeconds;
 
     /// <summary>Whether a stall waits for execution nodes after some have stopped at a version boundary.</summary>
     private bool IsAtBoundary(Disruption one) => one.Obstacle.Cause is StallCause.TooFewExecutionNodes

@@ -138,6 +138,64 @@ public sealed class StoryCaseTests
             Does.Contain("as planned, while execution nodes switch images").And.Not.Contain("late verifiers"));
     }
 
+    [TestCase("drain: { window: 10s }"), TestCase("verifiers: like-execution")]
+    public void A_timeline_tells_the_upgrade_and_its_planned_pause_beside_a_diverged_node(string procedure)
+    {
+        Told told = new("8 1 7 4 2", "upgrade-study: { strategies: [hcu], change: { chunks-affected: 5% }, "
+            + $"rollout: {{ waves: [25%, 25%, 25%, rest], over: 2m, across: epoch-switchover }}, {procedure}, "
+            + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }");
+        var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural, StringComparer.Ordinal);
+        DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(one => one.Divergence is not null);
+        Chapter outage = rows["injected faults"].Single();
+
+        Assert.That((rows["waves"].Count(), rows["switchovers"].Count(), rows["activations"].Count()),
+            Is.EqualTo((4, 1, 1)));
+        Assert.That(outage.Nodes.Single(), Is.EqualTo(rejoin.Node));
+        Assert.That((rejoin.BeganAt - outage.At).TotalSeconds, Is.EqualTo(60).Within(1));
+        Assert.That(told.Story.MainEvents.Select(one => one.At), Has.None.EqualTo(SimTime.Zero));
+        object? pause = told.Chapter("Sealing stops, as planned").Episode;
+        Assert.That(told.Story.MainEvents.Count(one => one.Episode == pause), Is.EqualTo(2), "its start and end");
+    }
+
+    [TestCase(0, true), TestCase(45, false)]
+    public void A_pause_that_overruns_is_not_planned(int overrun, bool isPlanned)
+    {
+        Told told = new("4 1 3 3 1", "upgrade-study: { " + Drain + ", drain: { window: 1m } }");
+        Stall Shortened(Stall stall) => stall.Planned is not { } plan ? stall
+            : stall with { Planned = plan with { Rest = stall.Length - plan.Wait - SimDuration.FromSeconds(overrun) } };
+        Measurement run = told.Run with
+        {
+            Health = told.Run.Health! with { Stalls = [.. told.Run.Health.Stalls.Select(Shortened)] },
+        };
+
+        Assert.That(RunStory.Of(told.Spec, run, told.Course).Timeline()
+            .Any(row => row.Text.Contains("as planned", StringComparison.Ordinal)), Is.EqualTo(isPlanned));
+    }
+
+    [Test]
+    public void A_story_has_the_symptoms_of_its_run_alone()
+    {
+        const string crash = "{ crash: { role: collection, count: 2 }, during: ";
+        Told told = new("4 2 3 6 1", "pipeline: { workload: { rate: 2 } }; "
+            + $"faults: [ {crash}60s..90s }}, {crash}250s..280s }} ]; upgrade-study: "
+            + "{ strategies: [rolling], change: { chunks-affected: 0% }, rollout: { roles: [verification] } }");
+
+        Assert.That(told.Run.Health!.UnsealedShare, Is.InRange(0.1, 0.2));
+        Assert.That(told.Story.Headline, Does.StartWith(SymptomText.Clause(Symptoms.Of([told.Run]).Single()).Text));
+    }
+
+    [Test]
+    public void A_timeline_merges_repeats()
+    {
+        IEnumerable<string> faults = Enumerable.Range(1, 20).Select(minute =>
+            FormattableString.Invariant($"{{ crash: {{ count: 2 }}, during: {minute}m..{minute}m20s }}"));
+        Told told = new("4 0 0 0 0", $"{Epoch}; duration: 22m; faults: [ {string.Join(", ", faults)} ]");
+        string[] rows = [.. told.Story.Timeline().Select(row => row.Text)];
+
+        Assert.That(rows, Has.Length.InRange(6, 14).And.Some.Contain("17 more injected faults, the last at 1,200 s"));
+        Assert.That(rows, Has.Some.Match(@"at least \d+ more stalls"), "only the longest are recorded");
+    }
+
     [Test]
     public void Leaders_exit_one_by_one()
     {

@@ -111,12 +111,13 @@ internal static class ScenarioPremises
         WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
         if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
-        yield return $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second.";
+        yield return rate is "0" ? "Clients send no transactions."
+            : $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second.";
         string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
             ? Words.List([.. own.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultPremises.Period(step.During)}")])
             : null);
-        if (steps is not null) yield return $"The load is {steps}{FaultPremises.Clock(scenario)}.";
+        if (steps is not null) yield return $"The rate changes to {steps}{FaultPremises.Clock(scenario)}.";
     }
 
     private static IEnumerable<Premise> Scripted(Scenario scenario, PerSet<ParameterSet> all)
@@ -134,15 +135,26 @@ internal static class ScenarioPremises
             nodes.Add($"The selected nodes go offline for {offline}{clock}.");
         if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
             nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.");
+        if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
+            nodes.Add($"On average, {crashes}{clock}.");
         string? diagnosis = OperatorPremises.Time(
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
         List<string> recovery = [.. OperatorPremises.Recovery(sets, set => Upgrade(set)!.Runbook)];
         if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
         string? swapDelay = OperatorPremises.Time(sets, set => Of(set).Spec.SwapDelay);
-        return
-        [
-            .. nodes.Under("nodes"), .. OperatorPremises.Habits(swapDelay, downtime + clock).Under("operators"),
-            .. recovery.Under("recovery"),
-        ];
+        List<string> operators = [.. OperatorPremises.Habits(swapDelay, downtime + clock)];
+        // A grid's mistakes are its cases, which its results name.
+        if (scenario.Grid is null && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(Mistake))) is { } mistakes)
+            operators.Add($"By mistake, they carry out {mistakes}{clock}.");
+        return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
     }
+
+    private static string Crash(Upgrades.CrashRate rate) =>
+        $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";
+
+    private static string Mistake(WrittenAct act) =>
+        $"'{act.Kind}' on {SelectorPhrase.Of(act.Of)} at {StudyText.Span(act.At - SimTime.Zero)}"
+        + (act.Image is { } image ? $" with image {image.Text}" : "");
+
+    private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] some ? Words.List(some) : null;
 }

@@ -131,5 +131,5 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         study.TimesVerifiers ? study.Procedure.Restarts.Before + study.Procedure.Restarts.After : null;
 
     private IEnumerable<string> Network() => StudyText.Reduction(own[0].World)
-        .Select(_ => "It is reduced, so quorum loss, DKG failure and halt times need the full one.");
+        .Select(_ => "It is scaled down, and so too small to judge quorum loss, DKG failure or halt times.");
 }

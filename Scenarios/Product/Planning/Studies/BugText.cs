@@ -53,7 +53,7 @@ internal static class BugText
         string effects = Alternatives.Of(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
         string shares = Alternatives.Of(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
         string[] kinds = [.. bugs.Select(bug => bug.Difference).Distinct().Select(DifferenceFormat.Text)];
-        return $"{effects} on {shares} of chunks{(kinds is [var kind] ? kind : "")}{Conditions(faulty)}";
+        return $"{effects}{(kinds is [var kind] ? kind : "")} on {shares} of chunks{Conditions(faulty)}";
     }
 
     private static bool HasEveryCombination(StudyBug[] bugs)
