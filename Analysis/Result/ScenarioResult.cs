@@ -202,6 +202,9 @@ public sealed record ScenarioResult
     /// </summary>
     public IReadOnlyList<MetricEstimate> Estimates { get; init; } = [];
 
+    /// <summary>The clients' time to finality, if the scenario asks about a latency of theirs.</summary>
+    internal IReadOnlyList<MetricEstimate> ClientFinality { get; init; } = [];
+
     /// <summary>The model assumptions that the scenario or its profile lists.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
@@ -346,6 +349,8 @@ public sealed record ScenarioResult
     /// <param name="condition">The condition; null for the base case.</param>
     public MetricEstimate? Find(string metric, string set, string? condition = null) =>
         (Estimates.Count == 0 ? [] : ByKey.Find(Estimates, (metric, set, condition ?? Conditions[0]))).FirstOrDefault()
+        ?? (ClientFinality is [] ? [] : ByKey.Find(ClientFinality, (metric, set, condition ?? Conditions[0])))
+            .FirstOrDefault()
         ?? PrintedRates.Find(this, metric, set, condition);
 
     /// <summary>A set's level of each swept factor.</summary>

@@ -18,7 +18,7 @@ public static class SetEvaluation
         IReadOnlyList<JudgedThere> worlds = judged.Worlds;
         IReadOnlyList<string> sets = judged.Study.Sets;
         string[] primary = [.. Primary(judged).Select(metric => metric.Metric.Name)];
-        // Symptoms have a column of their own.
+        // Problems counts the symptoms.
         string[] limited = [.. judged.Shortlist?.Limits.Select(limit => limit.Limit)
             .Where(limit => !limit.IsOnSymptoms()).Select(limit => limit.Metric.Name) ?? []];
         bool isOfCruise = !judged.IsOfUpgrade && CruiseMetrics.AreAsked(primary, limited);
@@ -58,6 +58,9 @@ public static class SetEvaluation
             Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
             Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
             Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],
+            ClientFinality = wanted.Any(ClientLatencies.Has)
+                ? [.. EstimatesOf(worlds, ClientLatencies.Finality).Select(one => one with { VersusBaseline = null })]
+                : [],
             Contrasts = decision is null ? [] : [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
             Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others)

@@ -75,6 +75,7 @@ internal sealed class ArmLabels
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
         Limits = [.. result.Limits.Select(Of)],
         Estimates = Of(result.Estimates),
+        ClientFinality = Of(result.ClientFinality),
         ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
         Divergence = result.Divergence is { } rates ? Of(rates) : null,
         RareCause = result.RareCause is not { } cause ? null : cause with

@@ -47,11 +47,12 @@ internal static class Composer
         IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!, StringComparer.Ordinal)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
+        (ScenarioResult counted, Diagnostic[] findings) = ProblemRows.ByMechanism(result, [.. statement.Diagnostics]);
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
             [.. paragraphs.Where(text => text.Length > 0)],
             KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
-            new ProblemsTable(result, statement.Diagnostics).Table(),
+            new ProblemsTable(counted, findings).Table(),
             [.. assumptions], [.. NextSteps.Of(result, statement)]);
     }
 

@@ -77,6 +77,7 @@ internal static class EstimatesCsv
                    sample.Scope.Set!, condition, IntervalEstimate.OfShare(count.Rate)), count)
                { IsSymptom = true },
             .. Rows(Unnamed(ExposureMetrics.All)),
+            .. Rows(result.ClientFinality.Where(one => !named.Contains(one.Metric))),
         ];
 
         IEnumerable<MetricEstimate?> Unnamed(IEnumerable<MetricDefinition> metrics) =>

@@ -75,7 +75,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
 
     public Concern Concern { get; private init; }
 
-    public IReadOnlyList<Occurrence> Occurrences { get; private init; } = [];
+    public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
 
     /// <summary>Whether it affects the exit code.</summary>
     public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);

@@ -64,7 +64,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     private static Prose Parenthesized(Prose? detail) => detail is null ? "" : Say($" ({detail})");
 
-    public Prose When() =>
+    private Prose When() =>
         (all.Min(one => one.Evidence.FirstSeconds), all.Max(one => one.Evidence.LastSeconds)) switch
         {
             (_, 0) => ", from the start",

@@ -67,7 +67,8 @@ internal static class ProblemLabels
         "off-schedule" => Say($"the epoch ran {Largest(some)} {Stages(some, side => side)}"),
         "overload" when some.All(one => one.Overload is not null) =>
             OverloadText.Clause(some.Select(one => one.Overload!))
-            + (some is [var only] ? Say($" ({only.Detail})") : ""),
+            + (some.Select(one => OverloadText.Capacity(one.Overload!)).Distinct().ToArray() is [var only]
+                ? Say($" (capacity {only})") : ""),
         _ => null,
     };
 

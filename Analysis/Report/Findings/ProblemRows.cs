@@ -24,6 +24,30 @@ internal static class ProblemRows
     public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue));
 
+    /// <summary>Regroups a study of orderings by mechanism, as each ordering is only one of a mechanism's runs. Other
+    /// results stay as they are.</summary>
+    public static (ScenarioResult, Diagnostic[]) ByMechanism(ScenarioResult result, Diagnostic[] findings)
+    {
+        if (result.Limitations is null) return (result, findings);
+        ILookup<FindingScope, Measurement> runs = result.Samples
+            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))
+            .ToLookup(one => one.Scope, one => one.run);
+        ScenarioResult merged = result with
+        {
+            Sets = [.. runs.Select(same => same.Key.Set!).Distinct(StringComparer.Ordinal)],
+            Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
+        };
+        return (merged, [.. findings.Select(one => one with { Occurrences = [.. one.Occurrences.Select(Moved)] })]);
+
+        static FindingScope Wider(FindingScope scope) => scope with { Set = scope.Set?.Split('+')[0] };
+
+        Occurrence Moved(Occurrence one) => one with
+        {
+            Scope = Wider(one.Scope),
+            Evidence = one.Evidence with { OfRuns = runs[Wider(one.Scope)].Count() },
+        };
+    }
+
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its main causes.</summary>
     public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
     {

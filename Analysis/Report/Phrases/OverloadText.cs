@@ -34,6 +34,9 @@ internal static class OverloadText
         return $"{offered} {NameOf(one.Unit)} per second reached it, and its capacity is {capacity}";
     }
 
+    public static Prose Capacity(Overload one) =>
+        $"{Notation.TwoDigits("", 1).Text(one.Capacity)} {NameOf(one.Unit)} per second";
+
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>
     public static string Workers(Overload one) => one.Stage is not LoadedStage.Verification ? ""
         : $" Chunks wait for a free worker. Each holds one for {Hundredths.Text(one.PerChunk.Total)}: "

@@ -10,6 +10,8 @@ internal static class KeyLegend
         ("†", DivergenceRows.ZeroNote),
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
+        ("(ruled out)", "ruled out: it cannot win, because of its halts or incorrect seals."),
+        (") inconclusive", "inconclusive: not significantly beyond the equivalence margin, with this many seeds."),
         ("(n=", "n: the runs that measured the value."),
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];
@@ -22,6 +24,7 @@ internal static class KeyLegend
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
         IEnumerable<string> used =
             Entries.Where(entry => text.Contains(entry.Mark, StringComparison.Ordinal)).Select(entry => entry.Meaning);
-        return table with { Notes = [.. used.Union(table.Notes, StringComparer.Ordinal)] };
+        IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
+        return table with { Notes = [.. used.Union(own, StringComparer.Ordinal)] };
     }
 }

@@ -10,7 +10,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 {
     /// <summary>Of more sets, it has the baseline, those of the conclusion, the best, and the ends of a sweep.
     /// </summary>
-    public const int MostSets = 20;
+    private const int MostSets = 20;
 
     public (string Set, string Condition)[] All =>
         field ??= [.. result.Conditions.SelectMany(_ => Shown, (condition, set) => (set, condition))];
@@ -38,7 +38,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     /// <summary>A column whose cells hold for a set under all conditions.</summary>
     public KeyColumn Column(string heading, Func<string, KeyCell> cell) => new(heading, [.. Shown.Select(cell)]);
 
-    /// <summary>Puts the values between the sets' labels and their ranks. Conditions are columns if there is only one
+    /// <summary>Puts the values beside the sets' labels. Conditions are columns if there is only one
     /// value under each, or some value holds for them all.</summary>
     /// <param name="describe">What a set stands for; null for nothing.</param>
     /// <param name="overall">The values that hold under all conditions.</param>
@@ -53,14 +53,16 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
                 new KeyColumn(factor.Item, [.. rows.Select(row => Level(row.Set, factor.Index))]) { IsLabel = true }),
             .. overall,
             .. isGrouped || result.Conditions.Count == 1 ? values : values.SelectMany(ByCondition),
-            new KeyColumn("", [.. rows.Select(row =>
-                !isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Standing(row.Set) : new KeyCell(""))]),
         ];
         IEnumerable<KeyRow> labels = rows.Select(row =>
-            new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo))
+            new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo)
+                + (!isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Aside(Standing(row.Set)) : ""))
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
         List<string> notes =
             [.. Shown.Where(set => describe(set) is not null).Select(set => $"{LabelOf(set)}: {describe(set)}")];
+        notes.AddRange(result.Limits.Where(limit => limit.State is not LimitState.Met && sets.Count > 1)
+            .GroupBy(limit => limit.InPercent, limit => limit.Set, StringComparer.Ordinal).Select(same =>
+                $"Not shown to meet {same.Key}: {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
         int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
         return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], notes)
@@ -84,16 +86,18 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         .Intersect(result.Conditions, StringComparer.Ordinal).FirstOrDefault(result.Conditions[0]);
 
     /// <summary>What rules a set out. The Answer ranks the others.</summary>
-    private KeyCell Standing(string set)
+    private string Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
-            return new KeyCell(CommitteeText.Standing(size), CommitteeText.ToneOf(size));
+            return CommitteeText.Standing(size);
+        if (Same(set, TuneText.RecommendedIn(result))) return "recommended";
         return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set)) switch
         {
-            not null when Same(set, TuneText.RecommendedIn(result)) => new KeyCell("recommended"),
-            null or { IsEligible: true } => new KeyCell(""),
-            { Place: SetPlace.Halts or SetPlace.SealsIncorrectly } => new KeyCell("ruled out"),
-            _ => new KeyCell(ResultTables.PlaceText(result, set)),
+            null or { IsEligible: true } => "",
+            { Place: SetPlace.Halts or SetPlace.SealsIncorrectly } => "ruled out",
+            _ => ResultTables.PlaceText(result, set),
         };
     }
+
+    private static string Aside(string text) => text is "" ? "" : $" ({text})";
 }

@@ -12,8 +12,6 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     private static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
 
-    private static readonly string[] ClientFinality = [PipelineMetrics.TimeToFinality[0].Name];
-
     private readonly KeyRows rows = new(result, statement, result.Tune is not { } tune ? result.Sets
         : [tune.Today, .. tune.Chosen.Select(one => one.Set),
             .. result.Sets.Where(set => result.SymptomsOf(set).Any())]);
@@ -27,8 +25,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string[] differing = asked.Length > 0 ? [] : [.. result.DifferingMetrics().Take(1)];
         string[] metrics = [.. asked.Concat(expected).Concat(differing)
             .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
-            .Concat(asked.Concat(expected).Concat(differing).Any(IsOfClients) ? ClientFinality : BlockFinality)
-            .Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
+            .Concat(asked.Concat(expected).Concat(differing).Any(ClientLatencies.Has)
+                ? [ClientLatencies.Finality.Name]
+                : BlockFinality)
+            .Intersect(result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric), StringComparer.Ordinal)
             .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
         string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
         List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
@@ -49,10 +49,6 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     private static bool IsMean(string metric) =>
         MetricCatalogue.Named(metric) is { IsOfWindow: true } or { CountsCases: true };
 
-    /// <summary>Whether a metric is a time from a transaction's submission.</summary>
-    private static bool IsOfClients(string metric) =>
-        ResultTables.IsOfTransactions(metric) || metric.StartsWith("client-told-", StringComparison.Ordinal);
-
     /// <summary>A metric's estimates.</summary>
     public static KeyColumn Of(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
     {
@@ -63,11 +59,11 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
         Digits names = new(metric, []);
-        bool isAmbiguous = result.KeyMetrics.Any(IsOfClients) && !IsSchedule(metric);
+        bool isAmbiguous = result.KeyMetrics.Any(ClientLatencies.Has) && !IsSchedule(metric);
         string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))
             ?? (isCompared ? names.ComparedLabel : names.Label);
-        bool hasInterval = hasBar || !result.IsOfCruiseControl
-            || result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
+        bool hasInterval = hasBar || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
+            .Concat(result.Expectations.Select(one => one.Metric)).Contains(metric, StringComparer.Ordinal);
         if (IsSchedule(metric))
             return rows.Column(heading, (set, condition) => new(KeyMetricText.Schedule(result, set, condition)));
 

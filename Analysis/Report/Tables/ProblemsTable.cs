@@ -43,7 +43,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     {
         KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
         if (rows is [] || (result.Runs == 1 && Totals.Count == 1 && Sizes is [1])) return new("", labels, [], []);
-        string caption = Sizes is [var size] ? Invariant($"runs of {size}") : "affected runs";
+        string caption = Sizes is [var size] ? Invariant($"runs out of {size}") : "affected runs";
         if (ShowsWorstConditions)
         {
             return new KeyTable($"{caption}, under the set's worst condition for each problem", labels,
@@ -117,8 +117,9 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
         if (rows is [] || left is [] || Sets.Any(set => set.Key is null)) return null;
         var bySet = left.ToLookup(scope => scope.Set!, StringComparer.Ordinal);
-        if (bySet.All(set => set.Count() == result.SamplesOf(set.Key).Count()))
-            return $"None of these occurred with {OverrideText.Named(bySet.Select(set => NameOf(set.Key)))}.";
-        return "None of these occurred in the cases that are not shown.";
+        if (bySet.Any(set => set.Count() < result.SamplesOf(set.Key).Count()))
+            return $"The other {(result.Sets.Count > 1 ? "sets and " : "")}conditions had none of these.";
+        if (bySet.Count > FindingText.MostNamed) return $"The other {Count(bySet.Count, "set")} had none of these.";
+        return $"{Joined(bySet.Select(set => NameOf(set.Key)), "and")} had none of these.";
     }
 }

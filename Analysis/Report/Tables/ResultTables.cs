@@ -27,11 +27,7 @@ internal static class ResultTables
     public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
         + "it starts once the transaction's collection is ready for inclusion in a block.";
 
-    public static bool IsAboutTransactions(ScenarioResult result) => result.PrimaryMetrics.Any(IsOfTransactions);
-
-    /// <summary>Whether a metric is a quantile of the time from submission to a stage.</summary>
-    public static bool IsOfTransactions(string metric) =>
-        metric.StartsWith("tx-", StringComparison.Ordinal) && MetricCatalogue.Named(metric).Unit is "s";
+    public static bool IsAboutTransactions(ScenarioResult result) => result.PrimaryMetrics.Any(ClientLatencies.Has);
 
     public static IReadOnlyList<SummaryTable> Of(ScenarioResult result)
     {
@@ -266,7 +262,7 @@ internal static class ResultTables
             }
         }
 
-        if (!IsAboutTransactions(result) && shown.Any(one => IsOfTransactions(one.Metric))
+        if (!IsAboutTransactions(result) && shown.Any(one => ClientLatencies.Has(one.Metric))
             && shown.Any(one => one.Metric.StartsWith("wait-to-", StringComparison.Ordinal))) yield return TwoClocks;
         if (result.Limits.Count > 0) yield return LimitText.Rule(result);
     }

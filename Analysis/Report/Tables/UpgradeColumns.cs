@@ -46,12 +46,14 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
         Count(rates.Arms.Max(arm => arm.Runs), "run") + (rates.Arms.Count > 1 ? " each" : "")
-            + (HasRates(rates) ? " (95% CI)" : ""),
+            + (overall.Concat(values).Any(HasInterval) ? " (95% CI)" : ""),
         set => descriptions.Of(set) ?? Meaning(set), overall, values);
+
+    private static bool HasInterval(KeyColumn column) => column.Cells.Any(cell => cell.Figure?.Ends() is not null);
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null
-        : set switch { "hcu" => "all nodes switch at one height", "rolling" => "node by node", _ => null };
+        : set switch { "hcu" => "height-coordinated upgrade", "rolling" => "node by node", _ => null };
 
     /// <summary>The diverged nodes of the main role: per upgrade for execution nodes, and otherwise as a share.
     /// </summary>
@@ -104,7 +106,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     }
 
     /// <summary>The column of a rate that the scenario names.</summary>
-    private KeyColumn Cases(RatePerCase cases) => Column(cases.Heading + PeriodText.Over(result, cases.Metric.Name),
+    private KeyColumn Cases(RatePerCase cases) => Column(
+        $"divergence {cases.Heading}" + PeriodText.Over(result, cases.Metric.Name),
         arm => arm.Of(cases) is not { } rate ? new KeyCell("")
             : Rate(rate.Diverged, rate.Censored, rate.ByConstruction) with { HasBar = IsMain(cases.Metric) });
 
@@ -136,7 +139,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private KeyCell Mean(MetricDefinition metric, string set, string? condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return new KeyCell("-");
-        Figure figure = Figure.Of(metric.Name, mean).WithInterval(mean.Censoring is Bound.None && HasRates(rates));
+        Figure figure = Figure.Of(metric.Name, mean).WithInterval(result.Seeds > 1);
         return new KeyCell(figure) { HasBar = IsMain(metric) };
     }
 }

@@ -46,19 +46,20 @@ internal sealed class ArmText(ScenarioResult result)
         {
             return claims with
             {
+                Opening = result is { Downtime: null, HaltRisk: null, Runs: > 1 } ? AskedValue() : null,
                 Conclusion = downtime.OfOneArm() ?? DivergenceAnswer.Conclusion(divergence),
                 Details = [.. DivergenceAnswer.Details(divergence), .. downtime.LeftOut()],
             };
         }
 
-        bool hasOpening = Sweep is null && ExposureText.IsAsked(result)
+        bool hasOpening = Sweep is null && result.PrimaryMetrics.Any(ExposureText.CountsDivergence)
             && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
         claims = claims with
         {
             Conclusion = new ArmText(marked).Conclusion(),
             Opening = hasOpening ? FrequencyText.Of(divergence) : null,
             Favoured = Favoured(decision),
-            Praised = hasOpening ? FrequencyText.Spared(divergence) : [],
+            Praised = hasOpening ? FrequencyText.Spared(divergence) : Decided is null ? Unharmed : [],
             Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
             Details = [.. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens()],
         };
@@ -96,6 +97,21 @@ internal sealed class ArmText(ScenarioResult result)
             Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
     }
+
+    /// <summary>The only arm's primary metric; null if the conclusion gives it.</summary>
+    private Prose? AskedValue()
+    {
+        if (result.PrimaryMetrics is not [var metric, ..] || Same(metric, WindowMetrics.Diverged.Name)) return null;
+        var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
+        Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
+            : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");
+        return $"{Digits.Capitalized(MetricCatalogue.Named(metric).Called)}{PeriodText.Over(result, metric)}: {each}.";
+    }
+
+    /// <summary>The sets in which the main metric counted no run under any condition.</summary>
+    private string[] Unharmed => MainMetric(result) is not ("halted" or "halt-or-incorrect-seal") ? []
+        : [.. result.Sets.Where(set => result.Conditions.All(condition =>
+            result.Find(MainMetric(result), set, condition)?.Estimate is { Value: 0, Censoring: Bound.None }))];
 
     private Prose Conclusion() =>
         Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(divergence) : Inconclusive(result.Decision!));
@@ -215,6 +231,8 @@ internal sealed class ArmText(ScenarioResult result)
         if (AsksForRates) return $"With {seeds}, no strategy is significantly better than another. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string shown = ExposureFigures.Shown(result, metric), called = MetricCatalogue.Named(shown).Called;
+        if (Unharmed is [_, ..] safe && safe.Length < result.Sets.Count)
+            return $"Inconclusive with {seeds}. So far, only {Capped(safe, "and")} had no {called}.";
         return result.Find(metric, leader)?.VersusBaseline
             is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
             ? Say($"Inconclusive with {seeds}: {leader} is ahead in {called}, with {Value(result, shown, leader)} vs "

@@ -37,9 +37,11 @@ internal static class ExposureText
     }
 
     /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
-    public static bool IsAsked(ScenarioResult result) => result.PrimaryMetrics is not [var main, ..]
-        || MetricCatalogue.Named(main) == WindowMetrics.Diverged || ExposureMetrics.IsCount(main)
-        || RateMetrics.Find(main) is { Role: Role.Execution };
+    public static bool IsAsked(ScenarioResult result) =>
+        result.PrimaryMetrics is not [var main, ..] || CountsDivergence(main);
+
+    public static bool CountsDivergence(string metric) => MetricCatalogue.Named(metric) == WindowMetrics.Diverged
+        || ExposureMetrics.IsCount(metric) || RateMetrics.Find(metric) is { Role: Role.Execution };
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
     private static Prose? Behind(DivergenceResult rates)

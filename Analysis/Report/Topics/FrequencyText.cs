@@ -14,22 +14,26 @@ internal static class FrequencyText
     {
         DivergenceArm[][] conditions = [.. result.Arms.Where(arm => arm.Runs > 0)
             .GroupBy(arm => arm.Condition, StringComparer.Ordinal).Select(same => same.ToArray())];
-        if (conditions is [var only]) return $"Nodes diverged {Counts(only)}.";
+        if (conditions is [var only]) return $"Nodes diverged {Counts(only, isMarked: true)}.";
         DivergenceArm[] others = [.. conditions.Skip(1).SelectMany(arms => arms)];
         bool areBugs = !conditions[0].Any(arm => arm.HasBug) && others.All(arm => arm.HasBug);
-        string first = $"{(areBugs ? "Without a bug" : Under(conditions[0]))}, nodes diverged {Counts(conditions[0])}.";
-        if (conditions.Length > MostListed) return $"{first} Under the other conditions, they did {Range(others)}.";
-        return first + string.Concat(conditions.Skip(1).Select(arms => $" {Under(arms)}, they did {Counts(arms)}."));
+        string first = (areBugs ? "Without a bug" : Under([conditions[0][0].Condition]))
+            + $", nodes diverged {Counts(conditions[0], isMarked: true)}.";
+        var alike = conditions.Skip(1)
+            .ToLookup(arms => Counts(arms), arms => arms[0].Condition, StringComparer.Ordinal);
+        if (alike.Count >= MostListed) return $"{first} Under the other conditions, they did {Range(others)}.";
+        return first + string.Concat(alike.Select(same => $" {Under([.. same])}, they did {same.Key}."));
     }
 
     /// <summary>The sets without a divergence under some condition.</summary>
     public static string[] Spared(DivergenceResult result) =>
         [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events == 0).Select(arm => arm.Set)];
 
-    private static string Under(DivergenceArm[] arms) =>
-        arms[0].Condition is { } name ? $"Under condition '{name}'" : "In the base case";
+    private static string Under(string?[] conditions) => conditions is [null] ? "In the base case"
+        : $"Under {(conditions is [_] ? "condition " : "")}{Joined(conditions.Select(name => $"'{name}'"), "and")}";
 
-    private static string Counts(DivergenceArm[] arms)
+    /// <param name="isMarked">Whether to say which sets flow-go lacks.</param>
+    private static string Counts(DivergenceArm[] arms, bool isMarked = false)
     {
         IGrouping<string, DivergenceArm>[] alike = [.. arms.OrderBy(arm => arm.RunsWithDivergence.Events == 0)
             .GroupBy(arm => Number(arm) + (arm.Runs == arms[0].Runs ? "" : Total(arm)), StringComparer.Ordinal)];
@@ -40,6 +44,9 @@ internal static class FrequencyText
         string[] parts = [.. alike.Select((same, i) => $"in {Number(same.First())}"
             + $"{(i > 0 && isUniform ? "" : Total(same.First()))} with {OverrideText.Named(same.Select(NameOf))}")];
         return $"{string.Join(", ", parts[..^1])}, and {parts[^1]}";
+
+        string NameOf(DivergenceArm arm) =>
+            arm.Name.Split('@')[0] + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "");
     }
 
     private static string Range(DivergenceArm[] arms)
@@ -57,7 +64,4 @@ internal static class FrequencyText
     };
 
     private static string Total(DivergenceArm arm) => $" of {Count(arm.Runs, "upgrade")}";
-
-    private static string NameOf(DivergenceArm arm) =>
-        DivergenceText.Qualified(arm with { Name = arm.Name.Split('@')[0] });
 }

@@ -15,13 +15,15 @@ internal static class GravestProblems
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {
         if (lead is null) yield break;
+        (result, findings) = ProblemRows.ByMechanism(result, findings);
         Diagnostic[] harms = [.. ProblemRows.InOrder(findings).Where(IsHarm)];
-        HashSet<string?> untold = [.. lead.Favoured, .. lead.Praised];
-        bool hasVerdict = lead.Favoured.Count > 0
-            && result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Gains.Count: 0 };
+        bool isOpen = lead.Topic is Topic.Study && result.Subject is AnswerSubject.Metrics or AnswerSubject.Risk
+            && result.Decision is { Outcome: DecisionOutcome.Inconclusive, Gains: [] } decision
+            && decision.Ranking.All(set => set is { IsEligible: true, Beats: [] });
 
-        // Without a divergence to report, a failure of the only set matters more than its metrics.
-        bool isFirst = result.Sets.Count == 1 && (result.Runs == 1 || !result.Subject.IsOfUpgrade());
+        // An inconclusive comparison may still say which set is ahead.
+        HashSet<string?> untold = [.. lead.Favoured.Take(isOpen ? 1 : int.MaxValue), .. lead.Praised];
+        bool hasVerdict = lead.Favoured.Count > 0 && result.Decision is not null && !isOpen;
         foreach ((int rank, Diagnostic harm) in harms.Index())
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
@@ -34,6 +36,10 @@ internal static class GravestProblems
             var places = worst.GroupBy(one => Runs(result, one.Key, one.Value), one => one.Key)
                 .IntersectBy(told.Select(one => Runs(result, one.Key, one.Value)), same => same.Key)
                 .OrderByDescending(same => counts[same.First()].Share).ToArray();
+
+            // A failure of the only set comes first, unless the question is how often nodes diverge.
+            bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
+                && (result.Runs == 1 || !result.Subject.IsOfUpgrade());
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
             {
                 Place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion,
@@ -56,10 +62,14 @@ internal static class GravestProblems
         HashSet<FindingScope> scopes = [.. places.SelectMany(same => same)];
         Occurrence[] some = [.. harm.Occurrences.Where(one => scopes.Contains(result.AsSampled(one.Scope)))];
         Prose what = ProblemLabels.Of(result, harm, some);
-        if (result.PlannedRuns == 1) return Say($"{what}{new FindingText(result, some, isShort: false).When()}.");
+        double? onset = some.Min(one => one.Evidence.FirstSeconds);
+        if (result.PlannedRuns == 1)
+            return what + (onset is { } at ? Say($" at {Notation.ForTime(at).Text(at)}.") : ".");
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
-        return $"{what} {Joined(places.Select(same => $"in {same.Key.Runs}{With(same)}{same.Key.Where}"), "and")}.";
+        IEnumerable<string> counts = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal).Select(where =>
+            string.Join(", and ", where.Select(same => $"in {same.Key.Runs}{With(same)}")) + where.Key);
+        return $"{what} {string.Join("; and ", counts)}.";
 
         string With(IEnumerable<FindingScope> same)
         {

@@ -18,7 +18,7 @@ internal static class RuleRolloutText
     {
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
-        Claims claims = 
+        Claims claims =
             new(Topic.Rules) { Caveats = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
             return claims with { Details = [.. all.Select(Told)] };

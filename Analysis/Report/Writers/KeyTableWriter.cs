@@ -3,14 +3,20 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lays out a key table for a terminal. To fit, it wraps the headings, then the labels, and at last splits
-/// the columns into blocks. It leaves nothing out.</summary>
+/// <summary>Lays out a key table for a terminal. To fit, it wraps the headings, then the labels and cells, and at last
+/// splits the columns into blocks. It leaves nothing out.</summary>
 internal sealed class KeyTableWriter(KeyTable table, int width)
 {
-    private const int Gap = 2, NarrowestLabel = 24, MostHeadingLines = 6, UsualHeadingLines = 3;
+    private const int Gap = 2, NarrowestLabel = 24, AmpleLabel = 52, ShortHeading = 6;
+    private const int MostHeadingLines = 6, UsualHeadingLines = 3;
 
     private readonly int labelWidth = table.Rows.Select(row => Indent(row).Length + row.Label.Length)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
+
+    /// <summary>The width to which the labels can wrap.</summary>
+    private int Least => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
+        .SelectMany(row => row.Label.Split(' '), (row, word) => Indent(row).Length + 1 + word.Length)
+        .Append(NarrowestLabel).Max());
 
     public void Write(TextWriter text)
     {
@@ -29,15 +35,15 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     }
 
     private bool Fits(KeyColumn[] columns) =>
-        RoomBeside(Widths(columns, MostHeadingLines)) >= Math.Min(labelWidth, NarrowestLabel);
+        RoomBeside(Widths(columns, MostHeadingLines)) >= Least;
 
     private int RoomBeside(int[] widths) => width - Gap - widths.Sum(one => one + Gap);
 
     private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
-        int least = Math.Min(labelWidth, NarrowestLabel);
+        int least = Least, ample = Math.Max(least, Math.Min(labelWidth, AmpleLabel));
         int lines = Enumerable.Range(1, MostHeadingLines).FirstOrDefault(
-            most => RoomBeside(Widths(columns, most)) >= (most < UsualHeadingLines ? labelWidth : least),
+            most => RoomBeside(Widths(columns, most)) >= (most < UsualHeadingLines ? ample : least),
             MostHeadingLines);
         int[] values = Widths(columns, lines);
         int first = Math.Clamp(RoomBeside(values), least, Math.Max(labelWidth, table.Corner.Length));
@@ -50,11 +56,10 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         {
             KeyRow? above = table.Rows.ElementAtOrDefault(i - 1);
             if (row.Group is not "" && !Strings.Same(row.Group, above?.Group)) text.Write($"  {row.Group}\n");
-            string label = row == above && columns is [{ IsLabel: true }, ..] ? "" : Indent(row) + row.Label;
             string[][] cells =
             [
-                [.. StatementWriter.Wrapped(label, first, Indent(row) + " ")],
-                .. columns.Select((one, at) => StatementWriter.Wrapped(one.Cells[i].Text, values[at], "").ToArray()),
+                [.. StatementWriter.Wrapped(Indent(row) + row.Label, first, Indent(row) + " ")],
+                .. columns.Select((one, at) => Lines(one.Cells[i], one.IsText, values[at])),
             ];
             WriteRow(text, widths, cells, [Tone.Plain, .. columns.Select(column => column.Cells[i].Tone)]);
         }
@@ -88,10 +93,21 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     {
         int[] widths = [.. columns.Select(column => column.IsText
             ? Math.Max(NarrowestLabel, width - labelWidth - 2 * Gap)
-            : Math.Max(column.Cells.Max(cell => cell.Text.Length), Narrowest(column.Heading, lines)))];
+            : Math.Max(column.Cells.Max(WidthOf), Narrowest(column.Heading, lines)))];
         foreach (Range group in Groups(columns))
             widths[group.End.Value - 1] += Math.Max(0, Narrowest(columns[group][0].Group, lines) - Span(widths[group]));
         return widths;
+
+        // As a last resort, an interval goes below its value.
+        int WidthOf(KeyCell cell) => lines < MostHeadingLines ? cell.Text.Length : Parts(cell).Max(part => part.Length);
+    }
+
+    private static string[] Parts(KeyCell cell) => Regex.Split(cell.Text, @" (?=\()");
+
+    private static string[] Lines(KeyCell cell, bool isText, int room)
+    {
+        if (isText) return [.. StatementWriter.Wrapped(cell.Text, room, "")];
+        return cell.Text.Length <= room ? [cell.Text] : Parts(cell);
     }
 
     private static IEnumerable<Range> Groups(KeyColumn[] columns)
@@ -107,6 +123,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
 
     private static int Narrowest(string heading, int lines)
     {
+        if (heading.Length <= ShortHeading) return heading.Length;
         int room = Wrapped(heading, 0).Select(word => word.Length).Append(heading.Length / lines - 1).Max();
         while (Wrapped(heading, room).Length > lines) room++;
         return room;

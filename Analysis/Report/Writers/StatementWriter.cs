@@ -42,7 +42,7 @@ public static class StatementWriter
         while (line.Length > width && line.LastIndexOf(' ', width) is var end && end > indent.Length)
         {
             // A unit stays with its number.
-            if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';', ..] or [' ', 's'])
+            if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'])
                 end = Math.Max(indent.Length + 1, line.LastIndexOf(' ', end - 1));
             yield return line[..end];
             line = indent + line[end..].TrimStart();

@@ -1,0 +1,14 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The times that run from a transaction's submission.</summary>
+internal static class ClientLatencies
+{
+    /// <summary>The finality that an answer shows beside any of them.</summary>
+    public static MetricDefinition Finality => PipelineMetrics.TimeToFinality[0];
+
+    public static bool Has(string metric) => metric.Split('-') is ["tx" or "client", ..]
+        && MetricCatalogue.Named(metric).Unit is "s";
+}
