@@ -286,6 +286,11 @@ public sealed record ScenarioResult
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<SampleBudget>? LatencyBudgets => SampleBudget.All(this) is [_, ..] all ? all : null;
 
+    /// <summary>The risk of an exposed start by its time behind; null without such starts.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<RiskCurveSummary>? RiskCurves =>
+        Divergence is { } rates && RiskCurve.Of(rates) is [_, ..] all ? [.. all.Select(RiskCurveSummary.Of)] : null;
+
     /// <summary>The runs, by condition and set.</summary>
     [JsonIgnore]
     public IReadOnlyList<ScopedRuns> Samples { get; init; } = [];

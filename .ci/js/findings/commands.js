@@ -1,6 +1,6 @@
 // The kinds of command whose results the pages publish.
 import path from 'node:path';
-import { BASE_CASE } from './extract.js';
+import { BASE_CASE, CLOSING_LINES } from './extract.js';
 import { read, readFolder, root, write, writeFolder } from './files.js';
 import { execute } from './program.js';
 
@@ -70,7 +70,7 @@ export const ownRule = {
     const call = (...args) => execute('dotnet', ['run', 'rule.cs', '--', ...args], folder);
     const results = resultsOf(await call('run', 'rule.yaml', ...into(out)));
     const comparison = await call(...COMPARE_RECOVERY.split(' '), '--out', out);
-    return { ...results, 'output.txt': results['output.txt'].split(/^Results: /m)[0] + comparison };
+    return { ...results, 'output.txt': results['output.txt'].split(CLOSING_LINES)[0] + comparison };
   },
 };
 

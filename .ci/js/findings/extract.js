@@ -1,21 +1,16 @@
 // Reduces a command's results to the files that the repository keeps. They name no build, folder or computing time, so
 // a rerun with the same results changes none of them.
 import { stringify } from 'csv-stringify/sync';
+import { FACTS, factsOf } from './facts.js';
 import { rowsOf } from './files.js';
 
-/** @import { Files } from './files.js' */
-/** @typedef {{ set: string, condition: string | null }} Arm */
-/** @typedef {{ value: number, low: number | null, high: number | null }} Interval */
-/** The parts of result.json that no CSV file has.
- * @typedef {object} Result
- * @property {string} scenario
- * @property {string} question
- * @property {string[]} primaryMetrics
- * @property {(Arm & { symptoms: { kind: string, runs: number, size: number, bound: string }[] })[]} health
- * @property {(Arm & { metric: string, versusBaseline: { difference: Interval | null } | null })[]} estimates
- * @property {(Arm & { meanSeconds: number, leftOut: number, stages: Record<string, number> })[]} latencyBudgets */
+/** @import { Files, Row } from './files.js' */
+/** @import { Arm, Result } from './result.js' */
+/** @import { Options } from './study.js' */
 
 export const BASE_CASE = 'calm';
+export const CLOSING_LINES = /^(?:[\d,]+ runs? simulated|Results: )/m;
+const NEXT_COMMANDS = /^Next\n(?: .*\n)+\n?/gm;
 const ARM = ['condition', 'set'];
 const HARMS = ['halted', 'incorrect-seal', 'halt-or-incorrect-seal'];
 const ESTIMATE = [...ARM, 'metric', 'unit', 'statistic', 'runs', 'value', 'low', 'high', 'level', 'events', 'total',
@@ -28,10 +23,9 @@ const csv = (rows, columns) => rows.length === 0 ? '' : stringify(rows, { header
 /** @param {Arm} arm */
 const armOf = arm => ({ condition: arm.condition ?? BASE_CASE, set: arm.set });
 
-/** @param {Files} results
+/** @param {Row[]} runs
  * @param {string[]} metrics */
-function runsOf(results, metrics) {
-  const runs = rowsOf(results['all-runs.csv'] ?? '');
+function runsOf(runs, metrics) {
   return csv(runs, [...ARM, 'seed', 'digest', 'run-length', ...metrics.filter(metric => metric in (runs[0] ?? {}))]);
 }
 
@@ -56,13 +50,14 @@ function stagesOf(result) {
   return csv(rows, [...ARM, 'stage', 'value']);
 }
 
-/** The output without the progress before the answer, and the paths after it.
+/** The output without its progress, and without the next commands and the closing lines, which name folders.
  * @param {string} output
  * @param {Result} result */
 function answerIn(output, { scenario, question }) {
   const start = output.indexOf(`${scenario}: ${question.split(' ')[0]}`);
   if (start < 0) throw new Error('the command printed no answer');
-  return `${output.slice(start).split(/^(?:To decide|Results): /m)[0].trimEnd()}\n`;
+  const [answer] = output.slice(start).split(CLOSING_LINES);
+  return `${answer.replace(NEXT_COMMANDS, '').trimEnd()}\n`;
 }
 
 /** @param {string} text */
@@ -72,17 +67,19 @@ function withoutBuild(text) {
 }
 
 /** @param {Files} results A scenario's results folder, and the command's output.
- * @param {{ metrics?: string[], files?: string[] }} wanted What to keep besides the primary metrics and the harms.
+ * @param {Options} wanted What to keep besides the primary metrics and the harms.
  * @returns {Files} */
 export function extract(results, wanted) {
   /** @type {Result} */
   const result = JSON.parse(results['result.json']).scenarios[0];
   const metrics = [...new Set([...result.primaryMetrics, ...HARMS, ...wanted.metrics ?? []])];
+  const runs = rowsOf(results['all-runs.csv'] ?? '');
   const estimates = rowsOf(results['estimates.csv'] ?? '').filter(row => metrics.includes(row.metric));
   /** @type {Files} */
   const files = {
     'estimates.csv': csv(estimates, ESTIMATE),
-    'runs.csv': runsOf(results, metrics),
+    'runs.csv': runsOf(runs, metrics),
+    [FACTS]: factsOf(wanted.facts ?? [], result, runs),
     'symptoms.csv': symptomsOf(result),
     'output.txt': answerIn(results['output.txt'], result),
   };

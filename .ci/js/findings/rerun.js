@@ -39,7 +39,7 @@ export async function update(study, program, out) {
 async function changesInAllRuns(study, program, out) {
   const stored = study.files;
   const now = extract(await study.command.run(program, out), study.options);
-  const tables = Object.keys({ ...stored, ...now }).filter(name => name.endsWith('.csv'));
+  const tables = Object.keys({ ...stored, ...now }).filter(name => /\.(csv|json)$/.test(name));
   const changed = tables.filter(name => now[name] !== stored[name]);
   if (changed.length > 0) return [`it now gives another ${changed.join(' and ')}`];
   study.files = { ...stored, ...now };

@@ -1,21 +1,22 @@
 // The stored results of one command.
 import { BASE_CASE } from './extract.js';
+import { FACTS } from './facts.js';
 import { common, noteUseOf } from './figures.js';
 import { hashOf, readFolder, rowsOf, writeFolder } from './files.js';
 
 /** @import { Command } from './commands.js' */
+/** @import { Facts } from './facts.js' */
 /** @import { Figure } from './figures.js' */
 /** @import { Files, Row } from './files.js' */
 
 /** @typedef {object} Options
  * @property {string[]} [metrics] Metrics to store besides the primary ones and the harms.
  * @property {string[]} [files] Further files to store.
+ * @property {(keyof Facts)[]} [facts] Figures to store that no table has.
  * @property {'all' | 'one' | 'none'} [repeats] The runs that the check simulates again; one by default. */
 
 export const DATA = 'docs/data';
 const CHECKSUM = 'checksum.txt';
-/** The first line of a label that continues on the next. */
-const WRAPPED_LABEL = /^(\S+(?: \S+)*)\n {4}(?=\S)/gm;
 
 /** @param {string | undefined} cell */
 const numberIn = cell => cell ? Number(cell) : NaN;
@@ -150,22 +151,13 @@ export class Study {
     return common([...new Set(arms)].map(arm => arms.filter(other => other === arm).length));
   }
 
-  /** The groups of a pattern in the command's output, whose lines are joined.
-   * @param {RegExp} pattern */
-  quote(pattern) {
-    const match = this.files['output.txt'].replace(/\s+/g, ' ').match(pattern);
-    if (!match) throw new Error(`${this.folder}/output.txt lacks ${pattern}`);
-    return match.slice(1);
-  }
-
-  /** The cells of a printed row. A wide table is printed in blocks, each of which repeats the label.
-   * @param {string} label */
-  cells(label) {
-    const lines = this.files['output.txt'].replace(WRAPPED_LABEL, '$1 ').split('\n');
-    const rows = lines.map(line => line.trim().split(/ {2,}/));
-    const cells = rows.filter(row => row[0] === label).flatMap(row => row.slice(1));
-    if (cells.length === 0) throw new Error(`${this.folder}/output.txt has no row '${label}'`);
-    return cells;
+  /** @template {keyof Facts} Name
+   * @param {Name} name
+   * @returns {Facts[Name]} */
+  fact(name) {
+    const facts = JSON.parse(this.files[FACTS] ?? '{}');
+    if (name in facts) return facts[name];
+    throw new Error(`${this.folder}/${FACTS} lacks ${name}; list it under the study's facts, and update the study`);
   }
 
   /** Whether the command prints these numbers one after the other, in a paragraph or table about the figure's set.

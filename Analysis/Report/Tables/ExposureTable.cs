@@ -126,15 +126,14 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<SummaryTable> ByTimeBehind()
     {
         if (RiskCurve.Of(rates) is not [_, ..] curves) yield break;
-        double[] times = [RiskCurve.Minute, 10 * RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day];
+        IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
-            ["", .. times.Select(time => Time(time).Text), "simulated starts that diverged", "by the formula"],
-            [.. curves.Select(curve => (Prose[])
+            ["", .. times, "simulated starts that diverged", "by the formula"],
+            [.. curves.Select(RiskCurveSummary.Of).Select((one, i) => (Prose[])
             [
-                NameOf(curve, curves), .. times.Select(time => RiskText.Percent(curve.At(time))),
-                (curve.Bins.Any(bin => bin.Censored > 0) ? "≥" : "")
-                    + Invariant($"{curve.Starts.Count(one => one.HasDiverged)}/{curve.Starts.Count}"),
-                Invariant($"{curve.Starts.Sum(one => curve.At(one.SecondsBehind)):0.0}"),
+                NameOf(curves[i], curves), .. one.Risks.Select(RiskText.Percent),
+                Invariant($"{(one.Censored > 0 ? "≥" : "")}{one.Diverged}/{one.Starts}"),
+                Invariant($"{one.Expected:0.0}"),
             ])],
             [$"The formula is 1 − (1 − p)^chunks, with {Notation.ChunkRate.Text(curves[0].ChunksPerSecond)}"
                 + (curves.Length > 1 ? " in the first row." : ".")]);

@@ -44,8 +44,8 @@ public sealed class RiskFormulaTests
         Assert.That(curves, Has.Length.EqualTo(3));
         foreach (RiskCurve curve in curves)
         {
-            (int diverged, double expected) =
-                (curve.Starts.Count(one => one.HasDiverged), curve.Starts.Sum(one => curve.At(one.SecondsBehind)));
+            var summary = RiskCurveSummary.Of(curve);
+            (int diverged, double expected) = (summary.Diverged, summary.Expected);
             double deviation = Math.Sqrt(curve.Starts.GroupBy(one => one.Start.Run)
                 .Sum(run => Variance([.. run.Select(one => curve.At(one.SecondsBehind))])));
             string figures = Invariant($"{curve.Change.Share:P4}: {diverged} of {curve.Starts.Count} diverged, ")

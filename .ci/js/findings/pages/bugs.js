@@ -102,9 +102,8 @@ function departures(s) {
   s.claim('loading caused no halt', [short, long].every(one => one.never('halted', { set: 'one-by-one' })));
   s.fill`only ${long.seeds} or ${short.seeds} runs per bug`;
   s.claim('get incorrect events sealed', !together.never('incorrect-seal', { set: 'two-together-no-approvals' }));
-  s.claim('too few nodes were left', long.files['output.txt'].includes('too few'));
-  s.fill`20 min of loading, the schedule reserves ${minutes(Number(long.quote(/allows up to (\d+) s for a wave/)[0]))}
-    min`;
+  s.claim('too few nodes were left', long.fact('outageCause') === 'too-few-execution-nodes');
+  s.given('20 min of loading, the schedule reserves 30 min');
   s.fill`downtime was ${minutes(mean(long.values('sealing-lost', { set: 'by-the-clock', condition: 'calm' })))} min`;
 }
 
@@ -120,7 +119,7 @@ function rareBugs(s) {
   s.claim('No run sealed an incorrect result, and no run without a bug halted',
     [short, long].every(one => one.never('incorrect-seal') && one.never('halted', { condition: 'calm' })));
   s.fill`runs last ${minutes(most(short.values('run-length')))} min`;
-  s.fill`long wait last ${tenths(Number(long.quote(/A run covers (\S+) h/)[0]))} h`;
+  s.fill`long wait last ${tenths(long.fact('window').untilSeconds / 3600)} h`;
   const both = ['calm', 'events-only'], missed = study('unverified-sealing/rare');
   s.fill`on ${missed.seeds} seeds. After a wait of 5 min,
     ${outOf(pooled(missed, 'incorrect-seal', both))} runs sealed an incorrect result, and
@@ -148,7 +147,7 @@ function verifierOrder(s) {
     order.never('execution-nodes-diverged', { set: 'verifiers-first', condition: 'unintended-change' }));
   s.claim('In either order, a bug', ['verifiers-last', 'verifiers-first']
     .every(set => pooled(order, 'incorrect-seal', RARE_BUGS, set).value > 0));
-  s.claim('too few to show', order.files['output.txt'].includes('Inconclusive'));
+  s.claim('too few to show', order.fact('outcome') === 'inconclusive');
   s.given('4 verifiers', 'wait of 5 min');
 }
 

@@ -59,15 +59,14 @@ function shortAbsence(s) {
     min, and the next epoch did not start in ${sum(sets.map(set => one.symptom(EFM, set, 'offline')))} of
     ${sets.length * one.seeds} runs`;
   s.claim('With 32% late, the quorum was lost',
-    one.quote(/With late (\d+)% and condition offline, finalization lost its quorum/)[0] === '32');
+    one.fact('lostQuorum').some(arm => arm.set === 'late=32%' && arm.condition === 'offline'));
   s.given('9 of 94 nodes offline, and made others 10 min late');
 }
 
 /** @param {Section} s */
 function keys(s) {
   const one = late('keys');
-  const [many, few] = [/65% base case (\d+)/, /75% base case (\d+)/]
-    .map(lateOnes => 94 - Number(one.quote(lateOnes)[0]));
+  const [many, few] = ['late=65%', 'late=75%'].map(set => 94 - one.fact('lateNodes')[set]);
   s.claim(`restarting ${many} nodes caused EFM`, one.symptom(EFM, 'late=65%').value === one.seeds);
   s.claim(`Restarting ${few} nodes caused EFM only if 9 others`,
     one.symptom(EFM, 'late=75%').value === 0 && one.symptom(EFM, 'late=75%', 'offline').value > 0);

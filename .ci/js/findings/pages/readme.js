@@ -4,7 +4,7 @@ import { study } from '../studies.js';
 import { BUGS, RARE_BUGS, chanceToFind, pooled } from './bugs.js';
 import { gainOf } from './flags.js';
 import { haltsOf, validation } from './model.js';
-import { HARM, UNVERIFIED, chunkRate, starts } from './upgrades.js';
+import { HARM, UNVERIFIED, chunkRate, formulaRisk, riskCurveOf } from './upgrades.js';
 
 /** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
@@ -28,7 +28,7 @@ function rollingUpgrade(s) {
 
 /** @param {Section} s */
 function exposedStart(s) {
-  const [, , hour, day] = starts.cells('0.001% of chunks change').map(cell => cell.replace('%', ''));
+  const [, , hour, day] = riskCurveOf(0.00001).risks.map(formulaRisk);
   s.fill`are about ${chunkRate()} chunks per second, and the release changes a random 0.001% of them. Executing an hour
     of earlier blocks then has a risk of ${hour}%, and executing a day has a risk of ${day}%`;
   const [usual, ...others] = ['calm', ...UNVERIFIED]

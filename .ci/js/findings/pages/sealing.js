@@ -1,5 +1,5 @@
 // The findings on the time to seal, and on overloads.
-import { common, decimals, hundredths, most, outOf, percent, reach, sum, tenths, whole } from '../figures.js';
+import { common, decimals, hundredths, mean, most, outOf, percent, reach, sum, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { FINAL, SEALED, isInconclusive } from './flags.js';
 
@@ -97,12 +97,14 @@ function throttle(s) {
     ['Latest finalized', 'Default, or none', ...cells(FINALIZED, 'shipped', 'no-throttle')],
     ['Latest finalized', 'Halves as above', ...cells(FINALIZED, HALVES)],
   ]);
-  s.fill`handles ${burst.quote(/capacity (\S+) transactions per second/)[0]} per second`;
+  s.fill`handles ${whole(burst.fact('capacity'))} per second`;
   const estimates = LOAD.flatMap(([metric]) => burst.rows('estimates.csv', { metric }))
     .map(row => burst.estimate(row.metric, row.set, row.condition)).filter(one => one.value > 0);
   s.fill`has ${burst.seeds} runs of 33 nodes, and its 90% CIs lie within
     ${percent(most(estimates.map(one => reach([one], one.value / 100) / one.value)))}% of`;
-  s.fill`up to ${burst.quote(/up to (\d+)% of transactions expire/)[0]}% of the transactions expire.`;
+  const sent = 250 * 300 + 2 * (common(burst.values('run-length')) - 300);
+  const expired = ['calm', FINALIZED].map(condition => mean(burst.values('tx-expired', { set: HALVES, condition })));
+  s.fill`up to ${percent(most(expired) / sent)}% of the transactions expire.`;
   s.fill`finality from ${whole(burst.estimate(FINAL, 'shipped'))} s to ${whole(burst.estimate(FINAL, HALVES))} s`;
   const stalls = ['calm', FINALIZED].map(kind => outOf(burst.symptom('collection-stall', HALVES, kind)));
   s.fill`collection in ${common(stalls)} runs`;

@@ -124,7 +124,8 @@ function drawbacks(s) {
     longer`;
   s.claim('the network stays on schedule', region.symptom('off-schedule', 'shipped').value === 0);
   const peak = study('latency/peak-load');
-  s.fill`views, they fell behind in ${peak.quote(/exceeds capacity in (\d+ of \d+) runs of proposed/)[0]} runs, but`;
+  const behind = peak.fact('overloads').filter(one => one.set === 'proposed');
+  s.fill`views, they fell behind in ${common(behind.map(one => `${one.runs} of ${one.ofRuns}`))} runs, but`;
   s.claim('they kept up', peak.estimate(SEALED, 'shipped').bound === '');
   s.fill`When a block took 650 ms to execute, the nodes fell behind in
     ${outOf(stress.symptom('overload', 'proposed', 'slow-execution'))} runs`;

@@ -84,16 +84,17 @@ function procedures(s) {
     .every(run => noApprovals.symptom('unverified-seals', run.set).value === noApprovals.seeds));
   s.fill`downtime is ${whole(windows.estimate('sealing-lost', 'within-10s'))} s if`;
   s.fill`and ${whole(windows.estimate('sealing-lost', 'within-5m'))} s if they need 5 min`;
-  const [overtakes] = required.quote(/above (\S+)% of chunks, drain overtakes at-height/);
-  s.fill`more than about ${significant(1)(Number(overtakes))}% of chunks`;
-  s.claim('is faster if the release changes very few', Number(overtakes) > 0.01);
+  const even = common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height'));
+  s.fill`more than about ${significant(1, 100)(even.share)}% of chunks`;
+  s.claim('is faster if the release changes very few', even.share > 0.0001);
   s.fill`1% of chunks, the estimated risk of a halt is ${percent(riskOfGuide())}%`;
   const [behind, drained] = ['at-height', 'drain']
     .map(set => expectedDowntime(set, '0.01', study('procedures/backlog')));
   s.fill`40 s behind at the height and 1% of chunks change. Fast restarts then have a downtime of ${minutes(behind)}
     min, vs ${tenths(drained.value / 60)} min`;
   s.fill`from about ${significant(1, 100)(breakEven())}%`;
-  s.fill`need ${required.quote(/a halt lasts (\S+) min/)[0]} min to repair`;
+  const outage = common(required.rows('halt-risk.csv').map(row => Number(row['outage [s]'])));
+  s.fill`need ${minutes(outage)} min to repair`;
   mistakes(s);
   s.given('within 5 min', 'within 10 s', 'within 1 min', '5 execution nodes and 19 verifiers', 'takes 10 s',
     'needs 8 s', '1.6 transactions', 'to 0 beforehand', 'lasted 240 min', "mainnet's 94");
@@ -116,19 +117,29 @@ function mistakes(s) {
   s.claim('Fast restarts do not protect', !early.never('halted', { set: 'at-height' }));
 }
 
+function mechanismRows() {
+  const all = ['hcu-today', 'hcu-verifiers-stop', 'hcu-max-version', 'protocol-version']
+    .map(name => common(study('scenarios/limitations').fact('mechanisms').filter(one => one.name === name)));
+  /** @param {number} limitation */
+  const removes = limitation => all.map(one => one.removes.includes(limitation) ? 'yes' : 'no');
+  /** @param {'execution' | 'verification'} role */
+  const unsafe = role => all.map(one => `${one[role].unsafe} of ${one[role].total}`);
+  return [
+    ['Can upgrade every role', ...removes(1)],
+    ['No operator must act at a set time', ...removes(2)],
+    ['Stops a new node that joins with software that is too old', ...removes(3)],
+    ['Keeps new software from applying its rules to old blocks', ...removes(4)],
+    ['Execution pause, if a node needs 20 s to switch software', ...all.map(one => `${whole(one.pausedSeconds)} s`)],
+    ['Unsafe orderings of an execution node', ...unsafe('execution')],
+    ['Unsafe orderings of a verifier', ...unsafe('verification')],
+    ['Exists in flow-go for execution rules', ...all.map(one => one.inFlowGo)],
+  ];
+}
+
 /** @param {Section} s */
 function mechanisms(s) {
   s.table(['', "Today's HCU", 'HCU in which verifiers also stop', 'The same, with a maximum version',
-    '`protocol-version`'], () => [
-    ['Can upgrade every role', '1 covers all roles'],
-    ['No operator must act at a set time', '2 needs no standby'],
-    ['Stops a new node that joins with software that is too old', '3 reaches joining nodes'],
-    ['Keeps new software from applying its rules to old blocks', '4 refuses too-new software'],
-    ['Execution pause, if a node needs 20 s to switch software', 'execution paused'],
-    ['Unsafe orderings of an execution node', 'of execution nodes'],
-    ['Unsafe orderings of a verifier', 'of verification nodes'],
-    ['Exists in flow-go for execution rules', 'in flow-go'],
-  ].map(([label, printed]) => [label, ...study('scenarios/limitations').cells(printed)]));
+    '`protocol-version`'], mechanismRows);
   const early = study('unverified-sealing/early-nodes');
   const [usual, capped] = ['hcu', 'max-version']
     .map(set => ['calm', ...UNVERIFIED].map(sealing => early.count(HARM, set, sealing).value));
@@ -136,32 +147,52 @@ function mechanisms(s) {
     ${capped[0]} of ${early.seeds} runs`;
   s.claim('Neither kind of unverified sealing changed these counts',
     [usual, capped].every(counts => new Set(counts).size === 1));
-  const [unsafe, all] = study('late-stop/late-stop-orderings').quote(/of execution nodes (\d+) of (\d+)/);
-  s.fill`${unsafe} of an execution node's ${all} orderings`;
+  const { unsafe, total } = common(study('late-stop/late-stop-orderings').fact('mechanisms')).execution;
+  s.fill`${unsafe} of an execution node's ${total} orderings`;
   s.given('0.42.1', "25 of mainnet's 37 HCUs", 'version (3)');
 }
 
-export const starts = study('risk-per-start/risk-per-start');
-export const chunkRate = () => starts.quote(/with (\S+) chunks per second/)[0];
+const starts = study('risk-per-start/risk-per-start');
+export const chunkRate = () => tenths(starts.fact('chunksPerSecond'));
+
+/** @param {number} share The share of changed chunks. */
+export const riskCurveOf = share =>
+  common(starts.fact('riskCurves').filter(curve => Math.abs(curve.share / share - 1) < 0.001));
+
+/** A risk in percent that never reads as certain, rounded as FlowSim prints it.
+ * @param {number} risk */
+export function formulaRisk(risk) {
+  if (risk > 0.99) return 'over 99';
+  if (risk < 0.00095) return decimals(2, 100)(risk);
+  return decimals(risk < 0.0995 ? 1 : 0, 100)(risk);
+}
+
+/** @param {number} share */
+function riskRow(share) {
+  const curve = riskCurveOf(share);
+  return [`${significant(1, 100)(share)}%`, ...curve.risks.map(risk => `${formulaRisk(risk)}%`),
+    `${curve.censored > 0 ? 'at least ' : ''}${curve.diverged} of ${curve.starts}`, tenths(curve.expected)];
+}
 
 /** @param {Section} s */
 function exposedStarts(s) {
   s.table(['Changed chunks', 'Data ends 1 min before the height', '10 min', '1 h', '1 day',
-    'Simulated starts that diverged', 'Expected by the formula'], () => ['0.0001%', '0.001%', '0.01%']
-    .map(share => [share, ...starts.cells(`${share} of chunks change`).map(cell => cell.replace('/', ' of '))]));
+    'Simulated starts that diverged', 'Expected by the formula'], () => [0.000001, 0.00001, 0.0001].map(riskRow));
   s.fill`about ${chunkRate()} chunks per second`;
   s.fill`in ${starts.seeds} runs per row`;
-  s.fill`md) ${starts.quote(/Time compression: factor (\d+)/)[0]} times`;
+  s.fill`md) ${starts.fact('compression')} times`;
   const [diverged, exposed] = ['events', 'total'].map(column => common(study('unverified-sealing/restores')
     .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row[column])));
   s.fill`with or without it, ${diverged} of ${exposed} exposed starts`;
-  s.claim('no execution node diverged in any other situation', common(starts.cells('other starts')) === '0');
+  s.claim('no execution node diverged in any other situation',
+    starts.fact('exposure').every(arm => arm.otherDiverged === 0));
   s.given('1 − (1 − p)', '1.6 transactions');
 }
 
 /** @param {Section} s */
 function twoDays(s) {
   const today = study('two-days-by-operator/two-days-by-operator'), other = study('mainnet-upgrade/hcu-or-rolling');
+  const { fromSeconds, untilSeconds } = other.fact('window');
   const twoDigits = significant(2).withInterval;
   /** @param {Study} one
    * @param {string} [set] */
@@ -173,43 +204,43 @@ function twoDays(s) {
     'Risk per exposed start', 'Runs that halted'], () => [
     ['HCU, as in flow-go', ...cells(today)],
     ['HCU in which verifiers also stop at the height', ...cells(other, 'hcu')],
-    [`\`rolling\`, over the ${other.quote(/for the (\S+ \w+) observed/)[0]} observed`,
+    [`\`rolling\`, over the ${tenths((untilSeconds - fromSeconds) / 3600)} h observed`,
       twoDigits(other.estimate('diverged-per-upgrade', 'rolling')), 'not applicable', '',
       outOf(other.count('halted', 'rolling'))],
   ]);
   const exposures = [today.estimate('exposed-starts'), other.estimate('exposed-starts', 'hcu')];
   s.claim('the same exposed starts', exposures[0].value === exposures[1].value);
   s.fill`a minute or more in ${outOf(other.symptom('collection-stall', 'hcu'))} runs`;
-  s.claim('access nodes were offline', other.quote(/Causes: (.*?) \(/)[0] === 'unavailable access nodes');
+  s.claim('access nodes were offline', other.fact('collectionOutageCause') === 'unavailable-access-nodes');
   s.fill`Sealing stalled in ${outOf(other.symptom('sealing-stall', 'hcu'))} runs`;
   rareHalts(s);
-  const changedPerDay = Number(today.quote(/with (\S+) chunks per second/)[0]) * 86_400 * 0.00001;
+  const changedPerDay = today.fact('chunksPerSecond') * 86_400 * 0.00001;
   for (const phrase of ['about two a day', 'two chunks a day']) s.claim(phrase, whole(changedPerDay) === '2');
-  s.claim('These routine restarts were never exposed', today.cells('other starts').join() === '0');
+  const { kinds: { restore, join, restart }, otherDiverged } = common(today.fact('exposure'));
+  s.claim('These routine restarts were never exposed', !restart && otherDiverged === 0);
   s.claim('its runs often halted', other.count('halted', 'rolling').value > other.seeds / 2);
-  const [restored, exposed] = today.cells('restores');
-  s.fill`restores caused ${exposed} exposed starts and ${restored} diverged nodes`;
-  s.fill`In ${today.quote(/joins \S+ = \d+\/(\d+)/)[0]} of ${today.seeds} runs, it starts with the new software, up to
-    ${today.quote(/join up to (\S+) d before/)[0]} days`;
-  s.fill`early joins caused ${today.cells('joins')[0]} diverged nodes`;
+  const perUpgrade = decimals(2, 1 / today.seeds);
+  s.fill`restores caused ${perUpgrade(restore.starts)} exposed starts and ${perUpgrade(restore.diverged)} diverged
+    nodes`;
+  s.fill`In ${join.starts} of ${today.seeds} runs, it starts with the new software`;
+  s.fill`early joins caused ${perUpgrade(join.diverged)} diverged nodes`;
   s.fill`happened in ${whole(today.symptom('stuck-nodes'))} of the ${today.seeds} runs`;
   s.claim('No run of that HCU halted', today.never('halted'));
   s.fill`could be up to ${percent(unseenRisk(today.seeds))}%`;
-  s.fill`actions ${today.quote(/Time compression: factor (\d+)/)[0]} times shorter`;
+  s.fill`actions ${today.fact('compression')} times shorter`;
   s.given('0.001% of chunks', 'every 10 days', 'every 30 days', '7 execution nodes and 19 verifiers', 'factor of 18',
-    'factor of 8', 'within 10 s');
+    'factor of 8', 'within 10 s', 'up to 2.6 days');
 }
 
 /** @param {Section} s */
 function rareHalts(s) {
-  const screened = study('mainnet-upgrade/two-days-halts');
-  const strata = ['4 to 7 of 7', '3 of 7']
-    .map(lost => screened.quote(new RegExp(String.raw`${lost} (\S+)% 0/(\d+): below (\S+)%`)).map(Number));
-  const [share, runs, risk] = [0, 1, 2].map(column => sum(strata.map(stratum => stratum[column])));
-  s.fill`predict that ${significant(2)(share)}% of its upgrades`;
-  s.fill`We simulated ${runs} upgrades with such a schedule, and none halted`;
-  s.fill`under ${Math.ceil(risk * 100)} halts per 10,000`;
-  s.fill`a halt is under ${screened.quote(/total halt risk per upgrade is below (\S+)%/)[0]}%`;
+  const halts = study('mainnet-upgrade/two-days-halts').fact('screenedHalts');
+  const strata = halts.strata.filter(one => one.fewestLost >= 3);
+  s.fill`predict that ${significant(2, 100)(sum(strata.map(one => one.weight)))}% of its upgrades`;
+  s.fill`We simulated ${sum(strata.map(one => one.runs))} upgrades with such a schedule`;
+  s.claim('and none halted', strata.every(one => one.events === 0));
+  s.fill`under ${Math.ceil(10_000 * sum(strata.map(one => one.high)))} halts per 10,000`;
+  s.fill`a halt is under ${Math.ceil(100 * halts.high)}%`;
 }
 
 export const upgrades = {

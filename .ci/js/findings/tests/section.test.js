@@ -43,6 +43,7 @@ for (const [name, text, fill, problem] of [
   ['a false statement', 'None halted.', s => s.claim('None halted', false), /contradict "None halted"/],
   ['one figure for unequal cases', 'Both took 5 s.', s => s.fill`took ${common([5, 6])} s`, /differ: 5, 6/],
   ['a value that a run lacks', 'None.', s => s.claim('None', studyPrinting('-').never('halted')), /lacks halted/],
+  ['a fact that is not stored', 'None.', s => s.claim('None', studyPrinting('-').fact('outcome')), /lacks outcome/],
   ['an unknown set', 'None.', s => s.claim('None', studyPrinting('-').never('halted', { set: 'x' })), /lacks halted/],
 ]) {
   test(`${name} is a problem`, () => assert.match(render(text, fill).problems.join('\n'), problem));
