@@ -22,9 +22,10 @@ internal sealed class SetDescriptions(ScenarioResult result)
             .Prepend(one.Key), (one, name) => (name, one.Value))
         .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>The values in which each set differs from others, in one line. A swept set's label has them already.
-    /// </summary>
+    /// <summary>The values in which each set differs from others, in one line. A swept set's label has them already,
+    /// and so has a set that is named after its only value.</summary>
     public IReadOnlyDictionary<string, string>? Values => result.SetValues?.Where(set => Swept(set.Key) is null)
+        .Where(set => !set.Value.Values.All(value => Strings.Same(value.Trim('[', ']'), set.Key)))
         .ToDictionary(set => set.Key, set => string.Join(", ", set.Value.Select(key =>
             $"{key.Key[(key.Key.LastIndexOf('.') + 1)..]} {key.Value}")), StringComparer.Ordinal);
 

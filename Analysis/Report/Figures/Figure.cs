@@ -43,9 +43,9 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>If the value is the largest of several, the smallest of them; otherwise null.</summary>
     private Figure? Smallest { get; init; }
 
-    private double? Low { get; init; }
+    public double? Low { get; private init; }
 
-    private double? High { get; init; }
+    public double? High { get; private init; }
 
     private double? Level { get; init; }
 

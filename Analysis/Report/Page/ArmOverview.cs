@@ -3,11 +3,10 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and charts of an upgrade study that compares arms.</summary>
+/// <summary>The charts of an upgrade study that compares arms, and the cards beside its sliders.</summary>
 internal sealed class ArmOverview(ScenarioResult result)
 {
     private static readonly string[] Prices = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
@@ -29,80 +28,40 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
     private bool IsOfDivergence => Same(metric, WindowMetrics.Diverged.Name);
 
-    /// <summary>The arms whose main metric is no zero by construction in the base case.</summary>
-    private StudyArm[] Measured => [.. Arms.Where(arm => !IsOfDivergence
-        || (ArmTable.ArmOf(result, arm.Set, null) is { } rates
-            && rates.Of(result.Divergence!.MainRole)?.ByConstruction is null))];
-
     public static bool Applies(ScenarioResult result) => result is { Arms.Count: > 0, Decision: not null };
 
     public Overview Of(DivergenceOverview rates)
     {
-        if (BugTable.Applies(result) && new BugOverview(result) is var bugs)
-            return Overview.From(bugs.Numbers, bugs.Chart) with { More = [Differences(), Price()] };
+        if (BugTable.Applies(result)) return Overview.From(new BugOverview(result).Chart, Differences(), Price());
         if (rates.IsZeroByConstruction && IsOfDivergence) return OfPrice();
         if (result.Arms[0].Factors.Count > 0) return OfSweep();
-        if (IsOfDivergence && result.Conditions.Count > 1)
-            return Overview.From(Leaders(), rates.ByCondition()) with { More = [Differences(), Price()] };
-        bool isByStrategy = result.Arms.All(arm => Same(arm.Label, arm.Strategy))
-            && result.Sets.Count <= Overview.MostNumbers && !rates.IsZeroByConstruction;
-        Overview own = isByStrategy ? rates.Whole() with { More = [Differences(), Price()] }
-            : Overview.From(Leaders(), Differences(), Price());
-        return own with { Card = IsOfDivergence ? rates.Summary() : At(result.Sets).Charts[0] };
+        return Overview.From(IsOfDivergence ? rates.ByCondition() : null, Differences(), Price());
     }
 
     /// <summary>Each arm's stall of finalization.</summary>
     public Overview OfLiveness()
     {
-        if (result.Sets.Count == 1) return Overview.From([Number(Arms[0], metric, null), .. OfPrice().Numbers]);
-        return result.Arms[0].Factors.Count > 0 ? OfSweep() : At(result.Sets) with { More = [Differences(), Price()] };
+        if (result.Sets.Count == 1) return Overview.From();
+        return result.Arms[0].Factors.Count > 0 ? OfSweep()
+            : Overview.From([.. At(result.Sets).Charts, Differences(), Price()]);
     }
 
-    private Overview OfSweep()
-    {
-        Curves[] curves = [.. Charted.Select(Sweep)];
-        return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1)] };
-    }
+    private Overview OfSweep() => Overview.From([.. Charted.Select(Sweep)]);
 
-    /// <summary>The overview of the upgrade's price. Without a chart, the report shows a run's key moment.</summary>
+    /// <summary>The overview of the upgrade's price.</summary>
     public Overview OfPrice()
     {
-        string[] known = [.. Prices.Where(shown => result.Find(shown, result.Sets[0])?.Estimate is not null)];
-        Panel? chart = known.Length == 0 || result.Sets.Count == 1 ? null : ChartOf(known[0]);
-        return Overview.From(known.SelectMany(shown =>
-            Arms.Select(arm => Number(arm, shown, result.Find(shown, arm.Set)?.VersusBaseline))), chart);
-
-        Panel ChartOf(string shown) => result.Arms[0].Factors.Count > 0 ? Sweep(shown) : Price();
-    }
-
-    /// <summary>
-    /// Refocuses an overview on one set: shows its key numbers, and puts its rows first so that a truncated chart keeps
-    /// them.
-    /// </summary>
-    public Overview About(string set, Overview overview, JudgedStudy judged)
-    {
-        StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
-        return overview with
-        {
-            Numbers = Overview.From(Numbers(set, own, judged)).Numbers,
-            Charts = [.. overview.Charts.Select(chart => chart is Intervals { IsRates: false } rows
-                ? rows with { Facets = [.. rows.Facets.Select(OwnFirst)] }
-                : chart)],
-        };
-
-        Facet OwnFirst(Facet facet) => facet with
-        {
-            Rows = [.. facet.Rows.OrderBy(row =>
-                !row.Marks.Any(mark => own.Any(arm => Same(arm.Set, mark.Set ?? ""))))],
-        };
+        string? known = Prices.FirstOrDefault(shown => result.Find(shown, result.Sets[0])?.Estimate is not null);
+        if (known is null || result.Sets.Count == 1) return Overview.From();
+        return Overview.From(result.Arms[0].Factors.Count > 0 ? Sweep(known) : Price());
     }
 
     /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
     public Overview At(IReadOnlyList<string> sets)
     {
         StudyArm[] own = [.. sets.Select(set => ArmText.ArmOf(result, set))];
-        return Overview.From(own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)),
-            [.. Charted.Select(Chart)]);
+        return Overview.From([.. Charted.Select(Chart)])
+            .WithCards(result, own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
 
         Intervals Chart(string shown)
         {
@@ -134,8 +93,11 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// A set's key numbers. To isolate the set's effect, each arm is compared with the first arm that has the same
     /// strategy and sweep levels.
     /// </summary>
-    private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
+    public IEnumerable<KeyNumber> Cards(string set, JudgedStudy judged)
     {
+        StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
+        // The arms of a study's only set do not carry its name.
+        if (own.Length == 0) own = Arms;
         if (own is [{ Factors: [] } only])
         {
             Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
@@ -153,9 +115,14 @@ internal sealed class ArmOverview(ScenarioResult result)
             ]
             : changes.Select(one => Number(one.Arm, metric, one.Change));
 
-        Contrast? Change(StudyArm arm) => Contrast.Between(judged.Worlds.Take(1), arm.Set,
-            Arms.First(one => Same(one.Strategy, arm.Strategy) && one.Factors.SequenceEqual(arm.Factors)).Set,
-            study => study.Metrics.Take(1)).FirstOrDefault();
+        Contrast? Change(StudyArm arm)
+        {
+            StudyArm first =
+                Arms.First(one => Same(one.Strategy, arm.Strategy) && one.Factors.SequenceEqual(arm.Factors));
+            return Same(first.Set, arm.Set) ? null
+                : Contrast.Between(judged.Worlds.Take(1), arm.Set, first.Set, study => study.Metrics.Take(1))
+                    .FirstOrDefault();
+        }
     }
 
     private static string Name(StudyArm arm) => SweepCurves.Name(arm);
@@ -164,41 +131,15 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
 
-    /// <summary>
-    /// Key numbers for the baseline, the best arm, and the best that flow-go supports (else the runner-up).
-    /// </summary>
-    private IEnumerable<KeyNumber> Leaders() => ((string?[])
-        [
-            result.Sets[0], result.Decision!.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set,
-            .. result.Decision.Ranking.Select(one => one.Set),
-        ]).OfType<string>().Intersect(Measured.Select(arm => arm.Set), StringComparer.Ordinal)
-        .Select(set => Number(ArmText.ArmOf(result, set), metric, result.Find(metric, set)?.VersusBaseline));
-
-    private IEnumerable<KeyNumber> Ends()
-    {
-        if (Measured.OrderBy(Mean).ToArray() is not [_, ..] ranked) return [];
-        StudyArm lowest = ranked.FirstOrDefault(
-            arm => result.Find(metric, arm.Set)?.Estimate?.Censoring is Bound.None, ranked[0]);
-        return [End(ranked[^1], "highest"), End(lowest, "lowest")];
-
-        KeyNumber End(StudyArm arm, string which)
-        {
-            int tied = ranked.Count(other => Mean(other) == Mean(arm));
-            KeyNumber number = Number(arm, metric, null);
-            return new KeyNumber(
-                which + PeriodText.OfSet(result, metric, arm.Set, null), number.Parts![1], number.Value, "")
-            {
-                Set = arm.Set,
-                Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
-            };
-        }
-    }
-
     /// <summary>An arm's key number in one metric.</summary>
     /// <param name="change">The paired difference from another arm; null for none.</param>
     /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
+        string? zero = Same(shown, WindowMetrics.Diverged.Name)
+            && ArmTable.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
+                ? DivergenceRows.ByConstruction
+                : null;
         shown = ExposureFigures.Shown(result, shown);
         if (change is not null) change = ExposureFigures.Shown(result, change);
         string called = MetricCatalogue.Named(shown).Called;
@@ -211,7 +152,8 @@ internal sealed class ArmOverview(ScenarioResult result)
                 ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
                 : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? Figure.Of(shown, mean).Cell.Text : "-",
-            string.Join(" · ", ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus])
+            string.Join(" · ",
+                ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", zero, versus])
                 .OfType<string>()), startsWithName: true)
         {
             Set = arm.Set,

@@ -1,29 +1,15 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and chart of a study whose conditions are bugs. Its base case has none, and says least.
-/// </summary>
+/// <summary>The chart of a study whose conditions are bugs. Its base case has none, and says least.</summary>
 internal sealed class BugOverview(ScenarioResult result)
 {
     /// <summary>Each plan under each bug.</summary>
-    public Heatmap Chart => new("Bugs", "Runs without a halt or an incorrect seal", "if the release has", "plan",
+    public Heatmap Chart => new("Bugs", "Runs with a halt or an incorrect seal", "if the release has", "plan",
         BugTable.Headings(result), [.. result.Sets.Select(Name)],
         [.. from set in result.Sets from condition in result.Conditions select Cell(set, condition)]);
-
-    /// <summary>The baseline and the leading plan, each under its worst bug.</summary>
-    public IEnumerable<KeyNumber> Numbers =>
-        from set in result.Sets.Take(1).Union(result.Decision!.Ranking.Select(one => one.Set), StringComparer.Ordinal)
-            .Take(2)
-        let worst = BugTable.Bugs(result).MaxBy(condition => Harmed(set, condition).Runs)!
-        let harmed = Harmed(set, worst)
-        select new KeyNumber(Name(set), WindowMetrics.HaltOrIncorrectSeal.Called,
-            Invariant($"{harmed.Runs} of {harmed.Of}"),
-            harmed.Runs == 0 ? "under each of these bugs" : $"if the release has {worst}, its worst case",
-            startsWithName: true)
-        { Tone = harmed.Runs == 0 ? Tone.Plain : Tone.Bad };
 
     private string Name(string set) =>
         ArmText.ArmOf(result, set).Label + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
@@ -41,7 +27,7 @@ internal sealed class BugOverview(ScenarioResult result)
             arm.RunsHalted.Events > 0 ? Strings.Count(arm.RunsHalted.Events, "halt") : null,
             arm.RunsWithWrongSeal.Events > 0 ? Invariant($"{arm.RunsWithWrongSeal.Events} incorrect") : null,
         ]).OfType<string>());
-        return new HeatCell((double)(runs - harmed) / runs, Invariant($"{runs - harmed}/{runs}"), harms,
+        return new HeatCell((double)(runs - harmed) / runs, Invariant($"{harmed} of {runs}"), harms,
             Invariant($"{Name(set)}, {Digits.Heading(condition)}: {arm.RunsHalted.Events} of ")
             + $"{Strings.Count(runs, "run")} halted, and "
                 + Invariant($"{arm.RunsWithWrongSeal.Events} sealed an incorrect result."));

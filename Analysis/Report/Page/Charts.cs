@@ -95,11 +95,7 @@ internal sealed record Mark(int Series, double Value, string Story)
 /// <param name="Series">One entry per line.</param>
 /// <param name="Facets">The subplots, which share the vertical axis. Their rows are the levels.</param>
 internal sealed record Curves(
-    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel
-{
-    /// <summary>Whether the last facet sums up the others. An overview then shows only that one.</summary>
-    public bool EndsInTotal { get; init; }
-}
+    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel;
 
 /// <summary>Cumulative distributions of the finality latency.</summary>
 /// <param name="Shares">The cumulative probabilities at which the curves are sampled.</param>

@@ -31,11 +31,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         bool isAlways =
             result.Conditions.All(one => KeyMetricText.Schedule(result, set, one).Text is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        return Card(worst, text, where, Limit(worst.Metric)) with
-        {
-            Tone = isOnTime ? Tone.Good : Tone.Bad,
-            Tells = SymptomKind.OffSchedule,
-        };
+        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
     }
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and the chart of divergence rates.</summary>
+/// <summary>The charts of divergence rates.</summary>
 internal sealed class DivergenceOverview(ScenarioResult whole)
 {
     private const string RateAxis = "share that diverged (%)";
@@ -24,85 +24,6 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     private IEnumerable<DivergenceArm> Measured =>
         result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
-
-    public Overview Whole() => Overview.From(Numbers(), Chart) with { Card = Summary() };
-
-    /// <summary>
-    /// The key numbers: diverged nodes per arm, then secondary ones. With many arms, only the best and worst appear.
-    /// </summary>
-    private IEnumerable<KeyNumber> Numbers()
-    {
-        DivergenceArm[] ranked = [.. Measured.OrderBy(arm =>
-            (arm.RunsWithDivergence.Events + arm.RunsHalted.Events > 0, AtWorst(RoleOf(arm).Nodes), arm.Halts.Count))];
-        KeyNumber[] arms = ranked.Length <= Overview.MostNumbers ? [.. Measured.Select(arm => Number(arm, ""))]
-            : [Number(ranked[0], "Fewest, "), Number(ranked[^1], "Most, ")];
-        foreach (KeyNumber number in arms.Concat(ExposureNumbers())) yield return number;
-        if (result.Arms is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
-        {
-            yield return new KeyNumber(result.Compression is null ? "Time to detection" : "Simulated time to detection",
-                DivergenceTable.Detection(leading).Text,
-                $"of {Count(leading.TimesToDetection.Count, "divergence")}"
-                    + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
-        }
-
-        foreach (KeyNumber number in result.Arms.Count == 1 ? ImpactNumbers() : []) yield return number;
-        if (result.Arms is [{ RunsWithDivergence: var runs }] && Figure.Of(runs) is { } share)
-            yield return new KeyNumber("Runs with a divergence", share.Marked(Counts(runs)).Text, Interval(runs) ?? "");
-    }
-
-    private KeyNumber Number(DivergenceArm arm, string which)
-    {
-        RoleDivergence role = RoleOf(arm);
-        bool isLone = result.Arms.Count == 1;
-        string what = $"{NodesOf(role.Role)} that diverged{Per(result, [arm])}";
-        Figure nodes = PerUpgrade(arm, role).WithInterval(HasRates);
-        int unharmed = UpgradeFindings.Unharmed(arm);
-        string basis = nodes.Interval()?.Text ?? $"in {Count(arm.Runs, "run")}";
-        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, nodes.Cell.Text,
-            (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "") + basis, startsWithName: !isLone)
-        {
-            Set = arm.Set,
-            Tone = (role.Nodes.Events, unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated
-                + arm.Unobserved) switch
-            {
-                ( > 0, _) => Tone.Bad,
-                (_, 0) => Tone.Good,
-                _ => Tone.Plain,
-            },
-        };
-    }
-
-    /// <summary>The exposure and the risk of a single arm with several runs.</summary>
-    private IEnumerable<KeyNumber> ExposureNumbers()
-    {
-        if (result.Arms is not [{ Runs: > 1, Exposure: { HasRisk: true, IsZero: false } own }]) yield break;
-        if (own is { IsSplit: true, Starts: { } starts })
-        {
-            Figure figure = Figure.Of(starts, Notation.MeanCount).WithInterval(HasRates);
-            yield return new KeyNumber(ExposureTable.StartsHeading + PeriodText.Over(result, result.Arms), null,
-                figure.Cell.Text, figure.Interval()?.Text ?? "");
-        }
-
-        if (own.Risk is not { Diverged: var risk }) yield break;
-        yield return new KeyNumber(ExposureTable.RiskHeading, null, Figure.Of(own.Risk)!.Cell.Text,
-            Interval(risk) ?? Counts(risk));
-    }
-
-    /// <summary>
-    /// The key numbers on performance after the rollout, for the arm that the report's conclusion names.
-    /// </summary>
-    public IEnumerable<KeyNumber> ImpactNumbers()
-    {
-        if (ImpactText.Shown(ImpactText.ArmsOf(whole)) is not { } arm) yield break;
-        foreach (MeasureImpact one in arm.Impact!.Measures)
-        {
-            int decimals = ImpactText.Decimals(one);
-            yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
-                $"{one.After.ToValueText(decimals)} {one.After.Unit}",
-                $"before: {one.Before.ToValueText(decimals)}" + (result.Arms.Count > 1 ? $" · under {arm.Name}" : ""))
-            { Change = one.Change.ToValueText(decimals, isDifference: true) };
-        }
-    }
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
     public Intervals Chart => field ??= Rates();
@@ -124,43 +45,34 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
                 ByArm($"{nodes} that diverged", Nodes),
                 ByArm("Runs with a divergence", (arm, i) => Row(i, arm.Name, arm.RunsWithDivergence, "runs")),
             ];
-        bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
         return OfRates(
-            (isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged{level}, by cause")
-                + (isCensored ? "; ≥: lower bound, some cases are censored" : ""), facets);
+            isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged{level}, by cause",
+            facets);
     }
-
-    /// <summary>A compact chart: each arm's diverged nodes.</summary>
-    public Intervals Summary() =>
-        OfRates($"Diverged {NodesOf(result.MainRole)}{PeriodText.Over(result, result.Arms)}"
-            + (HasRates ? ", 95% CI" : ""), [ByArm("", Nodes)]);
 
     /// <summary>Each set's diverged nodes, with a panel for each condition, so that no row is read against one under
     /// other assumptions.</summary>
     public Intervals ByCondition() => OfRates(
         $"{Digits.Capitalized(NodesOf(result.MainRole))} that diverged{Per(result, [.. result.Arms])}"
             + (HasRates ? " (95% CI)" : ""),
-        [.. whole.Conditions.Select(condition => new Facet(BugTable.Heading(whole, condition), RateAxis,
+        [.. whole.Conditions.Select(condition => new Facet(
+            whole.Conditions.Count > 1 ? BugTable.Heading(whole, condition) : "", RateAxis,
             [.. whole.Sets.Select(set => Row(set, condition))]))]) with
-    { Name = "By condition" };
+    { Name = whole.Conditions.Count > 1 ? "By condition" : "By set" };
 
     private ChartRow Row(string set, string condition)
     {
         string label = ArmText.ArmOf(whole, set).Label + (whole.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
         if (ArmTable.ArmOf(whole, set, condition) is not { Runs: > 0 } arm || whole.IsCancelled(set, condition)
-            || arm.Of(result.MainRole) is not { Nodes.Total: > 0 } role)
+            || arm.Of(result.MainRole) is not { Nodes.Total: > 0 })
             return new ChartRow(label, "", []) { Badge = OverrideText.NotTested };
-        ChartRow row = Nodes(arm, result.Arms.ToList().FindIndex(one => ReferenceEquals(one, arm)));
-        return row with
-        {
-            Label = label,
-            Text = role.ByConstruction is not null ? row.Text : PerUpgrade(arm, role).Cell.Text,
-            Badge = row.Tone is Tone.Bad ? row.Badge : "",
-        };
+        return Nodes(arm, result.Arms.ToList().FindIndex(one => ReferenceEquals(one, arm))) with { Label = label };
     }
 
     private Intervals OfRates(string title, Facet[] facets)
     {
+        if (facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored))))
+            title += "; ≥: lower bound, some cases are censored";
         bool hasZero = facets.SelectMany(facet => facet.Rows).Any(row => row.Text is DivergenceRows.Zero);
         return new Intervals("Divergence", title + (hasZero ? $"; †: {DivergenceRows.ByConstruction}" : ""),
             [.. result.Arms.Select(arm => new Series(arm.Name, 2))], facets)
@@ -286,9 +198,6 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     private string? Interval(Frequency frequency) =>
         HasRates ? Figure.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
-
-    private static double AtWorst(Frequency nodes) =>
-        (double)(nodes.Events + nodes.Censored) / Math.Max(1, nodes.Total);
 
     private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
 }

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.HaltRiskText;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and charts of the halt risk by share of changed chunks.</summary>
+/// <summary>The charts of the halt risk by share of changed chunks.</summary>
 internal static class HaltRiskOverview
 {
     /// <summary>Puts the risk curves beside the overview's first chart, and the downtime in a tab.</summary>
@@ -14,7 +14,7 @@ internal static class HaltRiskOverview
         Curves[] curves = [.. HaltRiskSweep.Of(labelled).GroupBy(point => point.Metric)
             .Select(points => Chart(labelled, [.. points]))];
         if (curves.Length == 0) return overview;
-        if (Only(result) is not { } arm)
+        if (Only(result) is null)
         {
             return overview with
             {
@@ -23,19 +23,7 @@ internal static class HaltRiskOverview
             };
         }
 
-        return new Overview([.. Numbers(arm)], curves) { More = [.. overview.Charts, .. overview.More] };
-    }
-
-    private static IEnumerable<KeyNumber> Numbers(ArmHaltRisk arm)
-    {
-        (_, IntervalEstimate risk, IntervalEstimate? down) = arm.AsWritten!;
-        yield return Number("Estimated halt risk", Figure.Of(risk, Notation.Risk));
-        if (down is not null) yield return Number("Estimated downtime", Figure.Of(down, Notation.Downtime));
-        yield return new KeyNumber("Critical chunks", FormattableString.Invariant($"{arm.CriticalChunks:0.##}"),
-            "per run; a change to one halts sealing");
-
-        static KeyNumber Number(string label, Figure figure) =>
-            new(label, figure.Cell.Text, figure.Interval(UnitAt.Both)!.Text);
+        return new Overview([], curves) { More = [.. overview.Charts, .. overview.More] };
     }
 
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
@@ -52,8 +40,7 @@ internal static class HaltRiskOverview
                         [.. there.GroupBy(point => point.Share)
                             .Select(level =>
                                 new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
-            ])
-        { EndsInTotal = points[^1].Arm.Condition is ArmHaltRisk.ByChance };
+            ]);
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "

@@ -14,19 +14,10 @@ internal sealed record Mechanisms(
     {
         string[] columns = [.. result.Mechanisms.Select(one => one.Name)];
         IReadOnlyList<MechanismRow> rows = LimitationsTables.Main(result);
-        MechanismRow[] limitations = [.. rows.Take(LimitationsTables.Limitations.Count)];
         Mechanisms table =
             new("Limitations", "The four limitations of height-coordinated upgrades (HCUs)", columns, rows);
         return new Overview([], [table])
         {
-            // A card is too narrow for a column per mechanism.
-            Card = table with
-            {
-                Columns = [.. limitations.Select(row => row.Label)],
-                Rows = [.. result.Mechanisms.Select((one, i) => new MechanismRow(
-                    one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : ""), "",
-                    [.. limitations.Select(row => row.Cells[i])]))],
-            },
             More = [new Mechanisms("Orderings",
                 Invariant($"All {Ordering.All.Count} orderings; in brackets the limitation that a divergence shows"),
                 columns, LimitationsTables.Orderings(result, _ => true))],

@@ -5,42 +5,15 @@ using static FlowSim.Analysis.Report.OrderingRiskText;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>
-/// The key numbers and charts of a study stratified by the orders of upgrade events that make nodes diverge.
+/// The charts of a study stratified by the orders of upgrade events that make nodes diverge.
 /// </summary>
 internal sealed class OrderingRiskOverview(RareCauseResult result)
 {
     private readonly OrderingRiskText text = new(result);
 
-    public Overview Of() => text.Strategies is not [var first, ..] ? new Overview([], []) : Overview.From(
-        Numbers(first),
-        [
-            Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
-            Chart(first, RiskOutcome.IncorrectSeal),
-        ]);
-
-    private IEnumerable<KeyNumber> Numbers(string strategy)
-    {
-        StratumRisk halts = text.Total(strategy, RiskOutcome.Halt);
-        yield return Number(halts);
-        if (halts.Events > 0 && text.IsOnlyBounded(halts))
-        {
-            yield return new KeyNumber(
-                $"Part of it: {(text.Losing(halts) is { } lost ? $"losing {lost}" : "the strata with a halt")}",
-                FigureOf(halts).Amount.Text, $"from {Strings.Count(halts.Events, "halted run")}"
-                + (text.Parts(strategy, RiskOutcome.Halt).Where(part => part.Events > 0).ToArray() is [var only]
-                    ? $"; 95% CI {Ends(only)}"
-                    : ""))
-            { Tone = Tone.Bad };
-        }
-
-        yield return Number(text.Total(strategy, RiskOutcome.IncorrectSeal));
-        foreach (string other in text.Strategies.Skip(1)) yield return Number(text.Total(other, RiskOutcome.Halt));
-    }
-
-    private KeyNumber Number(StratumRisk total) => new(
-        RareCauseText.Qualified(result, total.Strategy),
-        $"{(result.IsTruncated ? "in the window," : "total")} risk of {NameOf(total.Outcome)}",
-        text.SizeOf(total).Text, $"per upgrade; 95% CI {Ends(total)}", startsWithName: true);
+    public Overview Of() => text.Strategies is not [var first, ..] ? Overview.From() : Overview.From(
+        Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
+        Chart(first, RiskOutcome.IncorrectSeal));
 
     private string NameOf(RiskOutcome outcome) =>
         outcome == RiskOutcome.Halt ? "a halt" : $"an incorrect seal{text.SealMark}";

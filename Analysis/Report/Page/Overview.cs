@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A headline number at the top of the HTML report.</summary>
+/// <summary>The number on a card of a check, or beside a slider.</summary>
 /// <param name="Value">The number with its unit.</param>
 /// <param name="Note">The confidence interval or the reference value.</param>
 public sealed record KeyNumber(string Label, string Value, string Note)
@@ -23,9 +23,6 @@ public sealed record KeyNumber(string Label, string Value, string Note)
 
     /// <summary>The comparison behind <see cref="Change"/>; null for none.</summary>
     internal Contrast? Contrast { get; init; }
-
-    /// <summary>The symptom that the number shows; null for none.</summary>
-    internal SymptomKind? Tells { get; init; }
 
     /// <summary>The difference or verdict beside the value; empty for none.</summary>
     public string Change { get; init; } = "";
@@ -66,11 +63,8 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
     }
 }
 
-/// <summary>
-/// The key numbers and charts that accompany the report's conclusion, selected from the result without further
-/// analysis.
-/// </summary>
-/// <param name="Numbers">Cards for symptoms, and at most three others or the four of cruise control.</param>
+/// <summary>The charts that accompany an answer, selected from the result without further analysis.</summary>
+/// <param name="Numbers">The cards of a check, or those beside a slider; otherwise empty.</param>
 /// <param name="Charts">At most two, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
@@ -81,55 +75,83 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Further charts, each shown in a tab.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
-    /// <summary>The chart for the file's overview; null to use the first of <see cref="Charts"/>.</summary>
-    public Panel? Card { get; init; }
+    /// <summary>The symptoms of the sets on the cards, a line for each set that has any.</summary>
+    public IReadOnlyList<string> Symptoms { get; init; } = [];
 
     /// <summary>The overview of any kind of result.</summary>
     /// <param name="judged">The compared runs; null without parameter sets.</param>
     /// <param name="pictures">The charts that the report already has.</param>
-    /// <param name="leading">The sets whose symptoms come first; null for all.</param>
-    /// <param name="subject">The set that the key numbers describe; null for the conclusion's.</param>
-    public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures,
-        IReadOnlyList<string>? leading = null, string? subject = null)
+    public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
     {
-        if (result.Runs == 0) return new Overview([], []);
-        SetOverview sets = new(result, judged)
-        {
-            Sweep = pictures.OfType<Sliders>().FirstOrDefault(),
-            Asked = subject ?? LoadText.Subject(result),
-        };
+        if (result.Runs == 0) return From();
+        SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault() };
         DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result);
         Heatmap? scores = Scores(result);
         Overview own = result.Subject switch
         {
             AnswerSubject.RareCause => RiskOverview.Of(result.RareCause!),
             AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
-            AnswerSubject.Map => From(MapNumbers(result.Map!), pictures.OfType<Map>().FirstOrDefault()?.With(result)),
+            AnswerSubject.Map => From(pictures.OfType<Map>().FirstOrDefault()?.With(result)),
             AnswerSubject.Tune => Search(result, result.Tune!, sets, pictures.OfType<Trades>().FirstOrDefault()),
             AnswerSubject.Sensitivity => VariantOverview.Of(result, result.Sensitivity!),
             AnswerSubject.Robustness => VariantOverview.Of(result, result.Robustness!),
-            AnswerSubject.Scores => From(ScoreNumbers(result), scores),
-            AnswerSubject.Impact => From(rates!.ImpactNumbers(), rates.Impact),
+            AnswerSubject.Scores => From(scores),
+            AnswerSubject.Impact => From(rates!.Impact),
             AnswerSubject.Price => new ArmOverview(result).OfPrice(),
             AnswerSubject.Liveness when result.Arms.Count > 0 => new ArmOverview(result).OfLiveness(),
             AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, sets),
             _ => Compared(sets, pictures),
         };
-        if (subject is not null && judged is not null && rates is not null && ArmOverview.Applies(result))
-            own = new ArmOverview(result).About(subject, own, judged);
         // Each of these has a tab, unless the overview shows it already.
         Panel?[] others = [rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
         own = own.WithRisk(result).WithLag(result);
         own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
-        return new SymptomOverview(result, leading ?? result.Sets).AddedTo(own.WithHaltRisk(result), result.Sets);
+        own = own.WithHaltRisk(result);
+        return own with { Charts = [.. own.Charts.Select(Qualified)], More = [.. own.More.Select(Qualified)] };
+
+        Panel Qualified(Panel panel) => panel is not Intervals chart ? panel : chart with
+        {
+            Facets = [.. chart.Facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(WithSymptoms)] })],
+        };
+
+        // A good verdict comes with the symptoms that its set has and a rival lacks.
+        ChartRow WithSymptoms(ChartRow row) => row is { Tone: Tone.Good, Marks: [{ Set: { } set }, ..] }
+            && SymptomLabel.Of(result.AvoidableSymptomsOf(set)) is { Length: > 0 } label
+                ? row with { Badge = $"{row.Badge}, but {label}", Tone = Tone.Plain }
+                : row;
     }
 
-    /// <summary>An overview of the first numbers and charts; null charts are skipped.</summary>
-    public static Overview From(IEnumerable<KeyNumber> numbers, params IReadOnlyList<Panel?> charts) =>
-        new([.. numbers.Take(MostNumbers)], [.. charts.OfType<Panel>().Take(MostCharts)])
+    /// <summary>An overview of some charts; null ones are skipped.</summary>
+    public static Overview From(params IReadOnlyList<Panel?> charts) =>
+        new([], [.. charts.OfType<Panel>().Take(MostCharts)]) { More = [.. charts.OfType<Panel>().Skip(MostCharts)] };
+
+    /// <summary>Adds the cards of the set that <c>watch</c> edits. Stratified seeds and orderings get none.</summary>
+    public Overview About(string set, ScenarioResult result, JudgedStudy judged)
+    {
+        if (result is not { Runs: > 0, RareCause: null, Limitations: null, Map: null }) return this;
+        return WithCards(result, result.Arms.Count > 0
+            ? new ArmOverview(result).Cards(set, judged)
+            : new SetOverview(result, judged).Cards(set));
+    }
+
+    /// <summary>Adds cards, with the symptoms of their sets. A set that has some is never green.</summary>
+    public Overview WithCards(ScenarioResult result, IEnumerable<KeyNumber> cards)
+    {
+        (KeyNumber Card, string Symptoms)[] all =
+            [.. cards.Select(card => (card, SymptomLabel.Of(result.SymptomsOf(card.Set!).Where(Counts))))];
+        return this with
         {
-            More = [.. charts.OfType<Panel>().Skip(MostCharts)],
+            Numbers = [.. all.Select(one =>
+                one is ({ Tone: Tone.Good }, not "") ? one.Card with { Tone = Tone.Plain } : one.Card)],
+            Symptoms = [.. all.Where(one => one.Symptoms.Length > 0)
+                .Select(one => $"{NameOf(one.Card.Set!)}: {one.Symptoms}").Distinct(StringComparer.Ordinal)],
         };
+
+        string NameOf(string set) => result.Arms.Count > 0 ? ArmText.ArmOf(result, set).Label : set;
+
+        // What a condition does to every set counts against none.
+        bool Counts(ScopedSymptom one) => one.Scope.Condition is null || !result.AllSetsHave(one);
+    }
 
     /// <summary>Adds the sealing lag under load steps: first if the answer compares sets, and otherwise in a tab.
     /// </summary>
@@ -158,9 +180,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private static Overview Risks(ScenarioResult result, DivergenceOverview rates, SetOverview sets)
     {
         if (ArmOverview.Applies(result)) return new ArmOverview(result).Of(rates);
-        if (!rates.IsZeroByConstruction) return rates.Whole();
+        if (!rates.IsZeroByConstruction) return From(rates.Chart);
         if (result.Arms.Count > 0) return new ArmOverview(result).OfPrice();
-        return result.Estimates.Count > 0 ? sets.Whole(lanes: null) : From(ScoreNumbers(result));
+        return result.Estimates.Count > 0 ? sets.Whole(lanes: null) : From();
     }
 
     /// <summary>The overview of parameter sets. Cruise control opens on the sets' schedules.</summary>
@@ -182,52 +204,11 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
         }
 
-        Contrast[] basis = TuneText.Gain(tune.Overall) is not { } gain ? []
-            : [gain, .. tune.Overall.VersusToday.OrderByDescending(one => (one.IsCost, one.IsGain))];
         TradePoint Marked(TradePoint one) => one with { IsTaken = SetBadge.Of(result, one.Set).Tone is Tone.Good };
-        return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings,
+        return From(settings,
             trades is null ? null : trades with { Points = [.. trades.Points.Select(Marked)] },
-            sets.Values(), sets.Differences(), sets.Latency()) with
-        { Card = sets.Summary() };
+            sets.Values(), sets.Differences(), sets.Latency());
     }
-
-    /// <summary>
-    /// Key numbers of a map: the level up to which the outcome holds in each series, then a total. With many series,
-    /// only the first and last appear.
-    /// </summary>
-    private static IEnumerable<KeyNumber> MapNumbers(MapResult map)
-    {
-        IGrouping<string, MapCellResult>[] lines = MapText.Lines(map);
-        string factor = map.IsXSets ? map.YName : map.XName, most = Digits.Percent(MapText.Holds).Text;
-        foreach (IGrouping<string, MapCellResult> line in lines.Length <= MostNumbers ? lines : [lines[0], lines[^1]])
-        {
-            MapCellResult[] cells = [.. line];
-            int change = Array.FindIndex(cells, cell => MapText.IsHeld(cell) != MapText.IsHeld(cells[0]));
-            bool isHeld = MapText.IsHeld(cells[0]);
-            MapCellResult edge = change < 0 ? cells[isHeld ? ^1 : 0] : cells[isHeld ? change - 1 : change];
-            string level = MapText.Tight(map.IsXSets ? edge.Y : edge.X);
-            string reach = (isHeld, Changes: change >= 0) switch
-            {
-                (true, false) => "at every level",
-                (false, false) => "at no level",
-                (true, true) => $"through {level} {factor}",
-                (false, true) => $"first at {level} {factor}",
-            };
-            yield return new KeyNumber($"With {MapText.NameOf(map, line)}, the outcome holds", reach,
-                Invariant($"in {edge.Met.Events} of {edge.Met.Total} runs at {level}; holds means {most} or more"));
-        }
-
-        if (lines.Length > 1) yield break;
-        yield return new KeyNumber("Runs that meet the outcome",
-            Invariant($"{map.Cells.Sum(cell => cell.Met.Events)} of {map.Cells.Sum(cell => cell.Met.Total)}"),
-            MapText.Outcome(map));
-    }
-
-    private static IEnumerable<KeyNumber> ScoreNumbers(ScenarioResult result) =>
-        result.Scoreboard.GroupBy(score => score.Strategy, StringComparer.Ordinal).Select(strategy => new KeyNumber(
-            strategy.Key, "criteria met",
-            Invariant($"{strategy.Count(score => score.Seeds > 0 && score.Met == score.Seeds)} of {strategy.Count()}"),
-            "with every seed that has a result", startsWithName: true));
 
     private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
         "Criteria", "Seeds that meet each criterion", "strategy", "criterion",

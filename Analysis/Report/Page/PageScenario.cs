@@ -16,21 +16,18 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
-    /// <summary>A line per error and warning. The HTML report falls back on these if <c>Warnings</c> is null.</summary>
+    /// <summary>A line per error and warning. The report shows them if it has no <c>Parts</c>.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
-    /// <summary>The errors and warnings at the top of the scenario's report.</summary>
+    /// <summary>The Answer tab; null without a result.</summary>
     [JsonInclude]
-    internal PageWarnings? Warnings { get; init; }
+    internal PageAnswer? Parts { get; init; }
 
-    /// <summary>The first of <see cref="Answer"/> without its symptoms; null if it has none.</summary>
+    /// <summary>The codes of all problems, for the file's overview.</summary>
     [JsonInclude]
-    internal string? Conclusion { get; init; }
+    internal IReadOnlyList<string>? Codes { get; init; }
 
-    /// <summary>
-    /// The set that the headline and the key numbers of a comparison describe; null for the one that the report's
-    /// conclusion names.
-    /// </summary>
+    /// <summary>The set whose key numbers precede the answer, as in <c>watch</c>; null for none.</summary>
     [JsonIgnore]
     public string? Subject { get; init; }
 
@@ -45,11 +42,11 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal bool IsOneRun { get; init; }
 
-    /// <summary>The full summary, shown below the report's conclusion.</summary>
+    /// <summary>The Details tab.</summary>
     [JsonInclude]
-    internal PageDetails? Details { get; init; }
+    internal AnswerDetails? Details { get; init; }
 
-    /// <summary>The key numbers and the charts at the top of the scenario's report.</summary>
+    /// <summary>The main charts, and the cards of <see cref="Subject"/>.</summary>
     [JsonInclude]
     internal Overview? Overview { get; init; }
 
@@ -78,12 +75,17 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
 
     /// <summary>Adds a result, with individual runs and latency distributions in the charts.</summary>
     /// <param name="judged">The result's runs; null for a map or grid.</param>
-    public PageScenario With(ScenarioResult result, JudgedStudy? judged)
+    public PageScenario With(ScenarioResult result, JudgedStudy? judged) =>
+        With(result, judged, new AnswerContext(Repeat.File, Repeat.Options) { Seeds = Repeat.Seeds });
+
+    internal PageScenario With(ScenarioResult result, JudgedStudy? judged, AnswerContext context)
     {
-        Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
+        Statement statement = ResultText.Of(result, context);
         string[] favoured = [.. statement.Favoured.Select(new ArmLabels(result).SetOf).OfType<string>()];
         IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;
-        Overview overview = Budget.AddedTo(Overview.Of(result, judged, Pictures, leading, Subject), result, Subject);
+        string? rival = result.Sets.Take(1).Contains(Subject, StringComparer.Ordinal) ? null : Subject;
+        Overview overview = Budget.AddedTo(Overview.Of(result, judged, Pictures), result, rival);
+        if (Subject is not null && judged is not null) overview = overview.About(Subject, result, judged);
         SubjectText? own = Subject is null || judged is null ? null
             : SubjectText.Of(result, judged, overview, favoured.FirstOrDefault());
         return this with
@@ -91,17 +93,12 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             OfSubject = own,
             IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
-            Warnings = PageWarnings.Of(statement),
-            Conclusion = statement.Of(ClaimRank.Symptom).Any() ? statement.Conclusion : null,
+            Parts = PageAnswer.Of(statement.Parts!),
+            Codes = [.. statement.Diagnostics.Select(one => one.Code).Distinct(StringComparer.Ordinal)],
             Triage = Triage.Of(result, statement.Diagnostics, leading),
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
-            Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)],
-                whole.Details, [.. (own?.Drawbacks ?? []).Union(whole.Drawbacks, StringComparer.Ordinal)],
-                [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
-                [.. AffectedRuns.Hints(whole.Diagnostics,
-                    run => AffectedRuns.Command(Repeat.File, run) + Repeat.Options)],
-                [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
+            Details = statement.Appendix,
             Overview = overview with { More = [] },
             Pictures =
             [
@@ -127,32 +124,4 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     public static IReadOnlyList<Panel> PicturesOf(JudgedStudy judged, IReadOnlyList<Measurement> runs, Costs? costs) =>
         [.. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs), Journey.Of(judged.Study)])
             .OfType<Panel>()];
-}
-
-/// <summary>A result's full summary, except its conclusion.</summary>
-internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
-    IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<string> Commands,
-    IReadOnlyList<SummaryTable> Tables);
-
-/// <summary>The errors and warnings around the report's conclusion.</summary>
-/// <param name="Errors">Shown before the conclusion.</param>
-/// <param name="First">Shown after the conclusion.</param>
-/// <param name="More">How many further warnings the details list.</param>
-internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
-{
-    /// <summary>The symptoms of the only or leading set, shown between the errors and the conclusion.</summary>
-    public IReadOnlyList<string> Symptoms { get; private init; } = [];
-
-    /// <summary>The worst run behind each error, symptom and warning; null if it is not about single runs.</summary>
-    public IReadOnlyList<RunKey?> Runs { get; private init; } = [];
-
-    public static PageWarnings Of(Statement statement)
-    {
-        IEnumerable<Diagnostic> all = statement.Diagnostics;
-        return new([], [.. all.Select(one => one.Text)], 0)
-        {
-            Runs = [.. all.Select(one => one.Occurrences.SelectMany(found => found.Runs)
-                .MaxBy(Comparison.Symptoms.Gravity)?.Key)],
-        };
-    }
 }

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>What the Run tab adds to the node timeline of a run: its story, its chain and its partitions.</summary>
+/// <summary>What the Replay tab adds to the node timeline of a run: its story, its chain and its partitions.</summary>
 /// <param name="Opens">The index of the chapter that is shown first.</param>
 /// <param name="Omitted">How many minor chapters are left out.</param>
 /// <param name="Resolution">The milliseconds between the samples of a long run's series; otherwise 1.</param>

@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.RareCauseText;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>
-/// The key numbers and charts of a study stratified on a rare event. They show only weighted risks, because the
+/// The charts of a study stratified on a rare event. They show only weighted risks, because the
 /// simulated seeds over-represent the event.
 /// </summary>
 internal static class RiskOverview
@@ -19,26 +19,10 @@ internal static class RiskOverview
 
     public static Overview Of(RareCauseResult result) => result.Screening is not null
         ? new OrderingRiskOverview(result).Of()
-        : Overview.From(Numbers(result), Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
+        : Overview.From(Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
 
     private static StratumRisk[] RisksOf(RareCauseResult result, Stratum stratum) =>
         [.. result.Risks.Where(risk => risk.Stratum == stratum && risk.Outcome == RiskOutcome.Divergence)];
-
-    private static IEnumerable<KeyNumber> Numbers(RareCauseResult result)
-    {
-        string name = Strings.NameOf(result.Event);
-        foreach (StratumRisk risk in RisksOf(result, Stratum.WithCause))
-        {
-            (string arm, string label) = (Qualified(result, risk.Strategy), $"risk of {name} and divergence");
-            yield return Anyway(result, risk.Strategy) is { } anyway
-                ? new KeyNumber(arm, label, "diverges anyway", $"in {Runs(result, anyway)}", startsWithName: true)
-                { Tone = Tone.Bad }
-                : new KeyNumber(arm, label, SizeOf(result, risk).Text, $"per upgrade; {Runs(result, risk)}",
-                    startsWithName: true);
-        }
-
-        yield return new KeyNumber($"Upgrades with the {name}", Chance(result.Probability), "calculated");
-    }
 
     private static Intervals? Chart(RareCauseResult result, Stratum stratum)
     {

@@ -20,17 +20,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MostDots = 200;
 
-    /// <summary>
-    /// Above this many sets, a sweep's rows are ordered by rank instead of value, since the overview may omit the last
-    /// rows.
-    /// </summary>
-    private const int MostUnranked = 9;
-
     /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
-
-    /// <summary>The set that the key numbers must describe; null for the conclusion's.</summary>
-    public string? Asked { get; init; }
 
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
@@ -77,10 +68,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
 
-    /// <summary>The row order: by value for a small sweep, to show its trend; otherwise by rank, with a sweep's
-    /// smallest and largest values right after the leader.</summary>
-    private IEnumerable<string> Listed => Sweep is null || result.Sets.Count > MostUnranked
-        ? Ranked.Take(1).Concat(SweepLabels.Ends(result, Ranked)).Union(Ranked, StringComparer.Ordinal)
+    /// <summary>The row order: by value for a sweep, to show its trend; otherwise by rank.</summary>
+    private IEnumerable<string> Listed => Sweep is null ? Ranked
         : result.Sets.OrderBy(set =>
             Sweep.Points.ToList().FindIndex(point => point.Sets.Contains(set, StringComparer.Ordinal)));
 
@@ -107,15 +96,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 [latency, Differences(), Values(), limited],
             _ => [Values(), Differences(), limited, latency],
         };
-        string set = result.Sets.Count > 2 ? Asked ?? Subject : Subject;
-        Overview overview = !hasHalt && Trend() is { } trend
-            ? Overview.From([], trend) with { More = [.. charts.OfType<Panel>()] }
-            : Overview.From([], charts);
-        return overview with
-        {
-            Numbers = Cards(set, Same(set, Subject) ? Basis : []),
-            Card = Summary(),
-        };
+        return !hasHalt && Trend() is { } trend
+            ? Overview.From(trend) with { More = [.. charts.OfType<Panel>()] }
+            : Overview.From(charts);
     }
 
     /// <summary>The leading metric against a sweep's first factor; null unless that is a number, and the sets are too
@@ -126,19 +109,14 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             ? new SweepCurves(result, [.. arms.OrderBy(arm => arm.Factors[0].Value)]).Of(first)
             : null;
 
-    /// <summary>The key numbers of any set.</summary>
-    public IReadOnlyList<KeyNumber> Cards(string set, IReadOnlyList<Contrast> basis) => result.IsOfCruiseControl
-        ? new CruiseCards(result, set).All
-        : [.. Numbers(set, basis).Take(Overview.MostNumbers)];
+    /// <summary>The cards beside a slider.</summary>
+    public IEnumerable<KeyNumber> Cards(string set) =>
+        result.IsOfCruiseControl ? new CruiseCards(result, set).All : Numbers(set).Take(Overview.MostNumbers);
 
-    /// <summary>One key number per metric.</summary>
-    /// <param name="basis">Contrasts to show rather than those of the base case.</param>
-    /// <remarks>All numbers are compared with the baseline. The baseline itself is compared with
-    /// <c>Decision.Reference</c>.</remarks>
-    public IEnumerable<KeyNumber> Numbers(string set, IReadOnlyList<Contrast> basis)
+    /// <summary>One key number per metric in the base case, compared with the baseline.</summary>
+    private IEnumerable<KeyNumber> Numbers(string set)
     {
-        string? versus = Same(set, Baseline) ? result.Decision?.Reference : Baseline;
-        foreach (string metric in basis.Take(1).Select(one => one.Metric).Union(Metrics, StringComparer.Ordinal))
+        foreach (string metric in Metrics)
         {
             if (!result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                 && LimitChart.Number(result, judged, metric, set) is { } limited)
@@ -147,19 +125,11 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 continue;
             }
 
-            // Gains are shown under the condition of the first card, so that the cards can be read together.
-            Contrast[] all = [.. basis.Where(one => Same(one.Metric, metric) && Same(one.Set, set))];
-            Contrast? named = all.TakeWhile(one => one.IsGain)
-                .FirstOrDefault(one => Same(one.Condition, basis[0].Condition)) ?? all.FirstOrDefault();
-            string condition = named?.Condition ?? BaseCase;
-            MetricEstimate? own = result.Find(metric, set, condition);
-            Contrast? contrast = versus is null ? null
-                : named is not null && Same(named.Reference, versus) ? named
-                : own?.VersusBaseline ?? result.Find(metric, versus, condition)?.VersusBaseline?.Reversed;
-            if (own?.Estimate is null) continue;
+            if (result.Find(metric, set) is not { Estimate: not null } own) continue;
+            Contrast? contrast = own.VersusBaseline;
             Digits amounts = contrast is null ? new Digits(metric, [own.Estimate.Value]) : new Digits(contrast);
             string label = (contrast is null ? amounts.Label : amounts.ComparedLabel)
-                + PeriodText.Over(result, metric, condition) + Digits.Under(condition, result);
+                + PeriodText.Over(result, metric, BaseCase) + Digits.Under(BaseCase, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Of(result, set)?.Whole);
             yield return contrast is null
                 ? new KeyNumber(label, name, amounts.Cell(own.Estimate).Text, Uncertainty(own, amounts)) { Set = set }
@@ -185,14 +155,6 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             && !Same(amounts.Number(paired.Value), amounts.Number(set.Value - reference.Value))
                 ? ", paired by seed"
                 : "");
-
-    /// <summary>A compact chart: the leading metric, without single runs.</summary>
-    public Intervals? Summary() => Values() is not { Facets: [var first, ..] } values ? null : values with
-    {
-        Title = $"Median{Level}",
-        Facets = [first with { Rows = [.. first.Rows.Select(row =>
-            row with { Marks = [.. row.Marks.Select(mark => mark with { Runs = [] })] })] }],
-    };
 
     /// <summary>The chart of the leading metrics' estimates.</summary>
     public Intervals? Values()

@@ -50,20 +50,15 @@ public sealed record Sliders : Panel
         {
             Points = [.. Points.Select(point => point with
             {
-                Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] own
-                    ? new SymptomOverview(result, own).AddedTo(At(own), rivals: [])
-                    : null,
+                Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] own ? At(own) : null,
             })],
             Start = Math.Max(0, Points.ToList().FindIndex(point =>
                 point.Sets.Contains(subject, StringComparer.Ordinal))),
         };
 
         Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
-            : Overview.From([], sets.Latency(own[0])) with
-            {
-                Numbers = [.. sets.Cards(own[0], [])
-                    .Select(one => one with { Label = Digits.Capitalized(one.Parts![0]) })],
-            };
+            : Overview.From(sets.Latency(own[0])).WithCards(result,
+                sets.Cards(own[0]).Select(one => one with { Label = Digits.Capitalized(one.Parts![0]) }));
     }
 }
 

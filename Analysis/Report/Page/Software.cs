@@ -5,7 +5,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The Run tab: each node's state and software over time in some runs, and the network's outages.</summary>
+/// <summary>The Replay tab: each node's state and software over time in some runs, and the network's outages.</summary>
 /// <param name="Choices">The selectors that identify a run; the seed is last.</param>
 public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<SoftwareOfRun> Runs) : Panel
 {
@@ -115,9 +115,6 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     [JsonInclude]
     internal string Note { get; init; } = "";
 
-    [JsonInclude]
-    internal bool IsInFlowGo { get; init; } = true;
-
     /// <inheritdoc cref="RunClock.Knots"/>
     [JsonInclude]
     internal IReadOnlyList<RunClock.Knot>? Clock { get; init; }
@@ -143,7 +140,6 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
             Played = Playback.Of(played),
             Harm = Symptoms.Label(run),
             Note = $"{(played.IsInFlowGo ? "" : "This set is not in flow-go.")} {played.Story?.TimeNote}".Trim(),
-            IsInFlowGo = played.IsInFlowGo,
             Clock = played.Clock?.Knots,
         };
     }

@@ -7,8 +7,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The sentences around the key numbers of a set that the reader chose, such as the candidate of
 /// <c>watch</c>. They come from the comparisons on its cards, so both say the same.</summary>
-/// <param name="Evidence">The caveat to show if the set has no drawback.</param>
-internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawbacks, string Evidence)
+internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawbacks)
 {
     /// <summary>The sentences; null if the report's conclusion is already about the set on the cards.</summary>
     /// <param name="leader">The set that the conclusion speaks well of; null for none.</param>
@@ -24,11 +23,12 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
             .Select(labels.Of)];
         string name = own[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
             + (SetBadge.Of(result, first.Set) is { Tone: Tone.Bad } badge ? $" ({badge.Text})" : "");
-        Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference).Where(ArmText.IsTold)
+        Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference)
+            .Where(one => ArmText.IsTold(one)
+                && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
         return new SubjectText(HeadlineOf(labelled, name, own),
-            [.. DrawbackText.Lines(labelled, drawbacks).Select(line => line.Text)],
-            ContrastText.Evidence(first.IsGain || first.IsCost ? first : null, result.Seeds).Text.Text);
+            [.. DrawbackText.Lines(labelled, drawbacks, isShort: true).Select(line => line.Text)]);
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>

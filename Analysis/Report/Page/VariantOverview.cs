@@ -1,10 +1,9 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
+/// <summary>The charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
 internal static class VariantOverview
 {
     public static Overview Of(ScenarioResult result, SensitivityResult sensitivity)
@@ -14,7 +13,7 @@ internal static class VariantOverview
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
-        return Overview.From(Numbers(), new Intervals("Variants",
+        return Overview.From(new Intervals("Variants",
             $"{what} under each model variant: {amounts.Summary}",
             [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)],
             [
@@ -38,29 +37,6 @@ internal static class VariantOverview
                 : isDifference ? SensitivityStatement.Verdict(one) : "",
             Tone = one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain,
         };
-
-        IEnumerable<KeyNumber> Numbers()
-        {
-            IntervalEstimate? assumed = answer.Assumed.Estimate;
-            yield return new KeyNumber(amounts.Label, what,
-                amounts.Cell(assumed, isDifference).Text,
-                "assumed model" + (assumed is not null && amounts.Interval(assumed)?.Text is { } ci ? $" · {ci}" : ""));
-            if (answer.Variants.Where(one => one.Shift is { Censoring: not Bound.InPart })
-                .MaxBy(one => Math.Abs(one.Shift!.Value)) is { } most)
-            {
-                yield return new KeyNumber("Largest shift by a model variant",
-                    amounts.Cell(most.Shift, isSigned: true).Text, most.Name);
-            }
-
-            int reversed = answer.Variants.Count(one => one.Reverses);
-            yield return !isDifference
-                ? new KeyNumber("Most influential assumption", answer.MostInfluential ?? "none",
-                    "shifts the result beyond the margin")
-                : new KeyNumber("Variants that reverse the verdict",
-                    Invariant($"{reversed} of {answer.Variants.Count}"),
-                    Invariant($"{answer.Variants.Count(one => one.MayReverse)} more may reverse it"))
-                { Tone = reversed > 0 ? Tone.Bad : Tone.Plain };
-        }
     }
 
     public static Overview Of(ScenarioResult result, RobustnessResult robustness)
@@ -68,7 +44,7 @@ internal static class VariantOverview
         if (robustness.Cases is not [{ Estimates: [var first, ..] }, ..]) return new Overview([], []);
         Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
-        return Overview.From(Numbers(), new Intervals("Cases",
+        return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {amounts.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
             [new Facet("", amounts.Axis, rows)]));
@@ -96,27 +72,6 @@ internal static class VariantOverview
             if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Bad);
             if (one.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
             return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Bad) : ($"★ {winners}", Tone.Good);
-        }
-
-        IEnumerable<KeyNumber> Numbers()
-        {
-            foreach (string set in robustness.Tested.OrderBy(one => robustness.LossesOf(one).Count()).Take(1))
-            {
-                int lost = robustness.LossesOf(set).Count();
-                yield return new KeyNumber($"Cases that {set} loses", Invariant($"{lost} of {robustness.Cases.Count}"),
-                    "it is beaten, breaks a limit or halts")
-                { Tone = lost > 0 ? Tone.Bad : Tone.Plain };
-            }
-
-            foreach (WorstCase worst in robustness.WorstCases
-                .OrderByDescending(one => robustness.Tested.Contains(one.Set, StringComparer.Ordinal)))
-            {
-                Digits own = new(worst.Metric, [worst.Estimate?.Value]);
-                yield return new KeyNumber($"worst {own.Label}", worst.Set,
-                    worst.HaltedRuns > 0 ? Invariant($"{worst.HaltedRuns} of {worst.Runs} halt")
-                        : own.Cell(worst.Estimate).Text, Digits.Heading(worst.Case))
-                { Tone = worst.HaltedRuns > 0 ? Tone.Bad : Tone.Plain };
-            }
         }
     }
 }

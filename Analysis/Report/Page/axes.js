@@ -34,23 +34,48 @@ const widthOf = (text, size = 14, isBold = false) => {
 };
 
 /**
- * A label, elided in the middle if too wide, as labels often differ only at the end. The tooltip has the full text.
+ * Breaks a text after spaces, hyphens and plus signs. The lines add up to the text.
+ * @param {string} text
+ * @param {number} width
+ */
+const linesOf = (text, width, size = 14, isBold = false) => {
+  const [first, ...words] = text.split(/(?<= |[a-z][-+])/), lines = [first];
+  for (const word of words) {
+    if (widthOf((lines.at(-1) + word).trimEnd(), size, isBold) > width) lines.push(word);
+    else lines[lines.length - 1] += word;
+  }
+  return lines;
+};
+
+/** The height of a line of text in a chart. */
+const textLine = 17;
+
+/**
+ * A text of several lines.
+ * @param {Attributes} attributes
+ * @param {string[]} lines
+ * @param {number} rise How far the first line is above `y`.
+ */
+const textBlock = (attributes, lines, rise = 0, step = textLine) => lines.length === 1
+  ? shape('text', attributes, lines[0])
+  : shape('text', { ...attributes, class: `${attributes.class ?? ''} lines` },
+    ...lines.map((line, i) => shape('tspan', { x: attributes.x ?? 0, dy: i === 0 ? -rise : step }, line)));
+
+/**
+ * A label in the room of one line. If it is too wide, it is set in small type, and wraps.
  * @param {Attributes} attributes
  * @param {string} text
  * @param {number} width
  */
-const clipped = (attributes, text, width, size = 14, isBold = false) => {
-  const whole = widthOf(text, size, isBold);
-  if (whole <= width) return shape('text', attributes, text);
-  const kept = Math.max(1, Math.floor(text.length * width / whole) - 2);
-  // Keep numbers whole if there is room: 150 must not read as 50.
-  const numbers = text.length - text.search(/\d|$/);
-  const tail = Math.max(Math.floor(kept * 0.4), numbers < kept ? numbers : 0);
-  const short = `${text.slice(0, kept - tail)}…${text.slice(text.length - tail)}`;
-  return shape('text', attributes, short, shape('title', {}, text));
+const fitted = (attributes, text, width, size = 14, isBold = false) => {
+  if (widthOf(text, size, isBold) <= width) return shape('text', attributes, text);
+  const small = 11, lines = linesOf(text, width, small, isBold);
+  const made = textBlock(attributes, lines, 4 * (lines.length - 1), small);
+  made.style.fontSize = `${small}px`;
+  return made;
 };
 
-/** Whether cards are stacked and grow with their charts, as on a phone. */
+/** Whether cards are stacked, as on a phone. */
 const isNarrow = () => matchMedia('screen and (max-width: 760px)').matches;
 
 /**
@@ -95,7 +120,7 @@ const scaleOf = (values, from, to, room = 0.06) => {
 /** @typedef {ReturnType<typeof scaleOf>} Scale */
 
 /** The height of a horizontal axis with its label. */
-const axisHeight = 36;
+const axisHeight = 40;
 
 /**
  * Grid lines, ticks and the label of a horizontal axis.
@@ -114,7 +139,7 @@ const xAxis = (x, top, bottom, label, width) => {
     shape('path', { d: `M${x.at(tick)} ${top}V${bottom}`, class: 'grid' }),
     shape('text', { x: x.at(tick), y: bottom + 14, 'text-anchor': 'middle' }, tickText(tick))]),
   ...label === '' ? []
-    : [clipped({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, label, width, 13)]);
+    : [fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, label, width, 13)]);
 };
 
 /**
@@ -123,8 +148,8 @@ const xAxis = (x, top, bottom, label, width) => {
  * @param {number} bottom
  * @param {string} label
  */
-const yLabel = (top, bottom, label) => clipped({ transform: `translate(12 ${(top + bottom) / 2}) rotate(-90)`,
-  'text-anchor': 'middle', class: 'axis-label' }, label, bottom - top + 30, 13);
+const yLabel = (top, bottom, label) => fitted({ transform: `translate(13 ${(top + bottom) / 2}) rotate(-90)`,
+  'text-anchor': 'middle', class: 'axis-label' }, label, bottom - top + 10, 13);
 
 /**
  * Grid lines, ticks and the label of a vertical axis.
@@ -197,8 +222,9 @@ const legendOf = (keys, width, symbolWidth = 18) => {
   for (const key of keys) {
     const wide = symbolWidth + 4 + widthOf(key.text, 13) + 14;
     if (x > 0 && x + wide - 14 > width) [x, y] = [0, y + line];
-    group.append(key.symbol(x + symbolWidth / 2, y + 9),
-      clipped({ x: x + symbolWidth + 4, y: y + 13.5 }, key.text, width - symbolWidth - 4, 13));
+    const lines = linesOf(key.text, width - symbolWidth - 4, 13);
+    group.append(key.symbol(x + symbolWidth / 2, y + 9), textBlock({ x: x + symbolWidth + 4, y: y + 13.5 }, lines));
+    y += textLine * (lines.length - 1);
     x += wide;
   }
   return { group, height: keys.length === 0 ? 0 : y + line + 3 };

@@ -8,7 +8,7 @@
  * @typedef {{ from: number, until: number, withholdsStalls: boolean, arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
- * @typedef {object} TimelineState The selection in the Run tab.
+ * @typedef {object} TimelineState The selection in the Replay tab.
  * @property {string} [set]
  * @property {number} [seed]
  * @property {string} [scenario] Set for a run under a condition.
@@ -79,10 +79,11 @@ const openCases = (scenario, filter) => {
   const arm = scenario.divergences?.arms[filter.arm], [first] = arm ? casesOf(arm, filter) : [];
   if (!arm || !first) return;
   timelineState(scenario).filter = filter;
-  chooseTab('Run');
+  chooseTab('Replay');
   chooseCase(scenario, arm, first);
   redraw();
-  /** @type {HTMLElement | null} */ (document.querySelector('#cases [aria-current=true]'))?.focus();
+  /** @type {HTMLElement | null} */ (document.querySelector('#cases [aria-current=true]'))
+    ?.focus({ preventScroll: true });
 };
 
 /**

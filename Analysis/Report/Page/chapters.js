@@ -57,10 +57,6 @@ const drawLists = (host, scenario, runs, seek) => {
     const next = played && !own ? chapterAt(played, at, state.chapter) : entries.findLastIndex(one => one.at <= at);
     if (next === current) return;
     buttons[current]?.removeAttribute('aria-current');
-    const entry = buttons[current = next];
-    if (!entry) return;
-    entry.setAttribute('aria-current', 'true');
-    if (entry !== document.activeElement)
-      list.scrollTop = entry.offsetTop - Math.max(0, list.clientHeight - entry.offsetHeight) / 2;
+    buttons[current = next]?.setAttribute('aria-current', 'true');
   };
 };

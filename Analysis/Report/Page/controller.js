@@ -74,7 +74,7 @@ const controllerTab = (panel, scenario, only) => {
     const width = x.to - x.from, named = widthOf(name, 14, true) + 10, bottom = rows[2].bottom;
     const colour = colourOf(scenario, trace.set);
     const group = shape('g', { class: `column ${colour}` },
-      clipped({ x: x.from, y: top + 13, class: 'name' }, name, width, 14, true),
+      fitted({ x: x.from, y: top + 13, class: 'name' }, name, width, 14, true),
       ...named + widthOf(trace.gains, 13) > width ? []
         : [shape('text', { x: x.from + named, y: top + 13 }, trace.gains)],
       ...rows.map(y => shape('rect', { x: x.from, y: y.top, width, height: y.bottom - y.top, class: 'back' })),
@@ -205,9 +205,8 @@ const controllerTab = (panel, scenario, only) => {
     const room = roomIn(host, ...only ? [] : setToggles(scenario));
     if (traces.length === 0) return host.append(element('p', { class: 'soft' }, 'No run of these sets has this seed.'));
     const across = Math.max(1, Math.min(traces.length, Math.floor((room.width - left) / 200)));
-    const lines = Math.ceil(traces.length / across), each = Math.max(lines > 1 ? 380 : 250, room.height / lines);
-    // Reserve scrollbar width.
-    const width = room.width - (each * lines > room.height + 1 && !isNarrow() ? 16 : 0);
+    const lines = Math.ceil(traces.length / across), each = Math.max(380, room.height / lines);
+    const { width } = room;
     const column = (width - left - right + gap) / across;
     const faults = traces.some(trace => trace.faults.length > 0) ? 16 : 0;
     const tall = each - head - faults - 3 * rowTitle - axis - strip - 3;
@@ -229,7 +228,7 @@ const controllerTab = (panel, scenario, only) => {
         chart.append(...rows.map((y, row) => fill(rowHead(row, extents[row].isLog, hasTimeouts, width),
           { transform: `translate(0 ${y.top - rowTitle + 1})` }, [])),
         shape('text', { y: below + 14, class: 'axis-label' }, 'View'),
-        shape('text', { y: below + axis + 14 }, 'Run'));
+        shape('text', { y: below + axis + 14 }, 'Replay'));
       }
       return drawColumn(trace, { top, rows, isFirst, x: scaleOf([from, until], start, start + column - gap, 0),
         whole: scaleOf(ends, start, start + column - gap, 0) });

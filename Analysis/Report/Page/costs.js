@@ -12,7 +12,7 @@ kinds.costs = (panel, scenario) => {
   /** A group per condition, a bar per set. The line: from the best to the worst with other assumptions. */
   const bars = (host, by, height) => {
     const width = host.clientWidth || 760, shown = by.sets, groups = panel.conditions.length;
-    const each = height / (groups * (shown.length + 0.9)), tall = Math.max(18, Math.min(each, 40)), size = 14;
+    const each = height / (groups * (shown.length + 0.9)), tall = Math.max(24, Math.min(each, 40)), size = 14;
     const bottom = tall * groups * (shown.length + 0.9);
     height = bottom + axisHeight;
     const longest = texts => Math.max(...texts.map(text => text.length)) * size * 0.72;
@@ -29,7 +29,7 @@ kinds.costs = (panel, scenario) => {
         const [low, high] = there.range ?? [there.value, there.value];
         const group = shape('g', { class: 'cell ' + colourOf(scenario, set.set), role: 'button', tabindex: 0 },
           shape('rect', { x: 0, y, width, height: tall, class: 'field' }),
-          shape('text', { x: left - 10, y: middle + size * 0.35, 'text-anchor': 'end', class: 'large' }, set.set),
+          fitted({ x: left - 10, y: middle + size * 0.35, 'text-anchor': 'end', class: 'large' }, set.set, left - 10, size, true),
           shape('rect', { x: left, y: y + tall * 0.14, width: end - left, height: tall * 0.72, class: 'bar' }),
           ...(there.range ? [shape('path', { d: 'M' + x(low) + ' ' + middle + 'H' + x(high) + 'm0 ' + -tall * 0.2 + 'v' + tall * 0.4, class: 'reached' })] : []),
           shape('text', { x: Math.max(end, x(high ?? 0)) + 8, y: middle + size * 0.35, class: 'large' }, there.text));

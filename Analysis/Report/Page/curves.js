@@ -1,8 +1,7 @@
 // Estimates against the levels of a swept factor: a line per series, and a panel per level of the second factor.
 
 /**
- * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[],
- *   endsInTotal?: boolean }} panel
+ * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[] }} panel
  * @param {Scenario} scenario
  */
 kinds.curves = (panel, scenario) => {
@@ -29,12 +28,12 @@ kinds.curves = (panel, scenario) => {
     if (from > left) for (const text of axis.querySelectorAll('text')) text.remove();
     axis.append(...facet.rows.flatMap((row, i) => !isLabelled(i) ? []
       : [shape('text', { x: from + (i + 0.5) * step, y: bottom + 14, 'text-anchor': 'middle' }, row.label)]),
-    clipped({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, panel.factor, to - from, 13));
+    fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, panel.factor, to - from, 13));
     const points = facet.rows.flatMap((row, i) => row.marks.map(mark =>
       ({ mark, x: from + (i + 0.5) * step + (mark.series - (panel.series.length - 1) / 2) * aside })));
     return shape('g', {},
       shape('rect', { x: from, y: y.to - 7, width: to - from, height: y.from - y.to + 14, class: 'back' }), axis,
-      clipped({ x: middle, y: top + 15, 'text-anchor': 'middle', class: 'strong' }, facet.title, to - from, 14, true),
+      fitted({ x: middle, y: top + 15, 'text-anchor': 'middle', class: 'strong' }, facet.title, to - from, 14, true),
       ...panel.series.map(({ colour }, i) => shape('path', { class: `curve ${colourClass(colour)}`,
         d: points.filter(point => point.mark.series === i)
           .map(({ mark, x }, k) => `${k === 0 ? 'M' : 'L'}${x} ${y.at(mark.value)}`).join('') })),
@@ -53,16 +52,15 @@ kinds.curves = (panel, scenario) => {
   };
 
   /** @param {HTMLElement} host */
-  const draw = (host, facets = panel.facets) => {
-    const { width: whole, height } = roomIn(host), count = facets.length;
+  const draw = host => {
+    const { width, height } = roomIn(host), { facets } = panel, count = facets.length;
     const narrowest = Math.max(110, ...facets.map(facet => widthOf(facet.title, 14, true))) + gap;
-    const lines = Math.ceil(count / Math.max(1, Math.floor((whole - left + gap) / narrowest)));
+    const lines = Math.ceil(count / Math.max(1, Math.floor((width - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf([
-      ...panel.series.map(series => seriesKey(scenario, series, whole - 38)),
-      ...marks.some(mark => mark.symptoms) ? [{ text: 'symptoms', symbol: symptomRing }] : []], whole - 16);
-    const each = Math.max((lines > 1 ? 130 : 75) + titleHeight, Math.floor((height - legend.height) / lines));
-    // Reserve scrollbar width.
-    const total = legend.height + each * lines, width = total > height + 1 ? whole - 16 : whole;
+      ...panel.series.map(series => seriesKey(scenario, series, width - 22)),
+      ...marks.some(mark => mark.symptoms) ? [{ text: 'symptoms', symbol: symptomRing }] : []], width);
+    const each = Math.max(240 + titleHeight, Math.floor((height - legend.height) / lines));
+    const total = legend.height + each * lines;
     const column = (width - left + gap) / across, chart = chartOf(width, total, panel.title);
     chart.append(legend.group, ...facets.map((facet, i) => {
       const from = left + (i % across) * column, top = legend.height + Math.floor(i / across) * each;
@@ -71,8 +69,6 @@ kinds.curves = (panel, scenario) => {
     host.append(chart);
   };
 
-  // The overview has little room below its key numbers, so the chart gets a tab too.
   return [{ title: panel.name, heading: panel.title, draw,
-    drawFitted: host => draw(host, panel.facets.slice(panel.endsInTotal ? -1 : 0)),
     hint: `Click a mark for its value${marks.some(mark => mark.set) ? ' and the command that repeats it' : ''}.` }];
 };

@@ -42,8 +42,8 @@ const hasName = (text, name) =>
 
 /** The labels of a drawn chart or table, a line each. @param {HTMLElement} plot */
 const labelsIn = plot => [plot.querySelector('svg')?.dataset.subject,
-  ...[...plot.querySelectorAll('text, th:not(.prose *)')].flatMap(one => [...one.childNodes])
-    .map(one => one.textContent)].join('\n');
+  ...[...plot.querySelectorAll('text, th:not(.prose *)')]
+    .flatMap(one => one.matches('.lines') ? [one] : [...one.childNodes]).map(one => one.textContent)].join('\n');
 
 /**
  * The descriptions of the sets that some labels name but do not describe. A set without one gets its values.
@@ -68,8 +68,8 @@ const setNotes = (labels, scenarios) => scenarios.flatMap(of => {
 });
 
 /**
- * A chart's caption; none without notes. A long one scrolls.
+ * A chart's caption; none without notes.
  * @param {SetNote[]} notes
  */
-const captionOf = notes => notes.length === 0 ? [] : [element('p', { class: 'set-notes', tabindex: 0 },
-  ...notes.map(({ names, text }) => element('span', { title: text }, element('b', {}, names), `: ${text}`)))];
+const captionOf = notes => notes.length === 0 ? [] : [element('p', { class: 'set-notes' },
+  ...notes.map(({ names, text }) => element('span', {}, element('b', {}, names), `: ${text}`)))];

@@ -93,32 +93,24 @@ const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario
  * Draws tabs as cards side by side. A card with a chart gets a button that downloads it.
  * @param {HTMLElement} host
  * @param {Tab[]} tabs
- * @param {SetNote[][]} [notes] Each card's caption, once a first drawing has shown which sets it names.
  */
-const drawCards = (host, tabs, notes) => {
-  const cards = tabs.map((tab, i) => {
+const drawCards = (host, tabs) => {
+  const cards = tabs.map(tab => {
     const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
     const save = button(() => download(plot, heading),
       { class: 'download', 'aria-label': `Download SVG: ${heading}` }, '↓ SVG');
     host.append(element('section', { class: 'panel card' },
-      element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot,
-      ...captionOf(notes?.[i] ?? [])));
+      element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot));
     return { tab, plot, save, heading };
   });
   // Charts take the size of their card, so all cards must be in place first.
   for (const { tab, plot, save, heading } of cards) {
     tab.draw(plot);
     save.hidden = !plot.querySelector('svg.chart');
-    const isLong = plot.scrollHeight > plot.clientHeight + 1;
-    plot.classList.toggle('long-print', isLong);
-    if (isLong || plot.scrollWidth > plot.clientWidth + 1)
+    if (plot.scrollWidth > plot.clientWidth + 1)
       fill(plot, { tabindex: 0, role: 'group', 'aria-label': heading }, []);
+    plot.after(...captionOf(setNotes(`${heading}\n${labelsIn(plot)}`, page.scenarios)));
   }
-  const lacking = notes ? [] : cards.map(({ plot, heading }) =>
-    setNotes(`${heading}\n${labelsIn(plot)}`, page.scenarios));
-  if (lacking.flat().length === 0) return;
-  for (const { plot } of cards) plot.parentElement?.remove();
-  drawCards(host, tabs, lacking);
 };
 
 /**
@@ -137,17 +129,18 @@ const download = (plot, title) => {
       copies[i].setAttribute(name, style.getPropertyValue(name).replace('rgba(0, 0, 0, 0)', 'none'));
     for (const name of ['class', 'style', 'tabindex', 'role']) copies[i].removeAttribute(name);
   });
-  const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42;
+  const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42, line = 18;
   const heading = [title, chart.dataset.subject].filter(Boolean).join(': ');
   const width = Math.max(chart.viewBox.baseVal.width, widthOf(heading, 15, true)) + 2 * edge;
-  const notes = setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios), line = 18;
+  const notes = setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios)
+    .flatMap(({ names, text }) => linesOf(`${names}: ${text}`, width - 2 * edge, 13));
   const bottom = top + chart.viewBox.baseVal.height, height = bottom + line * notes.length + edge;
   const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },
     shape('title', {}, heading), shape('rect', { width, height, fill: card.backgroundColor }),
     shape('text', { x: edge, y: 28, 'font-size': 15, 'font-weight': 700, fill: card.color }, heading),
     shape('g', { transform: `translate(${edge} ${top})` }, ...copy.childNodes),
-    ...notes.map(({ names, text }, i) => clipped({ x: edge, y: bottom + line * (i + 1), 'font-size': 13,
-      fill: card.color }, `${names}: ${text}`, width - 2 * edge, 13)));
+    ...notes.map((text, i) =>
+      shape('text', { x: edge, y: bottom + line * (i + 1), 'font-size': 13, fill: card.color }, text)));
   const href = URL.createObjectURL(new Blob([new XMLSerializer().serializeToString(file)], { type: 'image/svg+xml' }));
   const name = `${page.name || 'check'} ${title}`.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 60);
   element('a', { href, download: `${name.replace(/-$/, '')}.svg` }).click();

@@ -83,7 +83,7 @@ kinds.history = ({ charts }, scenario) => {
       const after = (changes[i + 1]?.x ?? width) - x - 8, isBefore = changes.length === 1 && after < x - left;
       const room = isBefore ? x - left : after, text = `${change} changed`;
       chart.append(shape('path', { class: 'change', d: `M${x} ${top - 26}V${bottom}` }),
-        clipped({ x: x + (isBefore ? -4 : 4), y: top - 16, 'text-anchor': isBefore ? 'end' : 'start' },
+        fitted({ x: x + (isBefore ? -4 : 4), y: top - 16, 'text-anchor': isBefore ? 'end' : 'start' },
           widthOf(text, 13) <= room ? text : `new ${change}`, room, 13));
     });
     sets.forEach((name, set) => {

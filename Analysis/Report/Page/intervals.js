@@ -26,8 +26,6 @@ kinds.intervals = (panel, scenario) => {
     return tell(mark.story, mark.set === null ? '' : commandOf(of, mark.set));
   };
 
-  const textLine = 17;
-
   /** @param {number} width @returns {Key[]} */
   const keys = width => [
     ...(mostMarks === 1 ? [] : panel.series).map(series => seriesKey(scenario, series, width - 22)),
@@ -86,13 +84,13 @@ kinds.intervals = (panel, scenario) => {
    *   head: number }} box `head` is the height of a row's texts if they go above it, and otherwise 0.
    */
   const drawFacet = (facet, { left, right, top, each, labels, texts, width, head }) => {
-    const isAbove = head > 0, isStacked = head > textLine;
+    const isAbove = head > 0;
     const x = scaleFor(facet, left + (isAbove ? 6 : labels), right - (isAbove ? 14 : texts));
     const first = top + (facet.title ? titleHeight : 0), bottom = first + each * facet.rows.length;
     const group = shape('g', {}, xAxis(x, first, bottom, facet.axis, width));
     if (facet.title) {
       const from = panel.isRates ? x.from : left;
-      group.append(clipped({ x: from, y: top + 15, class: 'strong' }, facet.title, right - from, 14, true));
+      group.append(fitted({ x: from, y: top + 15, class: 'strong' }, facet.title, right - from, 14, true));
     }
     if (panel.isRates)
       group.prepend(shape('rect',
@@ -111,17 +109,15 @@ kinds.intervals = (panel, scenario) => {
       const tall = (each - head - (mostMarks > 1 ? 6 : 0)) / Math.max(1, row.marks.length);
       if (i > 0 && (row.isTotal || mostMarks > 1))
         group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
-      if (labels > 0 || isAbove) {
-        const room = isAbove ? right - left - 6 - (isStacked ? 10 : textWidth(row)) : labels - 10;
-        group.append(clipped({ x: isAbove ? left + 10 : left + labels - 10, y: line,
-          'text-anchor': isAbove ? 'start' : 'end',
-          class: row.isTotal ? 'strong' : 'label' }, described(scenario, row.label, room), room, 14, row.isTotal));
-      }
-      const isNone = panel.isRates && row.marks[0]?.value === 0;
-      const said = shape('text', { y: isStacked ? line + textLine : line, x: isAbove ? right : x.to + 14,
-        'text-anchor': isAbove ? 'end' : 'start' },
-        shape('tspan', { class: isNone ? '' : 'strong' }, row.text), row.text ? ' ' : '',
-        shape('tspan', { class: toneOf(row.tone) }, row.badge));
+      const style = row.isTotal ? 'strong' : 'label', isNone = panel.isRates && row.marks[0]?.value === 0;
+      const { label, badge } = textsOf(row, width, isAbove);
+      if (isAbove) group.append(textBlock({ x: left + 10, y: line, class: style }, label));
+      else if (labels > 0) group.append(textBlock({ x: labels - 10, y: line, 'text-anchor': 'end', class: style }, label));
+      if (badge.length > 0)
+        group.append(textBlock({ x: left + 10, y: line + textLine * label.length, class: toneOf(row.tone) }, badge));
+      const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },
+        shape('tspan', { class: isNone ? '' : 'strong' }, row.text),
+        ...badge.length > 0 ? [] : [row.text ? ' ' : '', shape('tspan', { class: toneOf(row.tone) }, row.badge)]);
       group.append(said, ...row.marks.map((mark, k) => {
         const from = y + head + (mostMarks > 1 ? 3 : 0) + k * tall;
         const made = pressable(colourClass(panel.series[mark.series].colour), mark.story, () => press(mark),
@@ -138,34 +134,32 @@ kinds.intervals = (panel, scenario) => {
   const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 18;
 
   /**
-   * @param {HTMLElement} host
-   * @param {boolean} mustFit Whether to replace overflowing rows with a link.
+   * The lines of a row's label, and those of its verdict if that needs lines of its own.
+   * @param {ChartRow} row
+   * @param {number} width The chart's.
+   * @param {boolean} isAbove
    */
-  const draw = (host, mustFit = false) => {
-    const { width: whole, height: room } = roomIn(host), count = panel.facets.length;
-    const labels = Math.min(whole * 0.4,
-      12 + Math.max(0, ...rows.map(row => widthOf(described(scenario, row.label, whole * 0.4 - 12), 14, row.isTotal))));
+  const textsOf = (row, width, isAbove) => {
+    const label = described(scenario, row.label, width * 0.4);
+    if (!isAbove || widthOf(label, 14, row.isTotal) + textWidth(row) < width) return { label: [label], badge: [] };
+    return { label: linesOf(label, width - widthOf(row.text, 14, true) - 20, 14, row.isTotal),
+      badge: row.badge ? linesOf(row.badge, width - 10, 13, true) : [] };
+  };
+
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const { width, height } = roomIn(host), { facets } = panel, count = facets.length;
+    const labels = 12 + Math.max(0, ...rows.map(row => widthOf(textsOf(row, width, false).label[0], 14, row.isTotal)));
     const texts = Math.max(14, ...rows.map(textWidth));
-    const isAcross = panel.isRates && (whole - labels) / count - texts >= 80;
-    const isAbove = !isAcross && whole - labels - texts < 140, legend = legendOf(keys(whole), whole);
-    // A long verdict takes a line of its own, so that the label stays readable.
-    const above = whole - texts < labels ? 2 * textLine : textLine, head = isAbove ? above : 0;
-    const least = Math.max(17, mostMarks * 7 + 4) + (isAbove ? head + 1 : 0);
-    /** @param {Facet[]} some */
-    const sizeOf = some => some.slice(0, isAcross ? 1 : count).reduce(({ fixed, lines }, facet) => ({
-      fixed: fixed + gap + axisHeight + (facet.title ? titleHeight : 0), lines: lines + facet.rows.length,
-    }), { fixed: legend.height - gap, lines: 0 });
-    let facets = panel.facets, height = room;
-    while (mustFit && sizeOf(facets).fixed + least * sizeOf(facets).lines > height && sizeOf(facets).lines > 2) {
-      height = room - 20;
-      facets = !isAcross && facets.length > 1 ? facets.slice(0, -1)
-        : facets.map(facet => ({ ...facet, rows: facet.rows.slice(0, -1) }));
-    }
-    const { fixed, lines } = sizeOf(facets), hidden = sizeOf(panel.facets).lines - lines;
-    const each = Math.max(least, Math.min(mostMarks > 1 ? 100 : 72, (height - fixed) / lines));
-    const total = Math.floor(fixed + each * lines);
-    // Reserve scrollbar width.
-    const width = total > height + 1 ? whole - 16 : whole, chart = chartOf(width, total, panel.title);
+    const isAcross = panel.isRates && (width - labels) / count - texts >= 140;
+    const isAbove = width - labels - texts < 140, legend = legendOf(keys(width), width);
+    const above = isAbove ? rows.map(row => textsOf(row, width, true)) : [];
+    const head = textLine * Math.max(0, ...above.map(({ label, badge }) => label.length + badge.length));
+    const stacked = facets.slice(0, isAcross ? 1 : count), lines = stacked.flatMap(facet => facet.rows).length;
+    const fixed = stacked.reduce((sum, facet) => sum + gap + axisHeight + (facet.title ? titleHeight : 0),
+      legend.height - gap);
+    const each = Math.max(head + Math.max(22, mostMarks * 10 + 6), Math.min(64, (height - fixed) / lines));
+    const chart = chartOf(width, Math.max(0, Math.floor(fixed + each * lines)), panel.title);
     chart.append(legend.group);
     let top = legend.height;
     facets.forEach((facet, i) => {
@@ -176,13 +170,10 @@ kinds.intervals = (panel, scenario) => {
       chart.append(drawn.group);
       if (!isAcross) top = drawn.bottom + gap;
     });
-    host.append(chart, ...(hidden === 0 ? []
-      : [button(() => chooseTab(panel.name), { class: 'link rest' }, `${hidden} more row${hidden === 1 ? '' : 's'}`)]));
+    host.append(chart);
   };
 
   const hint = marks.some(mark => mark.opens) ? 'Click a rate for its runs, nodes and first wrong blocks.'
     : marks.some(mark => mark.set !== null) ? 'Click a mark for its value and the command that repeats it.' : '';
-  const isLong = (panel.isRates ? panel.facets[0].rows.length : rows.length * Math.max(1, mostMarks / 2)) > 7;
-  return [{ title: panel.name, heading: panel.title, hint, draw,
-    drawFitted: isLong ? (/** @type {HTMLElement} */ host) => draw(host, !isNarrow()) : undefined }];
+  return [{ title: panel.name, heading: panel.title, hint, draw }];
 };

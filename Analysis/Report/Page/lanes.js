@@ -96,7 +96,7 @@ kinds.lanes = (panel, scenario) => {
           shape('text', { x: left + 4, y: y(lane.target) + 14, class: 'halo small' }, 'target'));
       if (lane.later && !lane.halt) {
         const isBeside = widthOf(lane.set + ' (baseline) ' + spread(lane, quantity) + lane.later) < width - left - right;
-        group.append(clipped({ x: width - right, y: isBeside ? top - 8 : top + 12, 'text-anchor': 'end', class: 'halo small' },
+        group.append(fitted({ x: width - right, y: isBeside ? top - 8 : top + 12, 'text-anchor': 'end', class: 'halo small' },
           lane.later, width - left - right, 12));
       }
       if (lane.halt && lane.halt.from < until) {

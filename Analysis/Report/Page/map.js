@@ -24,40 +24,41 @@ kinds.heatmap = (panel, scenario) => {
    * @param {{ x: number, y: number, width: number, height: number }} box
    */
   const cellOf = (cell, box) => {
-    const x = box.x + box.width / 2, y = box.y + box.height / 2;
-    const isLarge = box.height >= 48 && box.width >= 110, hasNote = box.height >= 36;
+    const notes = linesOf(cell.note, box.width - 4, 12), isLarge = box.width >= 130;
+    const x = box.x + box.width / 2, y = box.y + (box.height - (cell.note ? textLine * notes.length : 0)) / 2 + 6;
     const command = cell.set === undefined ? '' : commandOf(scenario, cell.set);
     return pressable('', cell.story, () => tell(cell.story, command),
       shape('rect', { ...box, rx: 4, ...fillOf(cell) }),
-      shape('text', { x, y: hasNote ? y - 1 : y + 5, 'text-anchor': 'middle', class: isLarge ? 'huge' : 'strong' },
-        cell.text),
-      ...(hasNote ? [clipped({ x, y: y + 16, 'text-anchor': 'middle', class: 'label' }, cell.note, box.width - 4)]
-        : []),
+      shape('text', { x, y, 'text-anchor': 'middle', class: isLarge ? 'huge' : 'strong' }, cell.text),
+      textBlock({ x, y: y + textLine, 'text-anchor': 'middle', class: 'label small' }, notes),
       shape('rect', { ...box, class: 'field' }));
   };
 
   /** @param {HTMLElement} host */
   const draw = host => {
     const room = roomIn(host), { xs, ys } = panel;
-    const left = 34 + Math.min(room.width * 0.3, Math.max(...ys.map(level => widthOf(level))));
-    const tall = Math.max(24, Math.min(190, (room.height - axisHeight - 4) / ys.length)), bottom = tall * ys.length;
-    const whole = room.width - (bottom + axisHeight + 3 > room.height ? 16 : 0);
-    const wide = Math.max(72, (whole - left) / xs.length), width = Math.floor(left + wide * xs.length);
-    const chart = chartOf(width, bottom + axisHeight + 3, panel.title);
-    chart.append(yLabel(0, bottom, panel.yName),
-      ...ys.map((level, i) =>
-        clipped({ x: left - 8, y: (i + 0.5) * tall + 5, 'text-anchor': 'end', class: 'label' }, level, left - 32)),
-      ...xs.map((level, i) =>
-        clipped({ x: left + (i + 0.5) * wide, y: bottom + 15, 'text-anchor': 'middle', class: 'label' }, level, wide)),
-      shape('text', { x: (left + width) / 2, y: bottom + 33, 'text-anchor': 'middle', class: 'axis-label' },
-        panel.xName),
+    const names = ys.map(level => linesOf(level, room.width * 0.25));
+    const left = 10 + Math.max(...[panel.yName, ...names.flat()].map(line => widthOf(line)));
+    const words = [...xs, ...panel.cells.map(cell => cell.note)].flatMap(text => linesOf(text, 0));
+    const wide = Math.max((room.width - left) / xs.length, ...words.map(word => widthOf(word, 13) + 4),
+      ...panel.cells.map(cell => widthOf(cell.text, 14, true) + 6));
+    const heads = xs.map(level => linesOf(level, wide - 4, 13)), width = Math.floor(left + wide * xs.length);
+    const top = 4 + textLine * (1 + Math.max(...heads.map(lines => lines.length)));
+    const tall = 22 + textLine * Math.max(...names.map(lines => lines.length),
+      ...panel.cells.map(cell => 1 + linesOf(cell.note, wide - 8, 12).length));
+    const chart = chartOf(width, top + tall * ys.length, panel.title);
+    chart.append(shape('text', { x: left - 8, y: top - 7, 'text-anchor': 'end', class: 'axis-label' }, panel.yName),
+      shape('text', { x: (left + width) / 2, y: 13, 'text-anchor': 'middle', class: 'axis-label' }, panel.xName),
+      ...names.map((lines, i) => textBlock({ x: left - 8, y: top + (i + 0.5) * tall + 5, 'text-anchor': 'end',
+        class: 'label' }, lines, textLine * (lines.length - 1) / 2)),
+      ...heads.map((lines, i) => textBlock({ x: left + (i + 0.5) * wide, y: 31, 'text-anchor': 'middle' }, lines)),
       ...panel.cells.map((cell, i) => cellOf(cell, { x: left + i % xs.length * wide + 2,
-        y: Math.floor(i / xs.length) * tall + 2, width: wide - 4, height: tall - 4 })));
+        y: top + Math.floor(i / xs.length) * tall + 2, width: wide - 4, height: tall - 4 })));
     host.append(chart);
   };
 
   return [{ title: panel.name, heading: panel.title, draw,
-    hint: 'The darker the red, the fewer runs. Amber: met, but with symptoms. Click a cell for more.' }];
+    hint: 'The darker the red, the more runs fail. Amber: met, but with symptoms. Click a cell for more.' }];
 };
 
 /**

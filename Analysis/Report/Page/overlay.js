@@ -60,5 +60,5 @@ kinds.overlay = (panel, scenario) => {
   };
 
   return [{ title: 'Schedule', heading: 'Schedule error and mean view time', draw,
-    hint: 'Below 0 the epoch is ahead of schedule: overshoot. The tab Over time shows single runs.' }];
+    hint: 'Below 0 the epoch is ahead of schedule: overshoot. Controller shows single runs.' }];
 };

@@ -1,12 +1,10 @@
-// The first screen of a scenario or a file, and the tabs that hold text.
+// The tabs of a scenario, and the overview of a file.
 
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
- * @typedef {{ numbers: KeyNumber[], card?: Panel | null, charts: Panel[], more?: Panel[] }} Overview
- * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
- *   commands?: string[], tables: Table[] }} Details
- * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[],
- *   isUnexpected?: boolean }} Triage
+ * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
+ * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[] }} Details
+ * @typedef {{ rank: number, findings: number[], isUnexpected?: boolean }} Triage
  */
 
 /** @param {KeyNumber} key */
@@ -17,38 +15,12 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
     ...(key.change ? [' ', element('span', { class: `stat-change ${toneOf(key.tone)}` }, key.change)] : [])),
   element('p', { class: 'stat-note' }, ...unbroken(key.note)));
 
-/**
- * The drawbacks, or else the caveats, truncated to two lines.
- * @param {Scenario} scenario
- */
-const calloutOf = ({ details, against, ofSubject }) => {
-  const drawbacks = ofSubject?.drawbacks ?? details?.drawbacks ?? (against ? [against] : []);
-  const notes = ofSubject ? [ofSubject.evidence] : details?.notes ?? [];
-  const all = drawbacks.length > 0 ? drawbacks : notes, told = fitting(all, 300);
-  if (all.length === 0) return [];
-  return [element('p', { class: 'callout card', id: drawbacks.length > 0 ? 'against' : 'notes' },
-    ...unbroken(`${told.join(' ')} `),
-    ...(told.length < all.length ? [detailsLink(`${all.length - told.length} more`)] : []))];
-};
+/** The cards of a check, or those beside a slider. @param {Overview} overview */
+const statsOf = ({ numbers, symptoms = [] }) => element('div', { class: 'stats' }, ...numbers.map(statOf),
+  ...symptoms.map(text => element('p', { class: 'symptoms bad' }, text)));
 
-/**
- * @param {Overview} overview
- * @param {Scenario} scenario
- * @returns {Tab[]} The first screen, and each of its charts that may be too long for it.
- */
-const overviewTabs = (overview, scenario) => {
-  if (overview.numbers.length + overview.charts.length === 0) return [];
-  const charts = overview.charts.length === 0 ? keyMoment(scenario)
-    : overview.charts.map(panel => kinds[panel.kind](panel, scenario)[0]);
-  return [{
-    title: 'Overview', hint: charts.find(chart => chart.hint)?.hint ?? '', isBare: true,
-    draw: host => {
-      const row = element('div', { class: 'charts' });
-      host.append(element('div', { class: 'stats' }, ...overview.numbers.map(statOf)), row, ...calloutOf(scenario));
-      drawCards(row, charts.map(chart => ({ ...chart, draw: chart.drawFitted ?? chart.draw })));
-    },
-  }, ...charts.filter(chart => chart.drawFitted)];
-};
+/** @type {(panels: Panel[], scenario: Scenario) => Tab[]} */
+const pagesOf = (panels, scenario) => panels.flatMap(panel => kinds[panel.kind](panel, scenario));
 
 /**
  * @param {Details} details
@@ -62,39 +34,26 @@ const detailsTab = details => {
   const list = (title, lines) => lines.length === 0 ? []
     : [element('h3', {}, title), element('ul', {}, ...lines.map(line => element('li', {}, line)))];
   return {
-    title: 'Details', heading: 'The full result', hint: '',
-    draw: host => host.append(element('div', { class: 'prose' }, ...list('Warnings', details.failures),
-      ...list('Answer', details.sentences), ...list('Drawbacks', details.drawbacks),
-      ...details.tables.flatMap(tableOf), ...list('Commands', details.commands ?? []),
-      ...list('Assumptions and limits of the evidence', details.notes))),
+    title: 'Details', heading: 'Why it happened, and how it was computed', hint: '',
+    draw: host => host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
+      ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []), ...list('Notes', details.notes))),
   };
 };
 
 /**
- * Puts pages under one tab. A single page is its own tab.
- * @param {string} group
- * @param {Tab[]} tabs
- */
-const grouped = (group, tabs) => tabs.length < 2 ? tabs : tabs.map(tab => ({ ...tab, group }));
-
-/**
- * The pages of a scenario, in at most five tabs.
+ * The pages of a scenario, in the tabs Answer, Charts, Replay and Details.
  * @param {Scenario} scenario
  */
 const tabsOf = scenario => {
   const { overview, details, beside, pictures } = scenario;
-  const [sliders, run, overTime] = [['sliders', 'chancesliders'], ['software'], ['lanes', 'controller']];
-  /** @param {Panel[]} panels */
-  const pagesOf = panels => panels.flatMap(panel => kinds[panel.kind](panel, scenario));
-  /** @param {string[]} wanted */
-  const ofKinds = wanted => pagesOf(wanted.flatMap(kind => pictures.filter(panel => panel.kind === kind)));
-  const first = overview ? overviewTabs(overview, scenario) : [], explored = ofKinds(sliders);
-  const others = pagesOf(pictures.filter(panel => ![...sliders, ...run, ...overTime].includes(panel.kind)));
+  const runs = pictures.filter(one => one.kind === 'software');
+  const sliders = pictures.filter(one => one.kind.endsWith('sliders'));
+  const charts = new Set([...sliders, ...overview?.charts ?? [], ...pictures.filter(one => !runs.includes(one))]);
+  /** @type {(group: string, pages: Tab[]) => Tab[]} */
+  const grouped = (group, pages) => pages.map(tab => ({ ...tab, group }));
   const tabs = [
-    ...first.slice(0, 1),
-    ...grouped(explored.length > 0 ? 'Explore' : 'Charts', [...explored, ...first.slice(1), ...others]),
-    ...ofKinds(run), ...grouped('Over time', ofKinds(overTime)),
-    ...grouped('Details', [...details ? [detailsTab(details)] : [], ...pagesOf(beside ? [beside] : [])]),
+    ...answerTab(scenario), ...grouped('Charts', pagesOf([...charts], scenario)), ...pagesOf(runs, scenario),
+    ...grouped('Details', [...details ? [detailsTab(details)] : [], ...pagesOf(beside ? [beside] : [], scenario)]),
   ];
   // Titles identify pages, so make them unique.
   return tabs.map((tab, i) =>
@@ -104,23 +63,16 @@ const tabsOf = scenario => {
 /** The sentence opening for each `Concern` in C#, except `Other`. */
 const findingLeads = ['A check failed in', 'The network had symptoms in',
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
-const failure = 0, exposure = 3;
 
 /**
  * A scenario that an earlier release left in the report has no triage.
  * @param {Scenario} scenario
  * @returns {Triage}
  */
-const triageOf = ({ triage, failures }) => triage ?? {
-  rank: failures.length > 0 ? -1 : 0, findings: [],
-  labels: failures.length > 0 ? [{ text: 'warning', severity: failure }] : [],
-};
+const triageOf = ({ triage, failures }) => triage ?? { rank: failures.length > 0 ? -1 : 0, findings: [] };
 
 /** @param {Scenario} scenario */
-const isUnexpected = scenario => {
-  const triage = triageOf(scenario);
-  return triage.isUnexpected ?? triage.labels.some(label => label.severity === failure);
-};
+const isUnexpected = scenario => scenario.triage?.isUnexpected ?? scenario.failures.length > 0;
 
 /**
  * A sentence for each finding of a file, most severe first. They lead only if one is unexpected.
@@ -143,66 +95,44 @@ const runsOf = scenario => scenario.pictures.flatMap(one =>
   one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
 
 /**
- * The nodes of a scenario's worst run at its key chapter; none for a run without its course.
- * @param {Scenario} scenario
- * @returns {Tab[]}
+ * The columns of Results that have bars.
+ * @param {KeyTable} table
+ * @returns {KeyTable}
  */
-const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
-  if (!run.played) return [];
-  const { at, time, text } = run.played.chapters[run.played.opens];
-  return { title: `At ${time}`, heading: `Seed ${run.seed}, at ${time}: ${text}`, hint: '', draw: host => {
-    const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
-    const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
-    host.classList.add('moment');
-    host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
-    drawStage(nodes, still, () => {})(at, [], undefined);
-  } };
-});
-
-/**
- * A scenario's one chart. A single run with a harm is drawn as its nodes, below the run's own headline.
- * @param {Scenario} scenario
- * @returns {Tab & { answer?: string } | undefined}
- */
-const cardChartOf = scenario => {
-  const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runsOf(scenario);
-  const [moment] = keyMoment(scenario).map(tab => ({ ...tab, heading: tab.title }));
-  if (!run?.played || !run.harm || !scenario.isOneRun) return panel ? kinds[panel.kind](panel, scenario)[0] : moment;
-  return { ...moment, answer: run.played.headline + (run.isInFlowGo === false ? ' (not in flow-go)' : '') };
+const onlyBars = table => {
+  /** @type {(_: unknown, column: number) => boolean} */
+  const isKept = (_, column) => table.columns[column].isText || table.rows.some(row => row.cells[column].bar);
+  const rows = table.rows.map(row => ({ ...row, cells: row.cells.filter(isKept) }));
+  return { ...table, columns: table.columns.filter(isKept), rows };
 };
 
 /**
- * A scenario's answer above its chart. `draw` needs the finished layout.
+ * Adds a scenario's row to the overview: its question, the start of its answer, its problems and a picture.
+ * @param {HTMLElement} list
  * @param {Scenario} scenario
  */
-const cardOf = scenario => {
-  const runs = runsOf(scenario), chart = cardChartOf(scenario), plot = element('div', { class: 'plot', inert: '' });
-  const figure = element('div', { class: 'figure' }, element('p', { class: 'soft' }, chart?.heading ?? ''), plot);
-  figure.addEventListener('click', () => goTo(scenario.name));
-  const tags = triageOf(scenario).labels.map(({ text, severity }) =>
-    element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text));
-  // The tags name the other symptoms.
-  const said = scenario.conclusion ? `${scenario.warnings?.symptoms?.[0]} ${scenario.conclusion}`
-    : scenario.answer[0] ?? '';
-  const more = [...tags.slice(1), ...scenario.answer.slice(1), ...scenario.against ? [scenario.against] : []];
-  const hidden = [tags.length > 1 && `+${tags.length - 1}`, scenario.against && 'drawbacks'].filter(Boolean).join(', ')
-    || 'notes';
-  const card = element('li', { class: 'card' },
-    element('div', {},
-      element('p', { class: 'card-head' }, button(() => goTo(scenario.name), { class: 'link name' }, scenario.name),
-        ...runs.slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
-          { class: 'to-run', 'aria-label': `Run tab of ${scenario.name}` }, '▶ Run'))),
-      element('p', { class: 'soft' }, scenario.question),
-      element('p', { class: 'said' }, ...unbroken(chart?.answer ?? said))),
-    figure,
-    more.length === 0 ? element('p', { class: 'card-foot' }, ...tags) : element('details', { class: 'card-foot' },
-      element('summary', {}, ...tags.slice(0, 1), ` ${hidden}`), ...more.map(one => element('p', {}, one))));
-  return { card, draw: () => {
-    (chart?.drawFitted ?? chart?.draw)?.(plot);
-    // The chart took its size from the figure, which now takes the chart's.
-    figure.classList.toggle('drawn', !plot.querySelector('.nodes'));
-    figure.append(...captionOf(setNotes(`${chart?.heading}\n${labelsIn(plot)}`, [scenario])));
-  } };
+const drawSummary = (list, scenario) => {
+  const { errors, answer, results, problems } = partsOf(scenario), figure = element('div', { class: 'figure' });
+  const found = scenario.codes?.map(code => code.replaceAll('-', ' ')) ?? scenario.failures;
+  const said = found.join(', ') || problems?.caption;
+  list.append(element('li', { class: 'card' }, element('div', {},
+    element('h2', {}, button(() => goTo(scenario.name), { class: 'link name' }, scenario.name), ' ', scenario.question),
+    ...errors.map(text => element('p', { class: 'bad' }, `Error: ${text}`)),
+    element('p', { class: 'said' }, ...unbroken(answer[0] ?? '')),
+    ...said ? [element('p', { class: 'problems' }, element('b', {}, 'Problems: '), said)] : [],
+    ...runsOf(scenario).slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
+      { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
+  if (results && barsIn(results).length > 1) {
+    figure.append(element('p', { class: 'note' }, results.caption), keyTableOf(scenario.name, onlyBars(results), scenario),
+      ...results.notes.map(text => element('p', { class: 'note' }, text)));
+    return;
+  }
+  for (const chart of mainPicture(scenario)) {
+    const plot = element('div', { class: 'plot', inert: '' });
+    figure.append(element('p', { class: 'note' }, chart.heading ?? chart.title), plot);
+    chart.draw(plot);
+    figure.append(...captionOf(setNotes(labelsIn(plot), [scenario])));
+  }
 };
 
 /**
@@ -216,17 +146,24 @@ const showFile = (scenarios, check) => {
   const news = document.getElementById('news');
   const changed = scenarios.filter(one => one.name === document.getElementById('changes')?.dataset.opens);
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;
-  showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
-    news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
-  if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
-  const none = { ...scenarios[0], pictures: [], details: null, against: null, descriptions: {}, values: {} };
-  const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
-  showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
+  const [title, ...findings] = news ? [news.textContent ?? ''] : findingsOf(scenarios, count);
+  showHeader(title, findings, news ? news.className !== '' : unexpected.length > 0);
+  const none = { ...scenarios[0], pictures: [], descriptions: {}, values: {} };
+  /** @type {Tab[]} */
+  const first = !check || check.numbers.length + check.charts.length === 0 ? [] : [{
+    title: 'Overview', hint: '', isBare: true,
+    draw: host => {
+      const row = element('div', { class: 'charts' });
+      host.append(statsOf(check), row);
+      drawCards(row, pagesOf(check.charts, none));
+    },
+  }];
+  showTabs([...first, ...pagesOf(check?.more ?? [], none), {
     title: 'Scenarios', hint: '', isBare: true,
     draw: host => {
-      const cards = [...new Set([...changed, ...unexpected, ...scenarios])].map(cardOf);
-      host.append(element('ul', { class: 'scenarios plot' }, ...cards.map(one => one.card)));
-      for (const one of cards) one.draw();
+      const list = host.appendChild(element('ul', { class: 'scenarios' }));
+      for (const one of new Set([...changed, ...unexpected, ...scenarios])) drawSummary(list, one);
+      layOutTables(list);
     },
   }]);
 };

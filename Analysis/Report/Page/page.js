@@ -1,5 +1,5 @@
 'use strict';
-// The page layout: question, failures, answer, tabs, and the replay command for a click. Each kind of panel has a
+// The page layout: the question, the tabs, and the replay command for a click. Each kind of panel has a
 // function in `kinds`, which returns its pages. All verdicts and sentences come with the data, and are written as text.
 
 /**
@@ -13,11 +13,11 @@
  * @property {string} question
  * @property {string[]} answer The answer, then its details.
  * @property {string | null} against
- * @property {string | null} [conclusion] The answer without its symptoms.
- * @property {{ headline: string, drawbacks: string[], evidence: string }} [ofSubject] About the set on the cards, if
+ * @property {{ headline: string, drawbacks: string[] }} [ofSubject] About the set on the cards, if
  *   the answer is about another.
  * @property {string[]} failures
- * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
+ * @property {AnswerParts | null} [parts] Absent in a scenario that an earlier release left in the report.
+ * @property {string[] | null} [codes] Those of all problems.
  * @property {string[]} sets
  * @property {Record<string, string>} [descriptions] By set.
  * @property {Record<string, string>} [values] By set, the values in which the sets differ.
@@ -39,10 +39,8 @@
  * @property {string} [group] The title of the tab that it shares with other pages.
  * @property {string} hint
  * @property {(host: HTMLElement) => void} draw
- * @property {(host: HTMLElement) => void} [drawFitted] Draws what fits the first screen; the rest needs the tab.
  * @property {string} [heading] The title of its card.
  * @property {boolean} [isBare] Whether it makes its own cards.
- * @property {boolean} [isTall] Whether it takes the room of the answer.
  * @property {() => void} [leave] Called before another tab or scenario is shown.
  */
 
@@ -73,12 +71,10 @@ const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
  * @param {string} command
  */
 const tell = (story, command) => {
-  const footer = byId('story').parentElement, height = footer?.offsetHeight;
   byId('story').replaceChildren(...(story === '' ? [] : unbroken(story)));
   byId('command').textContent = command;
   byId('copy').hidden = command === '';
   byId('program').hidden = story !== '';
-  if (story !== '' && footer?.offsetHeight !== height) requestAnimationFrame(redraw);
 };
 
 /**
@@ -129,16 +125,15 @@ const redraw = () => {
   const picture = byId('picture'), tab = page.tabs.find(one => one.title === page.tab);
   /** @param {string} selector */
   const all = selector => [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))];
-  const stops = '[tabindex], button, select, input', scrollers = '.plot, #cases';
+  const stops = '[tabindex], button, select, input', scrollers = '.plot, .wide';
   const held = all(stops).findIndex(one => one === document.activeElement);
   const menu = document.activeElement?.matches('#picture select') && document.activeElement.ariaLabel;
-  const places = all(scrollers).map(one => [one.scrollLeft, one.scrollTop]), [x, y] = [scrollX, scrollY];
+  const places = all(scrollers).map(one => one.scrollLeft), [x, y] = [scrollX, scrollY];
   byId('story').dataset.hint = tab?.hint ?? '';
-  document.body.classList.toggle('tall', Boolean(tab?.isTall));
   picture.replaceChildren();
   if (tab?.isBare) tab.draw(picture);
   else if (tab) drawCards(picture, [tab]);
-  all(scrollers).forEach((one, i) => one.scrollTo(places[i]?.[0] ?? 0, places[i]?.[1] ?? 0));
+  all(scrollers).forEach((one, i) => one.scrollTo(places[i] ?? 0, 0));
   (all('select').find(one => menu && one.ariaLabel === menu) ?? all(stops)[held])?.focus({ preventScroll: true });
   scrollTo(x, y);
 };
@@ -157,6 +152,7 @@ const chooseTab = title => {
     leaveTab();
     tell('', '');
     byId('picture').replaceChildren();
+    scrollTo(0, 0);
   }
   page.tab = title;
   const group = page.tabs.filter(one => one.title === title).map(groupOf).at(0) ?? '', views = byId('views');
@@ -186,7 +182,7 @@ const showTabs = tabs => {
   if (groups.join() !== [...bar.children].map(one => one.textContent).join()) {
     bar.replaceChildren(...groups.map((group, i) => {
       const made = button(() => chooseGroup(group), { role: 'tab', 'aria-controls': 'picture' }, group);
-      // After a mouse click, the arrow keys belong to the Run tab's time slider.
+      // After a mouse click, the arrow keys belong to the Replay tab's time slider.
       made.addEventListener('click', event => event.detail > 0 && document.getElementById('time')?.focus());
       made.addEventListener('keydown', event => {
         const next = { ArrowRight: i + 1, ArrowLeft: i - 1, Home: 0, End: -1 }[event.key];
@@ -200,59 +196,19 @@ const showTabs = tabs => {
     }));
   }
   page.tabs = tabs;
-  byId('bar').hidden = tabs.length < 2;
+  bar.hidden = tabs.length < 2;
   chooseTab(tabs.some(one => one.title === page.tab) ? page.tab : tabs[0]?.title ?? '');
 };
 
 /**
- * @typedef {{ errors: string[], symptoms?: string[], first: string[], more: number, runs?: (RunKey | null)[] }}
- *   Warnings `PageWarnings` in C#.
+ * @param {string} title
+ * @param {string[]} findings The sentences below it.
  */
-
-/**
- * @param {string} kind
- * @param {string[]} sentences
- * @param {Content[][]} links What follows each. Those that are used are removed.
- */
-const warningsOf = (kind, sentences, links) => sentences.map(text =>
-  element('li', {}, element('span', { class: 'tag' }, kind), ' ', text, ...links.shift() ?? []));
-
-/**
- * @param {string} question
- * @param {string} size
- * @param {Warnings} warnings
- * @param {string[]} sentences The answer, then its details.
- * @param {Scenario} [scenario]
- */
-const showHeader = (question, size, warnings, [answer, ...more], scenario) => {
-  const links = (warnings.runs ?? []).map(run => run && scenario?.pictures.some(one => one.kind === 'software')
-    ? [' ', button(() => openRun(scenario, run), { class: 'link to-run' }, 'Show a run')] : []);
-  byId('question').textContent = question;
-  byId('size').textContent = size;
-  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors, links),
-    ...warningsOf('Symptom', warnings.symptoms ?? [], links));
-  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first, links));
-  if (warnings.more > 0) {
-    byId('failures').lastElementChild?.append(' ',
-      detailsLink(`${warnings.more} more warning${warnings.more === 1 ? '' : 's'}`));
-  }
-  byId('answer').replaceChildren(...unbroken(answer));
-  byId('answer').className = answer.length > 80 ? 'long' : '';
-  const short = scenario?.details ? fitting(more, 300) : more;
-  byId('more-answers').replaceChildren(...unbroken(short.join(' ')),
-    ...(short.length < more.length ? [' ', detailsLink(`${more.length - short.length} more`)] : []));
+const showHeader = (title, findings = [], isBad = false) => {
+  byId('question').textContent = title;
+  byId('question').classList.toggle('bad', isBad);
+  byId('findings').textContent = findings.join(' ');
 };
-
-/**
- * The leading sentences that fit in `letters` characters; at least one.
- * @param {string[]} sentences
- * @param {number} letters
- */
-const fitting = (sentences, letters) =>
-  sentences.filter((_, i) => i === 0 || sentences.slice(0, i + 1).join(' ').length <= letters);
-
-/** @param {string} text */
-const detailsLink = text => button(() => chooseTab('Details'), { class: 'link' }, text);
 
 /**
  * Shows a scenario, or for '' the overview of the file.
@@ -275,15 +231,9 @@ const showScenario = async (name, query = '') => {
   /** @type {HTMLSelectElement} */ (byId('choice')).value = name;
   byId('of-check').hidden = Boolean(block);
   if (block) {
-    const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
-    // A search's details appear below its parameter values instead.
-    const conclusion = scenario.conclusion ?? scenario.answer[0], { ofSubject } = scenario;
-    const sentences = [...ofSubject ? [ofSubject.headline, `Of all sets: ${conclusion}`] : [conclusion],
-      ...scenario.overview?.charts[0]?.kind === 'settings' ? [] : scenario.answer.slice(1)];
-    showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '',
-      scenario.warnings ?? { errors: [], first: scenario.failures, more: 0 },
-      hasAnswer ? sentences : [scenario.question || name], scenario);
-    if (readAddress(scenario, query)) page.tab = 'Run';
+    const [scenario] = scenarios;
+    showHeader(scenario.question || name);
+    if (readAddress(scenario, query)) page.tab = 'Replay';
     showTabs(tabsOf(scenario));
   } else {
     showFile(scenarios, news);
@@ -335,7 +285,7 @@ addEventListener('DOMContentLoaded', () => {
   show([...document.querySelectorAll('script[data-scenario]')].map(block =>
     ({ scenario: block.getAttribute('data-scenario') ?? '', data: block.textContent ?? '' })))
     .catch(error => {
-      byId('answer').textContent = 'This report cannot be shown. Run flowsim again, or use a newer browser.';
+      byId('question').textContent = 'This report cannot be shown. Run flowsim again, or use a newer browser.';
       throw error;
     });
 });

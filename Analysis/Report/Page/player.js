@@ -1,4 +1,4 @@
-// The Run tab: one or two runs above the node timeline. One cursor, `TimelineState.at`, drives all its parts.
+// The Replay tab: one or two runs above the node timeline. One cursor, `TimelineState.at`, drives all its parts.
 
 /** At normal speed, any run plays in this many seconds. */
 const playSeconds = 40;
@@ -6,7 +6,7 @@ const playSeconds = 40;
 /** With reduced motion, playing shows each chapter for this many seconds instead. */
 const chapterSeconds = 3;
 
-/** Ends the listeners and timers of the Run tab as it was last drawn. */
+/** Ends the listeners and timers of the Replay tab as it was last drawn. */
 let playerLife = new AbortController();
 
 /**
@@ -33,12 +33,12 @@ const stageOf = (panel, run, controls) => {
     element('p', { class: one.isTrouble ? 'trouble' : '' }, element('b', {}, one.time), ' ', one.text));
   const note = element('small', {}, run.note ?? '');
   const box = element('div', { class: 'stage' }, element('div', { class: 'stage-head' }, ...controls, status),
-    played ? element('h2', { class: run.harm ? 'bad' : '' }, played.headline, ' ', note)
+    played ? element('h2', {}, played.headline, ' ', note)
       : element('p', { class: 'lack' }, lackText(panel, run), ' ', note),
     host, element('div', { class: 'captions' }, ...captions));
   /** @param {boolean} isSecond @param {(node: string) => void} choose */
   const start = (isSecond, choose) => {
-    const paint = run.all[0]?.states && host.clientHeight > 0 ? drawStage(host, run, choose) : null;
+    const paint = run.all[0]?.states && host.clientWidth > 0 ? drawStage(host, run, choose, Boolean(host.closest('.only-nodes'))) : null;
     /** @param {number} time @param {number | undefined} preferred @param {string | undefined} node */
     return (time, preferred, node) => {
       const at = Math.min(time, run.seconds), key = played?.chapters[played.opens];
@@ -165,16 +165,14 @@ kinds.software = (panel, scenario) => {
     const spoken = element('p', { class: 'spoken', 'aria-live': 'polite' });
     const { only } = state, parts = [undefined, 'nodes', 'timeline'];
     tools.append(selector('Show', ['Both', 'Nodes', 'Timeline'], parts.indexOf(only), i => { state.only = parts[i]; }));
-    card.append(row, element('div', { class: 'below' }, bar, tools, ...only === 'nodes' ? [] : [plot, lists]), spoken);
+    card.append(element('div', { class: 'remote' }, bar, tools), row,
+      ...only === 'nodes' ? [] : [element('div', { class: 'below' }, plot, lists)], spoken);
     if (only === 'timeline') {
       stages.at(-1)?.box.firstElementChild?.append(button(() => download(plot, 'Node timeline'),
         { class: 'download', 'aria-label': 'Download SVG: Node timeline' }, '↓ SVG'));
     } else row.after(stageLegend(runs, row.clientWidth));
-    const caption = captionOf(setNotes(runs.map(one => one.set).join('\n'), [scenario]));
-    row.before(...caption);
-    const height = card.clientHeight - (caption[0]?.offsetHeight ?? 0);
-    const room = only ? height - row.offsetHeight - tools.offsetHeight - 24 : 0.33 * height;
-    const markTimeline = only === 'nodes' ? null : drawTimeline(plot, scenario, run, seconds, room, now, seek);
+    row.before(...captionOf(setNotes(runs.map(one => one.set).join('\n'), [scenario])));
+    const markTimeline = only === 'nodes' ? null : drawTimeline(plot, scenario, run, seconds, now, seek);
     let markList = drawLists(lists, scenario, runs, seek);
     const painters = stages.map((stage, side) => stage.start(side > 0, node => {
       const [own] = runs[side].all.filter(one => one.name === node);
@@ -208,6 +206,6 @@ kinds.software = (panel, scenario) => {
     if (page.name === scenario.name) writeAddress(scenario);
   };
 
-  return [{ title: 'Run', isBare: true, isTall: Boolean(scenario.overview), draw, leave,
+  return [{ title: 'Replay', isBare: true, draw, leave,
     hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' }];
 };

@@ -61,7 +61,7 @@ kinds.riskchart = panel => {
       axis.append(shape('text', { x: x(seconds), y: bottom + 14, 'text-anchor': 'middle' }, label));
       free = x(seconds) + half + 4;
     }
-    axis.append(clipped({ x: width / 2, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' },
+    axis.append(fitted({ x: width / 2, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' },
       panel.axis, width, 13));
     chart.append(legend.group, yAxis(y, left, width - right, 'risk per start (%)'), axis,
       ...panel.lines.map(line => drawLine(line, x, y)));

@@ -1,4 +1,4 @@
-// Which runs and which moment the Run tab shows: its selectors, the links to it, and the address.
+// Which runs and which moment the Replay tab shows: its selectors, the links to it, and the address.
 
 /**
  * @typedef {{ choices: { name: string, values: string[] }[], runs: Run[], isStored?: boolean }} RunPanel
@@ -17,12 +17,15 @@ const chooseRun = (scenario, run) => Object.assign(timelineState(scenario), {
 });
 
 /**
+ * Opens a run's replay. Without a Replay tab, it shows the command that tells the run's story.
  * @param {Scenario} scenario
  * @param {RunKey} run
  */
 const openRun = (scenario, run) => {
+  if (!page.tabs.some(tab => tab.title === 'Replay'))
+    return tell('This command tells the story of such a run:', runCommand(scenario, run));
   chooseRun(scenario, run);
-  chooseTab('Run');
+  return chooseTab('Replay');
 };
 
 /**

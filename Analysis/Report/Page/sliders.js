@@ -48,13 +48,13 @@ kinds.sliders = (panel, scenario) => {
 
   /** @param {HTMLElement} host */
   const draw = host => {
-    const stats = element('div', { class: 'stats' }), charts = element('div', { class: 'charts' });
+    const stats = element('div', { class: 'numbers' }), charts = element('div', { class: 'charts' });
     const standing = element('p', { id: 'point', role: 'status' });
     // Do not redraw the sliders: that would end a drag.
     const showPoint = () => {
       const point = panel.points.find(one => one.place.join() === placeNow().join());
       standing.replaceChildren(...standingOf(point));
-      stats.replaceChildren(...(point?.overview?.numbers ?? []).map(statOf));
+      stats.replaceChildren(...point?.overview ? [statsOf(point.overview)] : []);
       charts.replaceChildren();
       if (!point?.overview) return;
       const tabs = point.overview.charts.map(chart => kinds[chart.kind]({ spans, ...chart }, scenario)[0]);

@@ -61,29 +61,22 @@ const timelineEvents = (run, windowEnd, x, top, bottom) => {
  * @param {Scenario} scenario
  * @param {Run} run
  * @param {number} seconds The length of the time axis.
- * @param {number} height Exceeded only if the rows need it.
  * @param {() => number} now The cursor's time.
  * @param {(at: number) => void} seek Moves the cursor.
  * @returns {(at: number) => void} Draws the cursor.
  */
-const drawTimeline = (host, scenario, run, seconds, height, now, seek) => {
+const drawTimeline = (host, scenario, run, seconds, now, seek) => {
   const state = timelineState(scenario), gap = 2, head = 14, foot = 20;
   const width = host.clientWidth;
-  const left = isNarrow() ? 126 : 156;
   // Below the nodes, their legend already has the images.
   const legend = legendOf(timelineKeys(run).slice(state.only ? 0 : run.images.length), width);
-  /** @param {TimelineRow[]} all @param {0 | 1} end */
-  const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
-  const top = head + 2, free = isNarrow() ? 440 : height - top - foot - legend.height;
-  const rows = [12, 8, 3, state.divergence || !run.played ? 1 : 0]
-    .map(most => timelineRows(run, state.divergence?.node, most, scenario.divergences?.withholdsStalls ?? false))
-    .find((all, i) => i === 3 || heightOf(all, 0) <= free) ?? [];
-  const least = heightOf(rows, 0), stretch = Math.max(0, Math.min(1, (free - least) / (heightOf(rows, 1) - least)));
+  const rows = timelineRows(run, state.divergence?.node, scenario.divergences?.withholdsStalls ?? false);
+  const top = head + 2, left = Math.max(126, ...rows.map(row => 10 + widthOf(row.label, 12, row.isNamed)));
   let bottom = top;
   const placed = rows.map(row => {
-    const y = bottom + (row.isFirst ? gap : 0), tall = row.heights[0] + stretch * (row.heights[1] - row.heights[0]);
-    bottom = y + tall;
-    return { ...row, y, tall };
+    const y = bottom + (row.isFirst ? gap : 0);
+    bottom = y + row.tall;
+    return { ...row, y };
   });
   const x = scaleOf([0, seconds], left, width - 14, 0);
   const chart = fill(chartOf(width, Math.floor(bottom + foot + legend.height - 3), 'Nodes over time. '
@@ -95,9 +88,9 @@ const drawTimeline = (host, scenario, run, seconds, height, now, seek) => {
     xAxis(x, top, bottom, '', width),
     shape('text', { x: left - 12, y: bottom + 14, 'text-anchor': 'end', class: 'axis-label small' },
       'simulated time (s)'),
-    ...placed.filter(row => row.label).map(row => clipped({ x: left - 8, 'text-anchor': 'end',
+    ...placed.filter(row => row.label).map(row => shape('text', { x: left - 8, 'text-anchor': 'end',
       y: row.node && !row.isNamed ? row.y + 10 : row.y + row.tall / 2 + 4, class: row.isNamed ? 'small bad' : 'small' },
-    row.label, left - 10, 12, row.isNamed)),
+    row.label)),
     ...drawn.filter(one => one.tagName !== 'text'),
     ...timelineEvents(run, scenario.divergences?.until, x, top, bottom),
     // Lines pass behind the labels.

@@ -67,18 +67,22 @@ const chainShapes = (run, heights, at, width) => heights.flatMap((height, i) => 
 });
 
 /**
- * Draws the nodes and the chain into the room that the host has.
+ * Draws the nodes and the chain across the width of the host.
  * @param {HTMLElement} host
  * @param {Run} run
  * @param {(node: string) => void} choose
  * @returns {(at: number, marked: number[], chosen: string | undefined) => void} Shows a moment.
  */
-const drawStage = (host, run, choose) => {
-  const { played } = run, width = host.clientWidth, height = host.clientHeight, left = 104;
-  const room = height - (played ? chainHeight : 0), cuts = [undefined, ...played?.partitions ?? []];
-  let size = 56;
-  while (size > 2 && cuts.some(cut => cellLayout(run, cut, width - left - 4, size).height > room))
-    size -= size > 16 ? 1 : 0.25;
+const drawStage = (host, run, choose, isLarge = false) => {
+  const { played } = run, width = host.clientWidth, cuts = [undefined, ...played?.partitions ?? []];
+  const left = 10 + widthOf(`${run.all.length} verification`, 13);
+  /** @param {number} cell */
+  const heightAt = cell => Math.max(...cuts.map(cut => cellLayout(run, cut, width - left - 4, cell).height));
+  // Cells shrink to keep the picture low, but stay legible unless the sides of a partition need the width.
+  let size = isLarge ? 56 : 28;
+  while (size > 13 && heightAt(size) > (isLarge ? 380 : 180)) size--;
+  while (size > 2 && heightAt(size) === Infinity) size--;
+  const room = Math.ceil(heightAt(size)), height = room + (played ? chainHeight : 0);
   const cells = run.all.map(node => shape('g', { class: 'node', 'data-node': node.name }));
   const labels = shape('g'), chain = shape('g', { transform: `translate(0 ${room})` });
   const ring = shape('circle', { r: 0.62 * size, class: 'leader' });
@@ -98,7 +102,7 @@ const drawStage = (host, run, choose) => {
       ...layout.roles.map(({ text, y }) => shape('text', { x: -8, y: y + 4.5, 'text-anchor': 'end' }, text)),
       ...(cut ? [shape('text', { x: -8, y: 13, 'text-anchor': 'end', class: 'bad' }, 'partition')] : []),
       ...(cut?.names ?? []).flatMap((name, side) => [
-        clipped({ x: layout.lefts[side] + 2, y: 13, class: 'bad side' }, `${name}: ${layout.counts[side]}`,
+        fitted({ x: layout.lefts[side] + 2, y: 13, class: 'bad side' }, `${name}: ${layout.counts[side]}`,
           (layout.columns[side] + 0.4) * size, 13, true),
         ...(side === 0 ? []
           : [shape('path', { d: `M${layout.lefts[side] - size / 2} 2V${layout.height - 4}`, class: 'cut' })])]));

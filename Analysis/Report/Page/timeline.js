@@ -11,13 +11,13 @@
  * @typedef {{ place: number[], set: string, seed: number, seconds: number, images: string[], layers: Layer[],
  *   changes: { height: number | null, announced: number | null, passed: number | null }[], all: NodeHistory[],
  *   events: RunEvents | null, played?: Playback | null, scenario?: string | null, harm?: string | null,
- *   factor?: number, clock?: { simulated: number, real: number }[] | null, note?: string, isInFlowGo?: boolean }} Run
+ *   factor?: number, clock?: { simulated: number, real: number }[] | null, note?: string }} Run
  *   The optional members are absent in a scenario that an earlier release left in the report.
  *
  * @typedef {object} TimelineRow
  * @property {string} key
  * @property {string} label
- * @property {[number, number]} heights The minimum and maximum height.
+ * @property {number} tall
  * @property {(x: Scale, y: number, tall: number) => SVGElement[]} draw
  * @property {(at: number) => string} say
  * @property {string} [node]
@@ -58,7 +58,7 @@ const firstWrongSign = (x, y, r = 6) =>
   shape('path', { d: `M${x} ${y - r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`, class: 'first' });
 
 /**
- * The symbol for a version stop or a crash; none for other exits.
+ * The symbol for a version stop (a triangle) or a crash (a bolt); none for other exits.
  * @param {string} ended
  * @param {number} x
  * @param {number} y
@@ -66,7 +66,7 @@ const firstWrongSign = (x, y, r = 6) =>
 const endSign = (ended, x, y, r = 4) => ended === 'outdated'
   ? [shape('path', { d: `M${x - r} ${y - r}h${2 * r}l${-r} ${2 * r}z`, class: 'sign' })]
   : ['crash', 'failure'].includes(ended)
-    ? [shape('path', { d: `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`, class: 'sign' })] : [];
+    ? [shape('path', { d: `M${x + 2} ${y - 6}l-5 7h3l-2 5 5-7h-3z`, class: 'sign bolt' })] : [];
 
 /**
  * Stripes, which mark incorrect results without colour.
@@ -87,7 +87,7 @@ const stripes = (x, y, width, height) => shape('g', {}, shape('rect', { x, y, wi
  * @returns {TimelineRow}
  */
 const periodRow = (label, periods) => ({
-  key: label, label, heights: [14, 22],
+  key: label, label, tall: 18,
   draw: (x, y, tall) => periods.flatMap((period, i) => {
     const from = x.at(period.from), width = Math.max(1, x.at(period.until) - from - 1);
     const text = [period.label, period.narrow ?? ''].find(one => widthOf(one, 12) + 4 <= width) ?? '';
@@ -152,7 +152,7 @@ const layerRow = (run, layer, isWithheld) => {
       : (stalls > 1 ? ` (${stalls} stalls, ${total(layer.still)} in all)` : '')
     + (!hasSlow ? '' : layer.out.at(-1)?.[1] === null ? '; not recovered' : `; ${total(layer.out)} with recovery`));
   return {
-    key: layer.name, label, heights: [13, 24], say: () => `${label}: ${long}.`,
+    key: layer.name, label, tall: 17, say: () => `${label}: ${long}.`,
     draw: (x, y, tall) => {
       /**
        * @param {Span[]} spans
@@ -206,7 +206,8 @@ const sayNode = (run, node, at) => {
  * @returns {TimelineRow}
  */
 const nodeRow = (run, node, isNamed) => ({
-  key: node.name, node: node.name, label: isNamed ? node.name : '', isNamed, heights: isNamed ? [12, 20] : [1.5, 14],
+  key: node.name, node: node.name, label: isNamed ? node.name : '', isNamed,
+  tall: isNamed || node.processes.some(one => one.wrong.length > 0 || endSign(one.ended, 0, 0).length > 0) ? 15 : 5,
   say: at => sayNode(run, node, at),
   draw: (x, y, tall) => {
     const middle = y + tall / 2, height = tall - (tall > 6 ? 2 : tall > 3 ? 1 : 0);
@@ -247,7 +248,7 @@ const bandRow = (run, nodes, label) => {
   const running = run.images.length > 0 ? run.images.map(image => `running ${image}`) : ['online'];
   const divergences = (run.events?.divergences ?? []).filter(one => names.has(one.node));
   return {
-    key: `${nodes[0].role} nodes`, label, heights: [13, 64],
+    key: `${nodes[0].role} nodes`, label, tall: 32,
     say: at => {
       const up = nodes.flatMap(node => processAt(node, at) ?? []);
       const counts = [...running.map((text, i) => [up.filter(one => one.image === i).length, text]),
@@ -275,12 +276,11 @@ const bandRow = (run, nodes, label) => {
  * chosen node and the first to diverge have named rows.
  * @param {Run} run
  * @param {string | undefined} chosen A node.
- * @param {number} mostNamed
  * @param {boolean} withholdsStalls
  * @returns {TimelineRow[]}
  */
-const timelineRows = (run, chosen, mostNamed, withholdsStalls) => {
-  const { phases = [], rollouts = [], divergences = [] } = run.events ?? {}, mostLines = 12;
+const timelineRows = (run, chosen, withholdsStalls) => {
+  const { phases = [], rollouts = [], divergences = [] } = run.events ?? {}, mostLines = 12, mostNamed = 12;
   const wrong = [...new Set([...divergences.toSorted((a, b) => a.at - b.at).map(one => one.node),
     ...run.all.filter(node => node.processes.some(one => one.wrong.length > 0)).map(node => node.name)])];
   const named = new Set([...(chosen && wrong.includes(chosen) && wrong.indexOf(chosen) >= mostNamed ? [chosen] : []),
@@ -296,9 +296,8 @@ const timelineRows = (run, chosen, mostNamed, withholdsStalls) => {
       const nodes = run.all.filter(node => node.role === role), rest = nodes.filter(node => !named.has(node.name));
       const label = `${rest.length} ${rest.length < nodes.length ? 'other ' : ''}${role}`;
       return [...(rest.length > mostLines ? [bandRow(run, rest, label)] : rest.map((node, i) => {
-        const row = nodeRow(run, node, false), least = Math.max(row.heights[0], 12 / rest.length);
-        return { ...row, label: i === 0 ? label : '',
-          heights: /** @type {[number, number]} */ ([least, Math.max(least, 14)]) };
+        const row = nodeRow(run, node, false);
+        return { ...row, label: i === 0 ? label : '', tall: Math.max(row.tall, 14 / rest.length) };
       })), ...nodes.filter(node => named.has(node.name)).map(node => nodeRow(run, node, true))]
         .map((row, i) => ({ ...row, isFirst: i === 0 }));
     }),

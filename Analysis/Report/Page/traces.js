@@ -160,7 +160,7 @@ const faultShapes = (trace, x, strip, rows) => {
     const width = Math.min(widthOf(text, 12) + 6, x.to - x.from), left = Math.min(from, x.to - width);
     if (taken.some(([start, end]) => left < end && left + width > start)) return [];
     taken.push([left, left + width]);
-    return [clipped({ x: left + 3, y: strip + 11.5, class: 'label small' }, text, width - 6, 12)];
+    return [fitted({ x: left + 3, y: strip + 11.5, class: 'label small' }, text, width - 6, 12)];
   });
   /**
    * @param {number} from
@@ -231,6 +231,6 @@ const rowHead = (row, isLog, hasTimeouts, width) => {
     ? [styleKey('target', 'target'), styleKey('min/max duration', 'limit'),
       ...hasTimeouts ? [styleKey('timeout (TC)', 'timeout')] : []]
     : lines.filter(line => line.name).map(line => styleKey(line.name, `trace ${line.style}`));
-  return shape('g', {}, clipped({ y: 13.5, class: 'label axis-label' }, text, width),
+  return shape('g', {}, fitted({ y: 13.5, class: 'label axis-label' }, text, width),
     fill(legendOf(keys, Infinity).group, { transform: `translate(${widthOf(text) + 12} 0)` }, []));
 };

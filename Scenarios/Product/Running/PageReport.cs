@@ -61,8 +61,14 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         if (outcome.Judged is { } study) judged.Add((study, outcome.Runs));
         Results.Add(outcome.Result);
         if (search is not null) searches.Add(search.PageKey);
-        PageScenario page = PageOf(outcome).With(outcome.Result, outcome.Judged);
-        Software? played = RunTabOf(outcome, page.Warnings!.Runs.OfType<RunKey>());
+        AnswerContext context = new(repeat.File, repeat.Options)
+        {
+            Program = CommandHint.Program,
+            Seeds = repeat.Seeds,
+            Story = outcome.Story,
+        };
+        PageScenario page = PageOf(outcome).With(outcome.Result, outcome.Judged, context);
+        Software? played = ReplayOf(outcome, [.. page.Parts!.Runs]);
         Add(outcome.On!, played is null ? page : page with { Pictures = [played, .. page.Pictures] });
     }
 
@@ -112,16 +118,16 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         outcome.Controller is { } single ? new Controller(single) : null, outcome.Cruise?.Overlaid(Subject),
     ];
 
-    private static Software? RunTabOf(ScenarioOutcome outcome, IEnumerable<RunKey> warned)
+    private static Software? ReplayOf(ScenarioOutcome outcome, RunKey[] counted)
     {
         PlayedRuns runs = new(outcome);
         return outcome switch
         {
-            { Map: not null } => runs.Panel(warned, ["cell"], set => [set]),
+            { Map: not null } => runs.Panel(counted, ["cell"], set => [set]),
             { Result.Limitations: not null } =>
-                runs.Panel(warned, ["mechanism", "ordering"], set => [.. ScenarioGrid.PartsOf(set).Take(2)]),
-            { Grid: not null } => runs.Panel(warned, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
-            _ => runs.Panel(warned, ["set"], set => [set]),
+                runs.Panel(counted, ["mechanism", "ordering"], set => [.. ScenarioGrid.PartsOf(set).Take(2)]),
+            { Grid: not null } => runs.Panel(counted, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
+            _ => runs.Panel(counted, ["set"], set => [set]),
         };
     }
 

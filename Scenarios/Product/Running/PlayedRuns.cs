@@ -7,11 +7,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Chooses the runs of a scenario that its Run tab and its picture show.</summary>
+/// <summary>Chooses the runs of a scenario that its Replay tab and its picture show.</summary>
 internal sealed class PlayedRuns
 {
-    /// <summary>Limits on the report's size, in bytes of packed courses: for each set's worst run, and for the others.
-    /// </summary>
+    /// <summary>Limits on the report's size, in bytes of packed courses: for the runs that Problems opens and each
+    /// set's worst, and for the others.</summary>
     private const int MostBytes = 2_000_000, MostBytesOfOthers = 600_000;
 
     /// <summary>Runs in which nothing went wrong are played for this many seeds.</summary>
@@ -36,12 +36,12 @@ internal sealed class PlayedRuns
         ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, Symptoms.Gravity(run)))];
     }
 
-    /// <summary>The run on which the Run tab opens; null without runs.</summary>
+    /// <summary>The run on which the Replay tab opens; null without runs.</summary>
     public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
 
-    /// <summary>The Run tab's runs: the first one, those that warnings point to, each set's worst, and others while
+    /// <summary>The Replay tab's runs: the first one, those that Problems opens, each set's worst, and others while
     /// there is room. Each comes with another set's run of the same seed.</summary>
-    public Software? Panel(IEnumerable<RunKey> warned, IReadOnlyList<string> by,
+    public Software? Panel(RunKey[] counted, IReadOnlyList<string> by,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (ranked.Length == 0) return null;
@@ -51,8 +51,8 @@ internal sealed class PlayedRuns
         ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long bytes = 0;
-        Add(Beside(warned.Prepend(keys[0]), 2), long.MaxValue);
-        Add(worst.Concat(Beside(worst, 2)), MostBytes);
+        Add(Beside([keys[0]], 2), long.MaxValue);
+        Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MostBytes);
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))]), MostBytesOfOthers);
         foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))

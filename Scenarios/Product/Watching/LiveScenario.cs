@@ -86,10 +86,8 @@ internal sealed class LiveScenario
     public NamedSet StartOf(LiveEdits edits) =>
         SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
 
-    /// <summary>The name of the parameter set shown in the page's input controls; null for the baseline.</summary>
-    public string? SubjectOf(LiveDraft draft) => IsStudy
-        ? sets[0].IsCalled(draft.Now.Own.Name) ? null : draft.Now.Own.Name
-        : ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name;
+    /// <summary>The name of the parameter set shown in the page's input controls.</summary>
+    public string SubjectOf(LiveDraft draft) => IsStudy ? draft.Now.Own.Name : draft.Now.Set.Name;
 
     /// <summary>Whether the user's file plans a run with the same id.</summary>
     public bool Has(PlannedRun run) =>

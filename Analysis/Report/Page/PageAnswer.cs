@@ -1,0 +1,41 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The <see cref="AnswerParts"/> as the report's script reads them.</summary>
+internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<string> Answer, PageTable? Results,
+    PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
+{
+    /// <summary>The runs that the counts of Problems open, row by row.</summary>
+    internal IEnumerable<RunKey> Runs =>
+        (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run).OfType<RunKey>();
+
+    public static PageAnswer Of(AnswerParts parts) => new(parts.Errors, parts.Answer, PageTable.Of(parts.Results),
+        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next);
+}
+
+/// <summary>A <see cref="KeyTable"/> by rows.</summary>
+internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<PageColumn> Columns,
+    IReadOnlyList<PageRow> Rows, IReadOnlyList<string> Sentences, IReadOnlyList<string> Notes)
+{
+    public static PageTable? Of(KeyTable? table) => table is null ? null : new(table.Caption, table.Corner,
+        [.. table.Columns.Select(one => new PageColumn(one.Heading, one.Group, one.IsLabel || one.IsText))],
+        [.. table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsPart,
+            [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]))],
+        table.Sentences, table.Notes);
+}
+
+internal sealed record PageColumn(string Heading, string Group, bool IsText);
+
+internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnlyList<PageCell> Cells);
+
+internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, PageBar? Bar)
+{
+    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run,
+        cell is { HasBar: true, Figure: { IsUnknown: false } figure } && double.IsFinite(figure.Value)
+            ? new PageBar(figure.Value, figure.Low, figure.High)
+            : null);
+}
+
+/// <summary>A value with its interval. If only one end is null, that end is open.</summary>
+internal sealed record PageBar(double Value, double? Low, double? High);

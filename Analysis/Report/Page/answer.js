@@ -1,0 +1,186 @@
+// The Answer tab: all parts of an answer, with the texts that the terminal prints.
+
+/**
+ * @typedef {{ value: number, low: number | null, high: number | null }} Bar
+ * @typedef {{ text: string, tone: number, run: RunKey | null, bar: Bar | null }} KeyCell
+ * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
+ * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
+ *   rows: KeyRow[], sentences: string[], notes: string[] }} KeyTable
+ * @typedef {{ label: string, text: string }} LabelledLine
+ * @typedef {{ errors: string[], answer: string[], results: KeyTable | null, problems: KeyTable | null,
+ *   assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
+ */
+
+/**
+ * A scenario that an earlier release left in the report has only sentences.
+ * @param {Scenario} scenario
+ * @returns {AnswerParts}
+ */
+const partsOf = ({ parts, answer, against, failures }) => parts ?? {
+  errors: [], answer: [...answer, ...against ? [against] : []], results: null, assumptions: [], next: [],
+  problems: failures.length === 0 ? null
+    : { caption: '', corner: '', columns: [], rows: [], sentences: failures, notes: [] },
+};
+
+/** A text whose closing interval, remark or code is set in small type. @param {string} text */
+const withAside = text => {
+  const [, main, aside] = /^(.+) (\([^()]+\)|\[[\w-]+\])$/.exec(text) ?? [];
+  return aside ? [element('span', {}, main), ' ', element('small', {}, aside)] : [element('span', {}, text)];
+};
+
+/**
+ * Splits rows or columns into runs of neighbours with the same group.
+ * @template {{ group: string }} T
+ * @param {T[]} all
+ */
+const inGroups = all => {
+  const starts = [...all.keys()].filter(i => all[i].group !== all[i - 1]?.group);
+  return starts.map((start, i) => all.slice(start, starts[i + 1]));
+};
+
+/** @param {KeyTable | null} table */
+const barsIn = table => (table?.rows ?? []).flatMap(row => row.cells.flatMap(cell => cell.bar ?? []));
+
+/**
+ * @param {Bar} bar
+ * @param {Scale} x In percent of the width.
+ */
+const barOf = ({ value, low, high }, x) => shape('svg', { 'aria-hidden': 'true' },
+  shape('rect', { x: `${x.at(Math.min(0, value))}%`, width: `${Math.abs(x.at(value) - x.at(0))}%`, height: '100%' }),
+  ...low === null && high === null ? []
+    : [shape('line', { x1: `${x.at(low ?? -Infinity)}%`, x2: `${x.at(high ?? Infinity)}%`, y1: '50%', y2: '50%' })]);
+
+/** The rows of a table's headings. @param {KeyTable} table */
+const headingsOf = ({ corner, columns }) => {
+  /** @type {(text: string, attributes: Attributes) => HTMLElement} */
+  const heading = (text, attributes) =>
+    text ? element('th', { scope: 'col', ...attributes }, text) : element('td', attributes);
+  const groups = inGroups(columns).map(same => {
+    const made = heading(same[0].group, { colspan: same.length, class: same[0].group && 'group' });
+    made.style.gridColumn = `span ${same.length}`;
+    return made;
+  });
+  return [element('tr', {}, element('td'), ...groups), element('tr', {}, heading(corner, {}),
+    ...columns.map(one => heading(one.heading, { class: one.isText ? 'words' : '' })))].filter(row => row.textContent);
+};
+
+/**
+ * @param {string} name
+ * @param {KeyTable} table
+ * @param {Scenario} scenario
+ */
+const keyTableOf = (name, table, scenario) => {
+  const { columns, rows } = table;
+  const x = scaleOf([0, ...barsIn(table).flatMap(bar => [bar.value, bar.low ?? 0, bar.high ?? 0])], 0, 100, 0);
+  /** @type {(cell: KeyCell, column: number) => HTMLElement} */
+  const cellOf = ({ text, tone, run, bar }, column) => {
+    const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
+    const content = run ? [button(() => openRun(scenario, run), { title: 'Replay such a run' }, ...said)] : said;
+    return element('td', { class: `${kind} ${toneOf(tone)}` },
+      ...bar ? [element('div', { class: 'barred' }, element('p', {}, ...content), barOf(bar, x))] : content);
+  };
+  const bodies = inGroups(rows).map(same => element('tbody', {},
+    ...same[0].group
+      ? [element('tr', {}, element('th', { scope: 'rowgroup', colspan: columns.length + 1 }, same[0].group))] : [],
+    ...same.map(({ label, isPart, cells }) => element('tr', { class: isPart ? 'part' : '' },
+      label ? element('th', { scope: 'row' }, ...withAside(label)) : element('td'), ...cells.map(cellOf)))));
+  const made = element('table', { class: 'key', 'aria-label': name },
+    element('thead', {}, ...headingsOf(table)), ...bodies);
+  made.style.setProperty('--columns', String(columns.length));
+  return element('div', { class: 'wide' }, made);
+};
+
+/**
+ * Puts the labels of a table that is too wide above their cells, and gives its bars the width that all have room for.
+ * @param {HTMLElement} host
+ */
+const layOutTables = host => {
+  for (const box of host.querySelectorAll('.wide')) {
+    box.classList.toggle('stacked', box.scrollWidth > box.clientWidth);
+    if (box.scrollWidth > box.clientWidth) box.setAttribute('tabindex', '0');
+    const cells = [...box.querySelectorAll('.barred')], width = Math.min(...cells.map(one => one.clientWidth));
+    const beside = width - Math.max(...cells.map(one => one.children[0].clientWidth)) - 12;
+    for (const bar of box.querySelectorAll('svg')) bar.style.flexBasis = `${beside >= 70 ? beside : width - 1}px`;
+  }
+};
+
+/**
+ * Results or Problems; nothing without a table.
+ * @param {string} name
+ * @param {KeyTable | null} table
+ * @param {Scenario} scenario
+ */
+const tablePart = (name, table, scenario) => !table ? [] : [
+  element('section', { id: name.toLowerCase(), class: 'card' },
+    element('h2', {}, name, ' ', element('small', {}, table.caption)),
+    ...table.rows.length > 0 ? [keyTableOf(name, table, scenario)] : [],
+    ...table.sentences.map(text => element('p', { class: 'sentence' }, ...withAside(text))),
+    ...table.notes.map(text => element('p', { class: 'note' }, text)))];
+
+/**
+ * Assumptions or Next; nothing without lines.
+ * @param {string} name
+ * @param {LabelledLine[]} lines
+ */
+const listPart = (name, lines) => lines.length === 0 ? [] : [
+  element('section', { id: name.toLowerCase(), class: 'card' }, element('h2', {}, name),
+    element('dl', {}, ...lines.flatMap(({ label, text }) => [element('dt', {}, label), element('dd', {}, text)])))];
+
+/**
+ * The nodes of a scenario's worst run at its key chapter; none for a run without its course.
+ * @param {Scenario} scenario
+ * @returns {Tab[]}
+ */
+const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
+  if (!run.played) return [];
+  const { at, time } = run.played.chapters[run.played.opens];
+  return { title: `The nodes at ${time}`, hint: '', draw: host => {
+    const nodes = element('div', { class: 'nodes', inert: '' }), still = { ...run, played: undefined };
+    const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
+    host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
+    drawStage(nodes, still, () => {})(at, [], undefined);
+  } };
+});
+
+/**
+ * The picture that shows what a table cannot: the nodes of a single run, a course over time, a map or an expected
+ * range. Most studies have none.
+ * @param {Scenario} scenario
+ */
+const mainPicture = scenario => {
+  const chart = /** @type {Panel & Partial<Intervals> | undefined} */ (scenario.overview?.charts[0]);
+  if (scenario.isOneRun && scenario.divergences) return keyMoment(scenario);
+  if (!chart) return [];
+  const facets = chart.facets?.filter(facet => facet.band && !facet.isDifference) ?? [];
+  if (facets.length > 0) return kinds[chart.kind]({ ...chart, facets }, scenario);
+  const isShown = ['overlay', 'lagchart', 'lanes', 'curves', 'map'].includes(chart.kind) || !scenario.parts?.results;
+  return isShown ? pagesOf([chart], scenario).slice(0, 1) : [];
+};
+
+/**
+ * @param {Scenario} scenario
+ * @returns {Tab[]} None without an answer.
+ */
+const answerTab = scenario => {
+  const { errors, answer, results, problems, assumptions, next } = partsOf(scenario), { overview, ofSubject } = scenario;
+  /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
+  const paragraphs = (texts, attributes) =>
+    element('div', attributes, ...texts.map(text => element('p', {}, ...unbroken(text))));
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const charts = element('div', { class: 'charts' });
+    // In `watch`, the cards and the chart come first, so that they stay in place while a slider moves.
+    const isLive = overview && scenario.parts && overview.numbers.length > 0;
+    const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
+    host.append(paragraphs(errors.map(text => `Error: ${text}`), { id: 'errors', class: 'bad' }),
+      ...isLive ? [statsOf(overview), charts, paragraphs(own, { id: 'subject' })] : [],
+      paragraphs(answer, { id: 'answer' }),
+      element('div', { class: 'tables' },
+        ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
+      ...isLive ? [] : [charts], ...listPart('Assumptions', assumptions), ...listPart('Next', next));
+    layOutTables(host);
+    drawCards(charts, isLive && !scenario.divergences ? pagesOf(overview.charts, scenario) : mainPicture(scenario));
+  };
+  const hint = problems?.rows.some(row => row.cells.some(cell => cell.run)) ? 'A count in Problems opens such a run.' : '';
+  return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint, isBare: true, draw }] : [];
+};
