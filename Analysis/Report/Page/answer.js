@@ -162,7 +162,8 @@ const mainPicture = scenario => {
  * @returns {Tab[]} None without an answer.
  */
 const answerTab = scenario => {
-  const { errors, answer, results, problems, assumptions, next } = partsOf(scenario), { overview, ofSubject } = scenario;
+  const { errors, answer, results, problems, assumptions, next } = partsOf(scenario);
+  const { overview, ofSubject } = scenario;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
   const paragraphs = (texts, attributes) =>
     element('div', attributes, ...texts.map(text => element('p', {}, ...unbroken(text))));
@@ -181,6 +182,7 @@ const answerTab = scenario => {
     layOutTables(host);
     drawCards(charts, isLive && !scenario.divergences ? pagesOf(overview.charts, scenario) : mainPicture(scenario));
   };
-  const hint = problems?.rows.some(row => row.cells.some(cell => cell.run)) ? 'A count in Problems opens such a run.' : '';
+  const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
+    ? 'A count in Problems opens such a run.' : '';
   return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint, isBare: true, draw }] : [];
 };

@@ -112,7 +112,8 @@ kinds.intervals = (panel, scenario) => {
       const style = row.isTotal ? 'strong' : 'label', isNone = panel.isRates && row.marks[0]?.value === 0;
       const { label, badge } = textsOf(row, width, isAbove);
       if (isAbove) group.append(textBlock({ x: left + 10, y: line, class: style }, label));
-      else if (labels > 0) group.append(textBlock({ x: labels - 10, y: line, 'text-anchor': 'end', class: style }, label));
+      else if (labels > 0)
+        group.append(textBlock({ x: labels - 10, y: line, 'text-anchor': 'end', class: style }, label));
       if (badge.length > 0)
         group.append(textBlock({ x: left + 10, y: line + textLine * label.length, class: toneOf(row.tone) }, badge));
       const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },

@@ -36,7 +36,8 @@ const detailsTab = details => {
   return {
     title: 'Details', heading: 'Why it happened, and how it was computed', hint: '',
     draw: host => host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
-      ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []), ...list('Notes', details.notes))),
+      ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []),
+      ...list('Notes', details.notes))),
   };
 };
 
@@ -120,10 +121,12 @@ const drawSummary = (list, scenario) => {
     ...errors.map(text => element('p', { class: 'bad' }, `Error: ${text}`)),
     element('p', { class: 'said' }, ...unbroken(answer[0] ?? '')),
     ...said ? [element('p', { class: 'problems' }, element('b', {}, 'Problems: '), said)] : [],
-    ...runsOf(scenario).slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
+    ...runsOf(scenario).slice(0, 1).map(run => button(
+      () => { addressWindow().location.hash = addressOf(scenario, run); },
       { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
   if (results && barsIn(results).length > 1) {
-    figure.append(element('p', { class: 'note' }, results.caption), keyTableOf(scenario.name, onlyBars(results), scenario),
+    figure.append(element('p', { class: 'note' }, results.caption),
+      keyTableOf(scenario.name, onlyBars(results), scenario),
       ...results.notes.map(text => element('p', { class: 'note' }, text)));
     return;
   }

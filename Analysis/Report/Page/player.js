@@ -38,7 +38,8 @@ const stageOf = (panel, run, controls) => {
     host, element('div', { class: 'captions' }, ...captions));
   /** @param {boolean} isSecond @param {(node: string) => void} choose */
   const start = (isSecond, choose) => {
-    const paint = run.all[0]?.states && host.clientWidth > 0 ? drawStage(host, run, choose, Boolean(host.closest('.only-nodes'))) : null;
+    const paint = run.all[0]?.states && host.clientWidth > 0
+      ? drawStage(host, run, choose, Boolean(host.closest('.only-nodes'))) : null;
     /** @param {number} time @param {number | undefined} preferred @param {string | undefined} node */
     return (time, preferred, node) => {
       const at = Math.min(time, run.seconds), key = played?.chapters[played.opens];

@@ -26,8 +26,8 @@ public sealed class CensoredArmTests
         Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
             Is.EqualTo(["at-least", "at-least"]));
         Assert.That(output, Does.Match(@"\na +≥ [\d.]+ s "));
-        Assert.That(tiny.Html().GetProperty("overview").All("numbers").Select(card => card.Text("value")),
-            Has.Some.Match(@"^≥ [\d.]+ s"));
+        Assert.That(tiny.Html().GetProperty("parts").GetProperty("results").All("rows")
+            .SelectMany(row => row.All("cells")).Select(cell => cell.Text("text")), Has.Some.Match(@"^≥ ?[\d.]+ s"));
     }
 
     /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>

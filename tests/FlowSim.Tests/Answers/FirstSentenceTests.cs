@@ -31,8 +31,7 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
-        KeyNumber first = Overview.Of(result, judged, []).Numbers[0];
-        Assert.That((first.Label, first.Tone), Is.EqualTo(("Median finality latency: a", Tone.Good)));
+        Assert.That(new SetOverview(result, judged).Subject, Is.EqualTo("a"));
     }
 
     [Test]

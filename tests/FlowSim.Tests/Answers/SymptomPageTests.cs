@@ -3,7 +3,7 @@ using static FlowSim.Tests.Answers.DecisionTests;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>The HTML report opens on symptoms, and never on green cards or zeros by construction.</summary>
+/// <summary>The HTML report never shows a set with symptoms in green, or opens on zeros by construction.</summary>
 public sealed class SymptomPageTests
 {
     private const string P50 = "wait-to-finality-p50";
@@ -14,31 +14,29 @@ public sealed class SymptomPageTests
     public void The_only_set_opens_on_its_symptom()
     {
         PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97 }));
-        KeyNumber first = page.Overview!.Numbers[0];
-        Assert.That((first.Tells, first.Value, first.Tone),
-            Is.EqualTo((SymptomKind.UnsealedTransactions, "10 of 10 runs", Tone.Bad)));
-        Assert.That(first.Label, Does.Contain("97%"));
-        Assert.That(page.Triage!.Labels.Select(label => label.Text),
-            Is.EqualTo(["unsealed transactions in 10 of 10 runs"]));
-        Assert.That(page.Triage.IsUnexpected);
+        PageRow row = page.Parts!.Problems!.Rows.Single();
+        Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10", "alone")));
+        Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));
+        Assert.That(page.Overview!.Numbers, Is.Empty);
+        Assert.That(page.Triage!.IsUnexpected);
     }
 
     [Test]
     public void A_leader_with_a_symptom_is_green_nowhere()
     {
-        PageScenario page = PageOf(Set("slow", (P50, 3)), Sick("fast", 2, Fallback));
-        Assert.That(page.Overview!.Numbers[0].Tells, Is.EqualTo(SymptomKind.EpochFallback));
+        PageScenario page = About("fast", Set("slow", (P50, 3)), Sick("fast", 2, Fallback));
+        Assert.That(page.Overview!.Symptoms, Is.EqualTo(["fast: EFM 10/10"]));
         Assert.That(Tones(page), Has.None.EqualTo(Tone.Good));
         Assert.That(page.Places[0].Text, Does.EndWith("EFM 10/10").And.Not.Contain("best"));
     }
 
     [Test]
-    public void A_leader_without_symptoms_stays_green_and_the_rival_comes_last()
+    public void A_leader_without_symptoms_stays_green()
     {
-        PageScenario page = PageOf(Sick("slow", 3, Fallback), Set("fast", (P50, 2)));
+        PageScenario page = About("fast", Sick("slow", 3, Fallback), Set("fast", (P50, 2)));
         IReadOnlyList<KeyNumber> cards = page.Overview!.Numbers;
         Assert.That((cards[0].Set, cards[0].Tone, page.Places[0].Text), Is.EqualTo(("fast", Tone.Good, "★ best")));
-        Assert.That((cards[^1].Tells, cards[^1].Note), Is.EqualTo((SymptomKind.EpochFallback, "slow")));
+        Assert.That(page.Overview.Symptoms, Is.Empty);
         Assert.That(page.Triage!.IsUnexpected, Is.False);
     }
 
@@ -47,17 +45,14 @@ public sealed class SymptomPageTests
     {
         PageScenario page = About("candidate", Set("slow", (P50, 3)), Set("fast", (P50, 1)),
             Sick("candidate", 2, Fallback));
-        Assert.That((page.Overview!.Numbers[0].Note, page.Overview.Numbers[1].Set, page.Overview.Numbers[1].Tone),
-            Is.EqualTo(("candidate", "candidate", Tone.Plain)));
+        Assert.That((page.Overview!.Symptoms[0], page.Overview.Numbers[0].Set, page.Overview.Numbers[0].Tone),
+            Is.EqualTo(("candidate: EFM 10/10", "candidate", Tone.Plain)));
     }
 
     [Test]
-    public void Symptoms_without_room_for_a_card_are_named_on_the_last()
-    {
-        Health many = Fallback with { UnverifiedSeals = 3, UnsealedShare = 0.5, Stuck = ["execution-001"] };
-        KeyNumber[] cards = [.. PageOf(Sick("alone", 3, many)).Overview!.Numbers.Where(one => one.Tells is not null)];
-        Assert.That(cards[^1].Note, Does.EndWith("stuck nodes"));
-    }
+    public void The_cards_describe_the_baseline_while_the_sliders_do() => Assert.That(
+        About("slow", Set("slow", (P50, 3)), Set("fast", (P50, 1))).Overview!.Numbers.Select(one => one.Set),
+        Is.Not.Empty.And.All.EqualTo("slow"));
 
     [Test]
     public void A_graver_symptom_ranks_its_scenario_first() => Assert.That(
@@ -68,7 +63,7 @@ public sealed class SymptomPageTests
     [Long]
     [TestCase("[protocol-version]")]
     [TestCase("[hcu, protocol-version]")]
-    public void An_upgrade_in_which_no_node_can_diverge_opens_on_its_price(string strategies)
+    public void An_upgrade_in_which_no_node_can_diverge_does_not_open_on_rates(string strategies)
     {
         ScenarioResult result = Simulate.Yaml($$"""
             format: 2
@@ -81,7 +76,6 @@ public sealed class SymptomPageTests
                 upgrade-study: { strategies: {{strategies}}, rollout: { over: 1m } }
             """).Scenarios.Single();
         var overview = Overview.Of(result, null, []);
-        Assert.That(overview.Numbers.Select(one => one.Label), Has.Some.Contain("pause").And.None.Contain("diverged"));
         Assert.That(overview.Charts.OfType<Intervals>().Where(chart => chart.IsRates), Is.Empty);
         Assert.That(overview.More.OfType<Intervals>().Where(chart => chart.IsRates), Has.One.Items);
     }

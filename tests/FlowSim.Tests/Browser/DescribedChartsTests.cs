@@ -41,11 +41,10 @@ public sealed class DescribedChartsTests
 
         """;
 
-    /// <summary>The text of each card with a chart, without tooltips and options that are not chosen.</summary>
+    /// <summary>The text of each card with a chart, without options that are not chosen.</summary>
     private const string Charts = """
-        [...document.querySelectorAll('.card:has(svg, table):not(:has(.prose))')].map(card =>
+        [...document.querySelectorAll('.card:has(svg, table):not(:has(.prose, .key))')].map(card =>
           [...card.querySelectorAll('h2, text, th, option:checked, .set-notes > *')]
-            .flatMap(one => [...one.childNodes]).filter(one => one.nodeName !== 'title')
             .map(one => one.textContent).join(' '))
         """;
 
@@ -65,7 +64,7 @@ public sealed class DescribedChartsTests
             tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-28");
             await Walk();
             Assert.That(charts.Select(chart => chart.Where), Is.SupersetOf((string[])
-                ["Timeline", "Controller", "Transactions", "Conditions", "Run", "History", "Scenarios"]));
+                ["Timeline", "Controller", "Transactions", "Conditions", "Replay", "History"]));
         }
 
         var named = (from chart in charts

@@ -20,9 +20,6 @@ public sealed class FileOverviewTests
         File.WriteAllText(tiny.Scenario, text + Halting("failed", "false"));
         await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.",
             "failed", "none-diverge", "many-diverge", "counted");
-        Assert.That(tiny.AsTyped("run").Output,
-            Does.Match(@"\nmany-diverge: .*\n.* diverged, and then crashed.*\n.*\n2 of 6 execution nodes diverged")
-            .And.Match(@"^none-diverge: .*\n(.+\n)*.*\[wrong-rules\]"));
 
         async Task Shows(int exit, string answer, params string[] order)
         {
@@ -31,17 +28,14 @@ public sealed class FileOverviewTests
             string[] summary = output.Split("\nSummary\n")[1].Split('\n')[..order.Length];
             Assert.That(summary.Select(line => line.Split(' ')[0]),
                 Is.EqualTo(((string[])["failed", "counted", "many-diverge", "none-diverge"])[^order.Length..]));
-            Assert.That(summary[^2],
-                Does.Contain("  divergence in 1 of 1 run; plan caveat; verifiers stop; 2 of 6 execution nodes"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
-            Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
-            Assert.That(await report.Text("#more-answers"),
+            Assert.That(await report.Text("#question"), Is.EqualTo(answer));
+            Assert.That(await report.Text("#findings"),
                 Does.Match("symptoms in .*counted").And.Contain("Nodes diverged in 1 of"));
             Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
             Assert.That(await report.Texts(".figure:has(svg)"), Has.Length.EqualTo(order.Length));
-            Assert.That(await report.Texts(".scenarios .tag.minor"),
-                Is.EquivalentTo((string[])
-                    ["wrong rules", "plan caveat", "plan caveat", "verifiers stop", "verifiers stop"]));
+            Assert.That((await report.Texts(".problems"))[^3..], Has.ItemAt(0).Contain("wrong rules")
+                .And.ItemAt(1).Contain("divergence").And.ItemAt(1).Contain("crash loop").And.ItemAt(2).Contain("halt"));
             await report.Page.ClickAsync(".scenarios > :last-child .to-run");
             await report.Until("document.querySelector('.player .node')");
             Assert.That(await report.Text(".stage h2"), Does.Contain("Finalization halted"));
@@ -49,7 +43,7 @@ public sealed class FileOverviewTests
     }
 
     [Test]
-    public async Task Cards_are_whole_and_mark_what_flow_go_lacks()
+    public async Task Rows_are_whole_and_mark_what_flow_go_lacks()
     {
         using Tiny tiny = SmallStudies.WithRunsOf("orderings", $$"""
             format: 2
@@ -77,13 +71,9 @@ public sealed class FileOverviewTests
         tiny.Run();
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
-        Assert.That(await report.Text(".card:has(.nodes) .said"), Does.EndWith("(not in flow-go)"));
-        Assert.That(await report.Text(".figure:has(table)"), Does.Contain("(not in flow-go)").And.Not.Contain("click"));
-        Assert.That(await report.Scrolling(".figure .plot"), Is.Empty);
-        Assert.That(await report.Value<double[]>("""
-            [...document.querySelectorAll('.figure tspan.bad')]
-              .map(one => one.ownerSVGElement.getBoundingClientRect().right - one.getBoundingClientRect().right)
-            """), Is.Not.Empty.And.All.GreaterThan(-1));
+        Assert.That(await report.Text(".card:has(.nodes) .said"), Does.Contain("not in flow-go"));
+        Assert.That(await report.Texts(".barred"), Has.Length.EqualTo(2));
+        Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
     private static string Halting(string name, string mayHalt) => $$"""

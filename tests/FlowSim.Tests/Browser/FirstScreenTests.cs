@@ -22,17 +22,20 @@ public sealed class FirstScreenTests
     }
 
     [TestCaseSource(typeof(SmallStudies), nameof(SmallStudies.Kinds))]
-    public async Task The_answer_and_its_chart_need_no_scrolling(string kind)
+    public async Task The_first_tab_has_every_part_and_cell_of_the_answer(string kind)
     {
         await using OpenReport report = await Open(kind);
-        Assert.That(await report.Scrolling(), Is.Empty);
-        Assert.That(await report.Texts(".stat-value"), Has.Length.InRange(2, 4).And.None.Empty);
-        Assert.That(await report.Texts(".axis-label"), Is.Not.Empty.And.None.Empty);
-        Assert.That(await report.Value<double[]>("""
-            [...document.querySelectorAll('#answer, .stat, svg.chart')].map(one => one.getBoundingClientRect().bottom)
-            """), Is.All.InRange(1, 720));
-        if (kind is not ("check" or "grid"))
-            Assert.That(SmallStudies.Of(kind).Result().Text("answer"), Does.EndWith(await report.Text("#answer")));
+        if (kind is "check") await report.ChooseScenario("tiny");
+        JsonElement parts = SmallStudies.Of(kind).Html().GetProperty("parts");
+        Assert.That(await report.Texts("#answer p"), Is.Not.Empty.And.EqualTo(parts.Texts("answer")));
+        foreach (string name in (string[])["results", "problems"])
+        {
+            Assert.That(await report.Texts($"#{name} tbody :is(.value, .words)"),
+                Is.EqualTo(parts.Part(name)?.All("rows").SelectMany(row => row.All("cells"))
+                    .Select(cell => cell.Text("text")) ?? []));
+        }
+
+        Assert.That(await report.Texts(".stat"), Is.Empty);
         await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
         await report.Settle();
         foreach (string tab in await report.Pages())
@@ -45,10 +48,48 @@ public sealed class FirstScreenTests
     }
 
     [Test]
-    public async Task A_halt_stands_before_the_answer_and_in_the_chart()
+    public async Task The_tables_and_lists_are_those_of_the_composer()
+    {
+        AnswerParts parts = ResultText.Of(ResultOf("divergence")).Parts!;
+        await using OpenReport report = await Open("divergence");
+        Assert.That(await report.Texts("#answer p"), Is.EqualTo(parts.Answer));
+        Assert.That(await report.Texts("#assumptions dd"), Is.EqualTo(parts.Assumptions.Select(line => line.Text)));
+        Assert.That(await report.Texts("#next dt"), Is.EqualTo(parts.Next.Select(line => line.Label)));
+        foreach ((string id, KeyTable table) in new[] { ("#results", parts.Results!), ("#problems", parts.Problems!) })
+        {
+            Assert.That(await report.Texts($"{id} :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(
+                table.Rows.SelectMany((row, i) => table.Columns.Select(one => one.Cells[i].Text).Prepend(row.Label))));
+            Assert.That(await report.Texts($"{id} thead tr:last-child > * + *"),
+                Is.EqualTo(table.Columns.Select(one => one.Heading)));
+            Assert.That(await report.Texts($"{id} h2 small, {id} > p"),
+                Is.EqualTo((string[])[table.Caption, .. table.Sentences, .. table.Notes]));
+        }
+    }
+
+    [TestCase("divergence", "[divergence]", "diverge")]
+    [TestCase("cruise", "[outage]", "Finalization st")]
+    public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string code, string told)
+    {
+        await using OpenReport report = await Open(kind);
+        string counts = "[...[...document.querySelectorAll('#problems tr')]"
+            + $".find(row => row.textContent.includes('{code}')).querySelectorAll('button')]";
+        string[] sets = await report.Value<string[]>(counts
+            + ".map(one => one.closest('table').tHead.lastChild.cells[one.parentNode.cellIndex].textContent)");
+        Assert.That(sets, Is.Not.Empty);
+        foreach ((int index, string set) in sets.Index())
+        {
+            await report.Page.EvaluateExpressionAsync(FormattableString.Invariant($"{counts}[{index}].click()"));
+            Assert.That(await report.Texts(".chapter.trouble"), Has.Some.Contain(told));
+            Assert.That(await report.Text("#chapters code"), Does.Contain($"--set {set}"));
+            await report.ChooseTab("Answer");
+        }
+    }
+
+    [Test]
+    public async Task A_halt_is_in_Problems_and_in_the_chart()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Text("#errors"), Does.Contain("Finalization stopped in 10 of 10"));
+        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10"));
         Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 
@@ -56,6 +97,7 @@ public sealed class FirstScreenTests
     public async Task A_rate_leads_to_a_run_a_node_and_its_first_wrong_block([Values] bool byKeyboard)
     {
         await using OpenReport report = await Open("divergence");
+        await report.ChooseTab("Divergence");
         string rate = await report.Value<string>("document.querySelector('.opens').ariaLabel");
         int diverged = int.Parse(Regex.Match(rate, @"^rolling: (\d+) of \d+ execution nodes \(by upgrade")
             .Groups[1].Value, CultureInfo.InvariantCulture);
@@ -89,6 +131,7 @@ public sealed class FirstScreenTests
         JsonElement change = tune.All("proposals").Single(one => string.Equals(one.Text("set"),
             tune.GetProperty("overall").Text("set"), StringComparison.Ordinal)).All("changes")[0];
         await using OpenReport report = await Open("tune");
+        await report.ChooseTab("Parameters");
         Assert.That((await report.Texts(".settings td"))[..2],
             Is.EqualTo(new[] { change.Text("today"), change.Text("value") }));
         Assert.That(await report.Texts("td.taken"), Has.ItemAt(0).EqualTo(change.Text("value")));
@@ -138,9 +181,11 @@ public sealed class FirstScreenTests
         Assert.That(facet.Text("axis"), Is.EqualTo("risk per 100,000 upgrades"));
         Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),
             Is.EqualTo(100_000 * risk.GetProperty("risk").GetProperty("high").GetDouble()).Within(1e-9));
-        Assert.That(tiny.Result().Text("answer"),
-            Does.Contain(tiny.Html().GetProperty("overview").All("numbers")[0].Text("value")!).And.Contain("1 in "));
+        Assert.That(tiny.Html().GetProperty("parts").Texts("answer"), Has.Some.Contain("1 in "));
     }
+
+    private static ScenarioResult ResultOf(string kind) =>
+        Simulate.Yaml(File.ReadAllText(SmallStudies.Of(kind).Scenario)).Scenarios.Single();
 
     private static JsonElement[] Charts(Tiny tiny) => tiny.Html().GetProperty("overview").All("charts");
 

@@ -29,10 +29,27 @@ public sealed class LayoutTests
         })
         """;
 
+    /// <summary>Labels that are cut off, boxes that hide their content, and a page that scrolls sideways.</summary>
+    private const string Hidden = """
+        [
+          ...[...document.querySelectorAll('svg text')].filter(one => {
+            const own = one.getBoundingClientRect(), box = one.ownerSVGElement.getBoundingClientRect();
+            return one.textContent.includes('…') || (own.width > 0 && (own.left < box.left - 2
+              || own.right > box.right + 2 || own.top < box.top - 3 || own.bottom > box.bottom + 3));
+          }).map(one => `clipped: ${one.textContent}`),
+          ...[...document.querySelectorAll('body :not(svg, svg *, .spoken)')].filter(one => {
+            const { overflowX, overflowY } = getComputedStyle(one);
+            return (overflowY !== 'visible' && one.scrollHeight > one.clientHeight + 1)
+              || (overflowX === 'hidden' && one.scrollWidth > one.clientWidth + 1);
+          }).map(one => `hides content: ${one.tagName} ${one.className}`),
+          ...document.documentElement.scrollWidth > document.documentElement.clientWidth ? ['scrolls sideways'] : [],
+        ]
+        """;
+
     /// <summary>Each chart's axis titles; a chart with ticks and without a title gives an empty one.</summary>
     private const string AxisTitles = """
         [...document.querySelectorAll('svg.chart')].flatMap(chart => {
-          const titles = [...chart.querySelectorAll('.axis-label')].map(one => one.firstChild?.textContent ?? '');
+          const titles = [...chart.querySelectorAll('.axis-label')].map(one => one.textContent);
           return titles.length === 0 && chart.querySelector('.axis') ? [''] : titles;
         })
         """;
@@ -62,7 +79,7 @@ public sealed class LayoutTests
 
     private IBrowser browser = null!;
 
-    private static string[] Kinds => [.. SmallStudies.Kinds, "cruise", "fork"];
+    private static string[] Kinds => [.. SmallStudies.Kinds, "cruise", "fork", "orderings"];
 
     [OneTimeSetUp]
     public async Task Start() => browser = await Chromium.Start();
@@ -74,7 +91,7 @@ public sealed class LayoutTests
     }
 
     [TestCaseSource(nameof(Kinds))]
-    public async Task A_report_has_at_most_five_tabs_full_axis_titles_and_no_overlapping_labels(string kind)
+    public async Task A_report_has_full_axis_titles_and_nothing_clipped_hidden_or_overlapping(string kind)
     {
         await using OpenReport report = await Open(kind);
         List<string> wrong = await Faults(report);
@@ -92,15 +109,15 @@ public sealed class LayoutTests
     {
         await using OpenReport report = await Open("cruise");
         Assert.That(await report.Texts("[role=tab]"),
-            Is.EqualTo((string[])["Overview", "Charts", "Run", "Over time", "Details"]));
+            Is.EqualTo((string[])["Answer", "Charts", "Replay", "Details"]));
         Assert.That(await report.Pages(), Is.EquivalentTo((string[])
         [
-            "Overview", "Run", "Timeline", "Controller", "Conditions", "Latency", "Differences", "Values", "Limits",
-            "All metrics", "Details",
+            "Answer", "Replay", "Timeline", "Controller", "Conditions", "Latency", "Differences", "Values", "Limits",
+            "Schedule", "All metrics", "Details",
         ]));
         await report.ChooseTab("Controller");
-        await report.ChooseTab("Overview");
-        await report.Page.ClickAsync("[role=tab]:nth-child(4)");
+        await report.ChooseTab("Answer");
+        await report.Page.ClickAsync("[role=tab]:nth-child(2)");
         Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("Controller"));
     }
 
@@ -113,10 +130,10 @@ public sealed class LayoutTests
         await report.Value<string>("location.hash = '#tiny'");
         await report.Page.ReloadAsync();
         await report.Until("document.documentElement.dataset.ready");
-        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Overview"));
+        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Answer"));
         await report.Value<string>($"location.hash = '{Moment}'");
         await report.Until("document.getElementById('clock')");
-        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Run"));
+        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Replay"));
         Assert.That(await report.Value<string>("document.getElementById('time').value"), Is.EqualTo("42.5"));
         Assert.That(await report.Text(".lists [aria-pressed=true]"), Is.EqualTo("consensus-002"));
         Assert.That(await report.Text("#chapters code"), Does.Contain("tiny@outage --set low-gains --seed 1"));
@@ -158,9 +175,9 @@ public sealed class LayoutTests
         Assert.That(wrong, Is.Empty);
     }
 
-    private static async Task<List<string>> Faults(OpenReport report)
+    internal static async Task<List<string>> Faults(OpenReport report)
     {
-        Assert.That(await report.Texts("[role=tab]"), Has.Length.InRange(1, 5));
+        Assert.That(await report.Texts("[role=tab]"), Has.Length.InRange(1, 4));
         List<string> wrong = [];
         foreach (int width in (int[])[1280, 900, 390])
         {
@@ -169,9 +186,9 @@ public sealed class LayoutTests
             foreach (string title in await report.Pages())
             {
                 await report.ChooseTab(title);
-                // Narrow charts may shorten a title, which keeps its tooltip.
-                string[] titles = width < 1280 ? [] : await report.Value<string[]>(AxisTitles);
+                string[] titles = await report.Value<string[]>(AxisTitles);
                 wrong.AddRange(titles.Where(one => !Regex.IsMatch(one, WithUnit) && !WithoutUnit.IsMatch(one))
+                    .Concat(await report.Value<string[]>(Hidden))
                     .Concat(await report.Value<string[]>(Collisions)).Select(one => $"{title}, {width} px: {one}"));
             }
         }

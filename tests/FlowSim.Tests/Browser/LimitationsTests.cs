@@ -47,6 +47,7 @@ public sealed class LimitationsTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(Study.Results, "s.html"));
         Assert.That(await report.Scrolling(), Is.Empty);
+        await report.ChooseTab("Limitations");
         await report.Page.ClickAsync(".mechanisms tr:nth-child(3) button");
         Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),
             Is.EqualTo("hcu+join-before-activation-old+1, seed 1"));

@@ -78,10 +78,11 @@ internal sealed class OpenReport : IAsyncDisposable
         await Until("document.documentElement.dataset.ready");
     }
 
-    /// <summary>The elements whose content is larger than they are.</summary>
+    /// <summary>The elements whose content is larger than they are. Only the page may be taller.</summary>
     public Task<string[]> Scrolling(string selector = "html, main, .plot") => Page.EvaluateFunctionAsync<string[]>("""
         selector => [...document.querySelectorAll(selector)]
-          .filter(box => box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1)
+          .filter(box => (box.scrollHeight > box.clientHeight + 1 && box.tagName !== 'HTML')
+            || box.scrollWidth > box.clientWidth + 1)
           .map(box => `${box.tagName} ${box.className}: ${box.scrollWidth} x ${box.scrollHeight}`)
         """, selector);
 

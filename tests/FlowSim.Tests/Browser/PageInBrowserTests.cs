@@ -67,14 +67,14 @@ public sealed class PageInBrowserTests
     public async Task A_file_opens_on_its_overview_with_the_changed_scenario_first()
     {
         await using OpenReport report = await Open("all");
-        Assert.That(await report.Text("#answer"), Does.StartWith("Night of 2026-12-24"));
+        Assert.That(await report.Text("#question"), Does.StartWith("Night of 2026-12-24"));
         await report.ChooseTab("Scenarios");
         Assert.That(await report.Texts(".scenarios .name"),
             Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
         await report.Page.ClickAsync(".scenarios .name");
         await report.Until("document.querySelector('#picture table')");
         await report.Page.EvaluateExpressionAsync("history.back()");
-        await report.Until("document.getElementById('answer').textContent.startsWith('Night')");
+        await report.Until("document.getElementById('question').textContent.startsWith('Night')");
     }
 
     [Test, Long]
@@ -101,10 +101,12 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("comparison");
         await report.Page.FocusAsync("[role=tab]");
-        await report.Press("ArrowRight", "ArrowRight");
-        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Timeline"));
-        // The list of quantities and the download come before the chart.
-        await report.Press("Tab", "Tab", "Tab", "ArrowRight", "+", "Enter");
+        await report.Press("ArrowRight");
+        string[] pages = await report.Texts("#views button");
+        int before = Array.IndexOf(pages, "Timeline") + 1;
+        await report.Press([.. Enumerable.Repeat("Tab", before), "Enter"]);
+        // The other pages, the list of quantities and the download come before the chart.
+        await report.Press([.. Enumerable.Repeat("Tab", pages.Length - before + 3), "ArrowRight", "+", "Enter"]);
         Assert.That(await report.Text("#command"),
             Does.Match(@"^flowsim explain some\.yaml \d+ --scenario some --set base --seed \d+$"));
         Assert.That(await report.Value<bool>("document.getElementById('whole').hidden"), Is.False);
@@ -146,7 +148,7 @@ public sealed class PageInBrowserTests
     }
 
     [Test]
-    public async Task The_timeline_of_a_thousand_nodes_fits_the_screen()
+    public async Task The_timeline_of_a_thousand_nodes_has_a_band_for_each_role()
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("thousand");
@@ -159,6 +161,7 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("many");
+        await report.ChooseTab("Values");
         string downloads = Directory.CreateDirectory(Path.Combine(folder, "downloads")).FullName;
         await report.Page.Client.SendAsync("Page.setDownloadBehavior",
             new { behavior = "allow", downloadPath = downloads });
@@ -178,14 +181,14 @@ public sealed class PageInBrowserTests
     public async Task New_data_keeps_the_tab_and_the_scroll_position()
     {
         await using OpenReport report = await OpenReport.Open(browser, PathOf("empty"), hasData: false);
-        Assert.That(await report.Text("#answer"), Is.EqualTo("Loading…"));
+        Assert.That(await report.Text("#question"), Is.EqualTo("Loading…"));
         await Show(SomePage.Comparison);
         await report.ChooseTab("All metrics");
-        await report.Page.EvaluateExpressionAsync("document.querySelector('.plot').scrollTop = 200");
-        await Show(SomePage.Comparison with { Answer = ["It takes 1.5 s."] });
-        Assert.That((await report.Text("#answer"), await report.Text("#views [aria-pressed=true]")),
-            Is.EqualTo(("It takes 1.5 s.", "All metrics")));
-        Assert.That(await report.Value<int>("document.querySelector('.plot').scrollTop"), Is.EqualTo(200));
+        await report.Page.EvaluateExpressionAsync("scrollTo(0, 200)");
+        await Show(SomePage.Comparison with { Parts = null, Answer = ["It takes 1.5 s."], Against = null });
+        Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("All metrics"));
+        Assert.That(await report.Value<int>("scrollY"), Is.EqualTo(200));
+        await report.ChooseTab("Answer");
         Assert.That(await report.Text("#answer .whole"), Is.EqualTo("1.5 s"), "no line breaks before a unit");
 
         Task Show(PageScenario scenario) => report.Page.EvaluateFunctionAsync("data => FlowSim.show(JSON.parse(data))",

@@ -5,7 +5,7 @@ using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>The Run tab, from the command line to a browser at 1280 by 720.</summary>
+/// <summary>The Replay tab, from the command line to a browser at 1280 by 720.</summary>
 [Long]
 public sealed class RunTabTests
 {
@@ -123,12 +123,12 @@ public sealed class RunTabTests
     }
 
     [Test]
-    public async Task One_click_on_a_warning_shows_the_block_the_nodes_and_the_cause()
+    public async Task One_click_on_a_count_shows_the_block_the_nodes_and_the_cause()
     {
         using Tiny tiny = new(Split);
         await using OpenReport report = await Open(tiny);
-        await report.ChooseTab("Overview");
-        await report.Page.ClickAsync(".to-run");
+        await report.ChooseTab("Answer");
+        await report.Page.ClickAsync("#problems button");
         string caption = (await report.Texts(".captions .current"))[0];
         Assert.That(caption, Does.Match(@"before block \d+, because consensus lost its quorum.*002 and -005"));
         Assert.That(await report.Texts(".stage:first-child .node:has(.involved) title"), Has.Length.EqualTo(2)
@@ -274,7 +274,7 @@ public sealed class RunTabTests
         foreach ((string name, bool isUpgrade) in new[] { ("swaps", true), ("flags", false) })
         {
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(folder, name, "report.html"));
-            await report.ChooseTab("Run");
+            await report.ChooseTab("Replay");
             Assert.That(await report.Texts(".lack"), Is.Not.Empty.And.All.StartWith("Not stored: the run's story"));
             Assert.That((await report.Texts(".node")).Length > 0, Is.EqualTo(isUpgrade), name);
         }
@@ -288,7 +288,7 @@ public sealed class RunTabTests
         string path = Path.Combine(tiny.Results, "s.html"), error = File.Exists(path) ? "" : tiny.Run().Error;
         Assert.That(path, Does.Exist, error);
         OpenReport report = await OpenReport.Open(browser, path, hasAxe);
-        await report.ChooseTab("Run");
+        await report.ChooseTab("Replay");
         return report;
     }
 }

@@ -2,7 +2,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>Derives what the Run tab must show from a whole trace, without the product's observers.</summary>
+/// <summary>Derives what the Replay tab must show from a whole trace, without the product's observers.</summary>
 /// <remarks>The first execution node must stay correct, and no diverged node may be repaired.</remarks>
 internal sealed class TracedStates : IProbe
 {

@@ -26,7 +26,7 @@ public sealed class WatchInBrowserTests
         """;
 
     private const string Numbers =
-        "[...document.querySelectorAll('#answer, .stat')].map(one => one.textContent)";
+        "[...document.querySelectorAll('#answer, #results td')].map(one => one.textContent)";
 
     private static readonly WaitForFunctionOptions Patient = new() { Timeout = 120_000, PollingInterval = 50 };
 
@@ -53,6 +53,7 @@ public sealed class WatchInBrowserTests
             await Final(page, "#KI-field", "0.6");
             IFrame report = page.MainFrame.ChildFrames.Single();
             string[] before = await report.EvaluateExpressionAsync<string[]>(Numbers);
+            Assert.That(await report.QuerySelectorAllAsync(".stat"), Is.Not.Empty);
 
             await page.FocusAsync("#KI-slider");
             await page.Keyboard.PressAsync("Home");
@@ -69,7 +70,7 @@ public sealed class WatchInBrowserTests
                   .map(box => box.tagName)
                 """), Is.Empty, "nothing needs scrolling");
 
-            await report.EvaluateExpressionAsync("chooseTab('Run')");
+            await report.EvaluateExpressionAsync("chooseTab('Replay')");
             Assert.That(await report.QuerySelectorAllAsync(".node .idle"), Has.Length.EqualTo(2), "one in each set");
             await page.WaitForFunctionAsync("() => location.hash.includes('&seed=')", Patient);
 

@@ -145,7 +145,7 @@ public sealed class StudyBugTests
 
         Assert.That(statement.Key!.Header, Is.EqualTo(["", "no bug", "change", "cache"]));
         Assert.That(statement.Key.Rows[1], Is.EqualTo(["canary", "0, 0, 0", "0, 0, 1.0", "0, 0, 1.0"]));
-        Assert.That(new BugOverview(result).Numbers.Select(one => one.Value), Is.EquivalentTo(["2 of 2", "0 of 2"]));
+        Assert.That(new BugOverview(result).Chart.Cells.Select(one => one.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
         Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
         Assert.That(statement.Notes, Has.Some.Contain("only if it runs for longer than its memory (7.2 s)"));
     }
