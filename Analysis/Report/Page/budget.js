@@ -12,7 +12,7 @@
  * @param {Scenario} scenario
  */
 kinds.budget = ({ charts }, scenario) => {
-  const line = 22, gap = 10, leastRow = 36, styles = ['spent-waiting', 'spent-consensus', 'spent-working'];
+  const line = 22, gap = 10, leastRow = 48, styles = ['spent-waiting', 'spent-consensus', 'spent-working'];
 
   /**
    * A stage's box, with its number if that fits.
@@ -30,11 +30,9 @@ kinds.budget = ({ charts }, scenario) => {
    * @param {{ top: number, row: number, width: number, scope: string }} room `scope` ends the axis label.
    */
   const barsOf = (bars, stages, { top, row, width, scope }) => {
-    const left = Math.min(0.35 * width, Math.max(...bars.map(bar => widthOf(bar.set)))) + 8;
-    const right = width - Math.max(...bars.map(bar => widthOf(bar.text, 14, true))) - 8;
-    const x = scaleOf([0, ...bars.map(bar => bar.seconds.reduce((a, b) => a + b, 0))], left, right, 0);
+    const x = scaleOf([0, ...bars.map(bar => bar.seconds.reduce((a, b) => a + b, 0))], 6, width - 20, 0);
     const rows = bars.flatMap((bar, i) => {
-      const y = top + row * (i + 0.12), height = 0.76 * row, baseline = y + height / 2 + 5;
+      const y = top + row * i + 26, height = row - 28;
       let sum = 0;
       const segments = bar.seconds.flatMap((seconds, k) => {
         const { label, kind, end } = stages[k], from = x.at(sum);
@@ -43,8 +41,7 @@ kinds.budget = ({ charts }, scenario) => {
         return seconds === 0 ? [] : pressable(`spent ${styles[kind]}`, story, () => tell(story, ''),
           ...numbered(k, { x: from, y, width: x.at(sum) - from, height }));
       });
-      return [fitted({ x: 0, y: baseline, class: 'label' }, bar.set, left - 8), ...segments,
-        shape('text', { x: x.at(sum) + 6, y: baseline, class: 'strong' }, bar.text)];
+      return [fitted({ x: 6, y: y - 10, class: 'label halo' }, `${bar.set}: ${bar.text}`, width - 6), ...segments];
     });
     return [xAxis(x, top, top + row * bars.length, `mean time since submission (s)${scope}`, width), ...rows];
   };
@@ -80,7 +77,7 @@ kinds.budget = ({ charts }, scenario) => {
     const columns = Math.floor((width + gap) / (column + gap)), free = height - legend.height - axisHeight;
     const { bars } = chart, notes = linesOf(chart.notes.join(' '), width, 13);
     const rows = Math.ceil(chart.stages.length / columns), keyHeight = line * (1 + rows);
-    const row = Math.max(leastRow, Math.min(60, Math.floor((free - keyHeight - line * notes.length) / bars.length)));
+    const row = Math.max(leastRow, Math.min(68, Math.floor((free - keyHeight - line * notes.length) / bars.length)));
     const keyTop = legend.height + row * bars.length + axisHeight, notesTop = keyTop + keyHeight;
     const scope = charts.length > 1 ? `, ${chart.condition}` : '';
     const drawn = chartOf(width, notesTop + line * notes.length, chart.title);

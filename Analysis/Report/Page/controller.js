@@ -7,7 +7,7 @@
  * @returns {Tab}
  */
 const controllerTab = (panel, scenario, only) => {
-  const left = 48, right = 6, gap = 16, head = 19, rowTitle = 20, axis = 19, strip = 20;
+  const left = 48, right = 6, gap = 16, head = 19, axis = 19, strip = 20;
   /** @type {{ seed: number | null, zoom: number[] | null, cursor: number | null, current: number }} */
   const state = scenario.state.controller ??= { seed: null, zoom: null, cursor: null, current: 0 };
   const origin = { ...scenario, name: panel.scenario ?? scenario.name }, [, condition] = origin.name.split('@');
@@ -209,7 +209,7 @@ const controllerTab = (panel, scenario, only) => {
     const { width } = room;
     const column = (width - left - right + gap) / across;
     const faults = traces.some(trace => trace.faults.length > 0) ? 16 : 0;
-    const tall = each - head - faults - 3 * rowTitle - axis - strip - 3;
+    const tall = each - head - faults - 3 * rowHeadHeight() - axis - strip - 3;
     const extents = controllerRows.map((row, i) => {
       const values = traces.flatMap(trace => row.lines.flatMap(line => pointsIn(trace, line.at, from, until)))
         .map(point => point.value);
@@ -223,12 +223,12 @@ const controllerTab = (panel, scenario, only) => {
       const start = left + (i % across) * column, top = Math.floor(i / across) * each, isFirst = i % across === 0;
       let below = top + head + faults;
       const rows = controllerRows.map(({ share }, row) =>
-        verticalOf(extents[row], below += rowTitle, below += share * tall));
+        verticalOf(extents[row], below += rowHeadHeight(), below += share * tall));
       if (isFirst) {
         chart.append(...rows.map((y, row) => fill(rowHead(row, extents[row].isLog, hasTimeouts, width),
-          { transform: `translate(0 ${y.top - rowTitle + 1})` }, [])),
+          { transform: `translate(0 ${y.top - rowHeadHeight() + 1})` }, [])),
         shape('text', { y: below + 14, class: 'axis-label' }, 'View'),
-        shape('text', { y: below + axis + 14 }, 'Replay'));
+        shape('text', { y: below + axis + 14 }, 'Run'));
       }
       return drawColumn(trace, { top, rows, isFirst, x: scaleOf([from, until], start, start + column - gap, 0),
         whole: scaleOf(ends, start, start + column - gap, 0) });

@@ -105,12 +105,12 @@ kinds.intervals = (panel, scenario) => {
         `M${x.at(0)} ${first + i * each + (isAbove ? head + 1 : 0)}V${first + (i + 1) * each}`).join('') }));
     }
     facet.rows.forEach((row, i) => {
-      const y = first + i * each, line = isAbove ? y + 14 : y + each / 2 + 5;
+      const y = first + i * each, { label, badge } = textsOf(row, width, isAbove);
+      const line = isAbove ? y + head + 14 - textLine * (label.length + badge.length) : y + each / 2 + 5;
       const tall = (each - head - (mostMarks > 1 ? 6 : 0)) / Math.max(1, row.marks.length);
       if (i > 0 && (row.isTotal || mostMarks > 1))
         group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
       const style = row.isTotal ? 'strong' : 'label', isNone = panel.isRates && row.marks[0]?.value === 0;
-      const { label, badge } = textsOf(row, width, isAbove);
       if (isAbove) group.append(textBlock({ x: left + 10, y: line, class: style }, label));
       else if (labels > 0)
         group.append(textBlock({ x: labels - 10, y: line, 'text-anchor': 'end', class: style }, label));
@@ -118,7 +118,8 @@ kinds.intervals = (panel, scenario) => {
         group.append(textBlock({ x: left + 10, y: line + textLine * label.length, class: toneOf(row.tone) }, badge));
       const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },
         shape('tspan', { class: isNone ? '' : 'strong' }, row.text),
-        ...badge.length > 0 ? [] : [row.text ? ' ' : '', shape('tspan', { class: toneOf(row.tone) }, row.badge)]);
+        ...badge.length > 0 ? []
+          : [row.text && row.badge ? ' · ' : '', shape('tspan', { class: toneOf(row.tone) }, row.badge)]);
       group.append(said, ...row.marks.map((mark, k) => {
         const from = y + head + (mostMarks > 1 ? 3 : 0) + k * tall;
         const made = pressable(colourClass(panel.series[mark.series].colour), mark.story, () => press(mark),
@@ -132,7 +133,7 @@ kinds.intervals = (panel, scenario) => {
   };
 
   /** @param {ChartRow} row */
-  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 18;
+  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` · ${row.badge}`, 13, row.tone > 0) + 18;
 
   /**
    * The lines of a row's label, and those of its verdict if that needs lines of its own.

@@ -231,6 +231,9 @@ const rowHead = (row, isLog, hasTimeouts, width) => {
     ? [styleKey('target', 'target'), styleKey('min/max duration', 'limit'),
       ...hasTimeouts ? [styleKey('timeout (TC)', 'timeout')] : []]
     : lines.filter(line => line.name).map(line => styleKey(line.name, `trace ${line.style}`));
+  const place = isNarrow() ? '0 16' : `${widthOf(text) + 12} 0`;
   return shape('g', {}, fitted({ y: 13.5, class: 'label axis-label' }, text, width),
-    fill(legendOf(keys, Infinity).group, { transform: `translate(${widthOf(text) + 12} 0)` }, []));
+    fill(legendOf(keys, Infinity, 16).group, { transform: `translate(${place})` }, []));
 };
+
+const rowHeadHeight = () => isNarrow() ? 36 : 19;

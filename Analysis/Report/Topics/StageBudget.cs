@@ -104,8 +104,6 @@ internal sealed class StageBudget
         _ => SymptomText.NotStored,
     };
 
-    public double Longest(StageText stage) => Sets.Max(set => set.Means.ElementAtOrDefault(stage.Index));
-
     public string NameOf(SampleBudget set) => set.Set + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
 
     /// <summary>How to read a table or chart that shows some of the sets.</summary>

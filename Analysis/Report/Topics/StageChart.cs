@@ -18,7 +18,6 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
     private static StageChart Of(StageBudget budget)
     {
         StageText[] differing = budget.Differing;
-        StageText[] ranked = [.. differing.Union(budget.Stages.OrderByDescending(budget.Longest))];
         string sets = string.Join(" → ", budget.Compared.Select(set => set.Set));
         string lacking = budget.Sets.All(set => set.LeftOut is 0) ? "No transaction is left out as unsealed."
             : "The means cover only sealed transactions, so a set that seals fewer can look faster.";
@@ -28,22 +27,20 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
 
         StageKey KeyOf(StageText stage) => new(stage.Label, stage.Kind, stage.End,
             string.Join(" → ", budget.Compared.Select(set => StageBudget.Seconds.Number(set.Means[stage.Index]))),
-            Array.IndexOf(ranked, stage), differing.Contains(stage));
+            differing.Contains(stage));
 
         StageBar BarOf(SampleBudget set) => new(budget.NameOf(set),
             set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])],
             StageBudget.Total(set).Text
                 + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} not sealed" : ""),
-            budget.Compared.Contains(set), set.LeftOut ?? 0);
+            set.LeftOut ?? 0);
     }
 }
 
 /// <param name="Seconds">The mean of each stage; empty if the set has no budget.</param>
 /// <param name="Text">The total, and the share of transactions that it lacks.</param>
 /// <param name="Unsealed">That share.</param>
-internal sealed record StageBar(
-    string Set, IReadOnlyList<double> Seconds, string Text, bool IsCompared, double Unsealed);
+internal sealed record StageBar(string Set, IReadOnlyList<double> Seconds, string Text, double Unsealed);
 
-/// <param name="Rank">0 for the stage that matters most. A small chart lists only the first.</param>
 /// <param name="Differs">Whether it is among those in which the compared sets differ most.</param>
-internal sealed record StageKey(string Label, StageKind Kind, string End, string Values, int Rank, bool Differs);
+internal sealed record StageKey(string Label, StageKind Kind, string End, string Values, bool Differs);

@@ -50,7 +50,7 @@ public sealed class FirstScreenTests
     [Test]
     public async Task The_tables_and_lists_are_those_of_the_composer()
     {
-        AnswerParts parts = ResultText.Of(ResultOf("divergence")).Parts!;
+        AnswerParts parts = ResultText.Of(ResultOf("divergence")).Parts;
         await using OpenReport report = await Open("divergence");
         Assert.That(await report.Texts("#answer p"), Is.EqualTo(parts.Answer));
         Assert.That(await report.Texts("#assumptions dd"), Is.EqualTo(parts.Assumptions.Select(line => line.Text)));
