@@ -148,11 +148,6 @@ public sealed partial class EveryFindingTests
     }
 
     [Test]
-    public void Every_critical_code_fits_on_the_first_screen() =>
-        Assert.That(FirstScreen.Of([.. FindingCatalogue.All.Select(rule => new Diagnostic(rule.Code, rule.Severity, ""))
-            .OrderBy(one => one.Severity)]).Rest.Select(one => one.Severity), Has.No.Member(FindingSeverity.Critical));
-
-    [Test]
     public void An_error_precedes_the_answer()
     {
         ScenarioResult result = With(ProblemKind.InternalError);

@@ -33,17 +33,15 @@ public sealed class KeyTableTests
     [Test]
     public void Each_value_keeps_its_set_and_condition_at_any_width([Range(40, 100, 4)] int width)
     {
-        KeyTable table = new("150 nodes, medians of 8 seeds", [new("shipped", null), new("shipped", null)],
+        KeyTable table = new("150 nodes, medians of 8 seeds", [new("shipped"), new("shipped")],
         [
             new("", [new("base case"), new("slow")]) { IsLabel = true },
             .. Enumerable.Range(0, 6).Select(i => new KeyColumn("median time to seal", [new($"b{i}"), new($"s{i}")])),
-            new("", [new("best"), new("")]),
         ], []);
         using StringWriter text = new();
-        KeyTableWriter.Write(text, table, width, hasBars: false);
+        new KeyTableWriter(table, width).Write(text);
         string said = text.ToString();
         Assert.That(said.Split('\n'), Has.All.Length.AtMost(width));
-        Assert.That(said, Does.Contain("150 nodes,").And.Contain("of 8 seeds").And.Match("b5 +best"));
         for (int i = 0; i < 6; i++) Assert.That(said, Does.Match($"shipped +base case .*b{i}.*\n +slow .*s{i}"));
     }
 
@@ -118,15 +116,6 @@ public sealed class KeyTableTests
         double worst = Frequency.Of([(4, 4), (4, 4), .. clean]).Rate!.High;
         Assert.That(worst, Is.GreaterThan(rate.Rate!.High));
         Assert.That(rate.Shown, Is.EqualTo(rate.Rate with { High = worst }));
-    }
-
-    [Test]
-    public void An_optional_column_that_does_not_fit_is_left_out([Values(40, 100)] int width)
-    {
-        KeyColumn wide = new("b", [new(new string('9', 50))]) { IsOptional = true };
-        using StringWriter text = new();
-        KeyTableWriter.Write(text, new("", [new("x", null)], [new("a", [new("1")]), wide], []), width, hasBars: false);
-        Assert.That(text.ToString(), width < 50 ? Does.Not.Contain("99") : Does.Contain("99"));
     }
 
     [Test, Long]

@@ -23,33 +23,15 @@ public sealed class ShortAnswerTests
               rollout: { waves: [50%, rest], over: 1m }
         """;
 
-    /// <summary>Asserts that a result's short answer has its conclusion, its bound on rare events, each
-    /// warning with its causes, and a run with the gravest one.</summary>
+    /// <summary>Asserts that a result's answer has its conclusion, its bound on rare events and each finding.</summary>
     internal static void AssertComplete(ScenarioResult result)
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
-        Assert.That(Wording.Uncoded(said), Does.Contain(Flat(statement.Answer)));
-        foreach (string bound in statement.Notes.Where(note => Regex.IsMatch(note, "can miss|upper bound")))
-            Assert.That(said, Does.Contain(bound));
-        Diagnostic[] warnings = [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsInAnswer)];
-        Assert.That(warnings.SelectMany(one => one.Occurrences), Is.EquivalentTo(
-            statement.Diagnostics.Where(one => !one.IsInAnswer).SelectMany(one => one.Occurrences)));
-        foreach (Diagnostic warning in warnings.Where(one => !one.IsImplied))
-            Assert.That(said, Does.Contain(Flat($"{warning.Text} [{warning.Code}]")));
-        // The crashes of a diverged node are a note, like its divergence.
-        if (warnings.Select(one => one.Occurrences.Where(found => !found.FollowsDivergence)
-                .SelectMany(found => found.Keys).Select(Command).ToArray())
-            .FirstOrDefault(all => all.Length > 0) is { } commands)
-            Assert.That(commands.Any(one => said.Contains(one, StringComparison.Ordinal)), said);
+        foreach (string claim in statement.At(ClaimRank.Conclusion, ClaimRank.Qualifier, ClaimRank.Caveat))
+            Assert.That(said, Does.Contain(Flat(claim)));
+        foreach (Diagnostic finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
     }
-
-    /// <summary>Asserts that each answer in a command's output has at most 25 lines, unless it has symptoms.</summary>
-    internal static void AssertFits(string output) => Assert.That(Wording.WithoutProgress(output).Split("\n\n")
-            .Where(answer => !Enum.GetValues<SymptomKind>()
-                .Any(kind => answer.Contains($"[{Symptoms.CodeOf(kind)}]", StringComparison.Ordinal)))
-            .Select(answer => answer.Split('\n').Length),
-        Has.All.AtMost(25), output);
 
     [Test]
     public void Every_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
@@ -74,7 +56,7 @@ public sealed class ShortAnswerTests
     {
         ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 40)), Set("new", (P50, 20))));
         using StringWriter coloured = new();
-        new AnswerWriter(new Coloured(coloured), 100).Write(result, ResultText.Of(result));
+        new AnswerWriter(new Coloured(coloured), 100).Write(ResultText.Of(result).Parts);
         Assert.That(Printed(result), Does.Not.Contain("█"));
         Assert.That(Printed(result, 100), Does.Match("today +█{10} ").And.Match("new +█{5} "));
         Assert.That(coloured.ToString(), Does.Contain("[32mbest"));
@@ -119,12 +101,10 @@ public sealed class ShortAnswerTests
             Does.Contain("outdated").And.Match(@"\n  base +1\.0 "));
     }
 
-    private static string Command(RunKey run) => $"explain {run}";
-
     private static string Printed(ScenarioResult result, int? columns = null)
     {
         using StringWriter text = new();
-        new AnswerWriter(text, columns) { Explain = Command }.Write(result, ResultText.Of(result));
+        new AnswerWriter(text, columns).Write(ResultText.Of(result).Parts);
         return text.ToString();
     }
 

@@ -89,7 +89,7 @@ public sealed class SubjectTests
     private static string Printed(ScenarioResult result)
     {
         using StringWriter text = new();
-        new AnswerWriter(text, null).Write(result, ResultText.Of(result));
+        new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
         return text.ToString();
     }
 }

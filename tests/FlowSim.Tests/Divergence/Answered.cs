@@ -9,7 +9,9 @@ internal sealed record Answered(ScenarioResult Result, string Output)
     /// <summary>The output with its wrapped lines joined.</summary>
     public string Text => string.Join(' ', Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 
-    public KeyTable Table => KeyTable.Of(Result, ResultText.Of(Result))!;
+    public KeyTable Table => Parts.Results!;
+
+    public AnswerParts Parts => ResultText.Of(Result, new AnswerContext()).Parts;
 
     public static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Divergence/cases/{name}.yaml");
 

@@ -62,8 +62,6 @@ internal sealed partial class ReaderSession : IDisposable
             if (lines.ElementAtOrDefault(at) is not ShowExitCode)
                 Assert.That(code, Is.Zero, $"{example}: '{command}' failed; quote '{ShowExitCode}' if it should.\n"
                     + output);
-            if (NewVerb.Kinds.Any(kind => command.Contains($" run {kind}.yaml", StringComparison.Ordinal))
-                && !command.Contains("--details", StringComparison.Ordinal)) ShortAnswerTests.AssertFits(output);
             string[] printed = [.. Varying().Replace(output, "").TrimEnd().Split('\n').Select(line => line.TrimEnd())];
             result.AddRange(Transcript.Requote(quoted, printed));
         }

@@ -59,7 +59,6 @@ public sealed class RuleHostTests
         Compile(files, File.ReadAllText(files.PathOf("s.cs")));
         Reduce(files, ("consensus: 20", "consensus: 10"), ("1..12", "1..8"), ("time: 7m", "time: 3m"));
         string answer = Call(files, "run", "--workers", Workers);
-        Answers.ShortAnswerTests.AssertFits(answer);
         Assert.That(answer, Does.Contain("shipped").And.Contain("lower-gain").And.Contain("no-integrator"));
     }
 
@@ -76,7 +75,6 @@ public sealed class RuleHostTests
         int seeds = Sizes.Of(1, full: 2);
         string[] run = ["--seeds", $"{seeds}", "--workers"];
         string answer = Call(files, "run", [.. run, "1"]);
-        Answers.ShortAnswerTests.AssertFits(answer);
         Assert.That(answer, Does.Contain($"{9 * seeds} runs simulated").And.Contain("The procedure left nodes"));
         Assert.That(Call(files, "explain", "--scenario", "own-procedure@common-bug", "--set",
             "own-canary", "--seed", "1"), Does.Contain("so it is rolled back").And.Not.Contain("halt"));

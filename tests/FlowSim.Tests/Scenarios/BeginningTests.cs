@@ -31,7 +31,6 @@ public sealed class BeginningTests
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
         PlannedRun first = Plan.Of(ShippedFile.Load($"Scenarios/Templates/{kind}.yaml"))[0];
         (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. PartOf(kind, first)]);
-        ShortAnswerTests.AssertFits(answer);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
         Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)),

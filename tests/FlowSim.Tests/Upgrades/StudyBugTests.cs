@@ -237,7 +237,7 @@ public sealed class StudyBugTests
     {
         ScenarioResult result = Result(Study(null, "1..3", "rollout: { over: 1m }, restarts: { every: 5m }"));
         using StringWriter answer = new();
-        new AnswerWriter(answer, null).Write(result, ResultText.Of(result));
+        new AnswerWriter(answer, null).Write(ResultText.Of(result).Parts);
 
         Assert.That(answer.ToString(),
             Does.Contain("is zero by construction, assuming no bug").And.Contain("; no bug"));
