@@ -22,7 +22,7 @@ internal static class DrawbackSummary
         return firm is [] ? (Sentences(result, all), ClaimPlace.Details) : (Sentences(result, firm), ClaimPlace.Answer);
     }
 
-    private static Prose Sentences(ScenarioResult result, Drawback[] all) => Prose.Join(" ",
+    public static Prose Sentences(ScenarioResult result, Drawback[] all) => Prose.Join(" ",
         from one in all
         orderby one.Kind, !one.IsOffSchedule, !one.IsSerious
         group one.Contrast.Set by Phrase(result, one) into same

@@ -28,7 +28,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
         return new SubjectText(HeadlineOf(labelled, name, own),
-            [.. DrawbackText.Lines(labelled, drawbacks).Select(line => line.Text)]);
+            drawbacks is [] ? [] : [DrawbackSummary.Sentences(labelled, drawbacks).Text]);
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>

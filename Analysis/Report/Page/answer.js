@@ -22,10 +22,15 @@ const partsOf = ({ parts, answer, against, failures }) => parts ?? {
     : { caption: '', corner: '', columns: [], rows: [], sentences: failures, notes: [] },
 };
 
-/** A text whose closing interval, remark or code is set in small type. @param {string} text */
+/**
+ * A text whose closing interval, remark or code is set in small type. Short parts do not wrap.
+ * @param {string} text
+ */
 const withAside = text => {
-  const [, main, aside] = /^(.+) (\([^()]+\)|\[[\w-]+\])$/.exec(text) ?? [];
-  return aside ? [element('span', {}, main), ' ', element('small', {}, aside)] : [element('span', {}, text)];
+  const [, main = text, aside] = /^(.+) (\([^()]+\)|\[[\w-]+\])$/.exec(text) ?? [];
+  /** @param {string} part */
+  const style = part => ({ class: part.length <= 24 ? 'whole' : '' });
+  return [element('span', style(main), main), ...aside ? [' ', element('small', style(aside), aside)] : []];
 };
 
 /**
@@ -70,14 +75,16 @@ const headingsOf = ({ corner, columns }) => {
  * @param {Scenario} scenario
  */
 const keyTableOf = (name, table, scenario) => {
-  const { columns, rows } = table;
-  const x = scaleOf([0, ...barsIn(table).flatMap(bar => [bar.value, bar.low ?? 0, bar.high ?? 0])], 0, 100, 0);
+  const { columns, rows } = table, bars = barsIn(table);
+  const x = scaleOf([0, ...bars.flatMap(bar => [bar.value, bar.low ?? 0, bar.high ?? 0])], 0, 100, 0);
   /** @type {(cell: KeyCell, column: number) => HTMLElement} */
   const cellOf = ({ text, tone, run, bar }, column) => {
     const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
     const content = run ? [button(() => openRun(scenario, run), { title: 'Replay such a run' }, ...said)] : said;
     return element('td', { class: `${kind} ${toneOf(tone)}` },
-      ...bar ? [element('div', { class: 'barred' }, element('p', {}, ...content), barOf(bar, x))] : content);
+      // A bar only compares, so a single one would say nothing.
+      ...bar && bars.length > 1
+        ? [element('div', { class: 'barred' }, element('p', {}, ...content), barOf(bar, x))] : content);
   };
   const bodies = inGroups(rows).map(same => element('tbody', {},
     ...same[0].group
@@ -98,9 +105,13 @@ const layOutTables = host => {
   for (const box of host.querySelectorAll('.wide')) {
     box.classList.toggle('stacked', box.scrollWidth > box.clientWidth);
     if (box.scrollWidth > box.clientWidth) box.setAttribute('tabindex', '0');
-    const cells = [...box.querySelectorAll('.barred')], width = Math.min(...cells.map(one => one.clientWidth));
-    const beside = width - Math.max(...cells.map(one => one.children[0].clientWidth)) - 12;
-    for (const bar of box.querySelectorAll('svg')) bar.style.flexBasis = `${beside >= 70 ? beside : width - 1}px`;
+    const cells = [.../** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll('.barred'))];
+    const width = Math.min(...cells.map(one => one.clientWidth)) - 1;
+    const text = Math.max(...cells.map(one => one.children[0].clientWidth)) + 1;
+    for (const { style } of cells) {
+      style.width = `${width}px`;
+      style.setProperty('--text', `${text}px`);
+    }
   }
 };
 
@@ -142,6 +153,9 @@ const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
   } };
 });
 
+/** Whether a scenario is a single run of an upgrade. @param {Scenario} scenario */
+const isStory = scenario => Boolean(scenario.isOneRun && scenario.divergences);
+
 /**
  * The picture that shows what a table cannot: the nodes of a single run, a course over time, a map or an expected
  * range. Most studies have none.
@@ -149,11 +163,11 @@ const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
  */
 const mainPicture = scenario => {
   const chart = /** @type {Panel & Partial<Intervals> | undefined} */ (scenario.overview?.charts[0]);
-  if (scenario.isOneRun && scenario.divergences) return keyMoment(scenario);
+  if (isStory(scenario)) return keyMoment(scenario);
   if (!chart) return [];
-  const facets = chart.facets?.filter(facet => facet.band && !facet.isDifference) ?? [];
+  const facets = chart.facets?.filter(facet => (facet.band?.low || facet.band?.high) && !facet.isDifference) ?? [];
   if (facets.length > 0) return kinds[chart.kind]({ ...chart, facets }, scenario);
-  const isShown = ['overlay', 'lagchart', 'lanes', 'curves', 'map'].includes(chart.kind) || !scenario.parts?.results;
+  const isShown = ['overlay', 'lagchart', 'lanes', 'map'].includes(chart.kind) || !scenario.parts?.results;
   return isShown ? pagesOf([chart], scenario).slice(0, 1) : [];
 };
 
@@ -173,12 +187,13 @@ const answerTab = scenario => {
     // In `watch`, the cards and the chart come first, so that they stay in place while a slider moves.
     const isLive = overview && scenario.parts && overview.numbers.length > 0;
     const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
-    host.append(paragraphs(errors.map(text => `Error: ${text}`), { id: 'errors', class: 'bad' }),
+    host.append(paragraphs(errors, { id: 'errors', class: 'bad' }),
       ...isLive ? [statsOf(overview), charts, paragraphs(own, { id: 'subject' })] : [],
-      paragraphs(answer, { id: 'answer' }),
+      paragraphs(answer, { id: 'answer' }), ...!isLive && isStory(scenario) ? [charts] : [],
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
-      ...isLive ? [] : [charts], ...listPart('Assumptions', assumptions), ...listPart('Next', next));
+      ...isLive || isStory(scenario) ? [] : [charts],
+      ...listPart('Assumptions', assumptions), ...listPart('Next', next));
     layOutTables(host);
     drawCards(charts, isLive && !scenario.divergences ? pagesOf(overview.charts, scenario) : mainPicture(scenario));
   };

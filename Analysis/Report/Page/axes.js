@@ -162,7 +162,8 @@ const yAxis = (y, left, right, label) => shape('g', { class: 'axis' },
   ...ticks(y.low, y.high, Math.max(3, (y.from - y.to) / 32)).flatMap(tick => [
     shape('path', { d: `M${left} ${y.at(tick)}H${right}`, class: 'grid' }),
     // The lowest tick stays clear of the horizontal axis's first.
-    shape('text', { x: left - 6, y: Math.min(y.at(tick) + 4, y.from + 1), 'text-anchor': 'end' }, tickText(tick))]),
+    shape('text', { x: left - 6, y: Math.min(y.at(tick) + 4, y.from + 1), 'text-anchor': 'end' },
+      Math.abs(tick) < 1000 ? tickText(tick) : `${tickText(tick / 1000)}k`)]),
   yLabel(y.to, y.from, label));
 
 /**

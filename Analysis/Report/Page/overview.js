@@ -118,19 +118,19 @@ const drawSummary = (list, scenario) => {
   const said = found.join(', ') || problems?.caption;
   list.append(element('li', { class: 'card' }, element('div', {},
     element('h2', {}, button(() => goTo(scenario.name), { class: 'link name' }, scenario.name), ' ', scenario.question),
-    ...errors.map(text => element('p', { class: 'bad' }, `Error: ${text}`)),
+    ...errors.map(text => element('p', { class: 'bad' }, text)),
     element('p', { class: 'said' }, ...unbroken(answer[0] ?? '')),
     ...said ? [element('p', { class: 'problems' }, element('b', {}, 'Problems: '), said)] : [],
     ...runsOf(scenario).slice(0, 1).map(run => button(
       () => { addressWindow().location.hash = addressOf(scenario, run); },
       { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
-  if (results && barsIn(results).length > 1) {
+  const hasBars = barsIn(results).length > 1, charts = hasBars ? [] : mainPicture(scenario);
+  if (results && charts.length === 0) {
     figure.append(element('p', { class: 'note' }, results.caption),
-      keyTableOf(scenario.name, onlyBars(results), scenario),
+      keyTableOf(scenario.name, hasBars ? onlyBars(results) : results, scenario),
       ...results.notes.map(text => element('p', { class: 'note' }, text)));
-    return;
   }
-  for (const chart of mainPicture(scenario)) {
+  for (const chart of charts) {
     const plot = element('div', { class: 'plot', inert: '' });
     figure.append(element('p', { class: 'note' }, chart.heading ?? chart.title), plot);
     chart.draw(plot);
