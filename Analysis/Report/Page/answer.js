@@ -98,12 +98,13 @@ const keyTableOf = (name, table, scenario) => {
 };
 
 /**
- * Puts the labels of a table that is too wide above their cells, and gives its bars the width that all have room for.
+ * Narrows each table until it fits: labels go above their cells, the type shrinks, and headings turn upright. Then its
+ * bars get one width, so that they share a scale.
  * @param {HTMLElement} host
  */
 const layOutTables = host => {
   for (const box of host.querySelectorAll('.wide')) {
-    box.classList.toggle('stacked', box.scrollWidth > box.clientWidth);
+    for (const step of ['stacked', 'tight', 'turned']) box.classList.toggle(step, box.scrollWidth > box.clientWidth);
     if (box.scrollWidth > box.clientWidth) box.setAttribute('tabindex', '0');
     const cells = [.../** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll('.barred'))];
     const width = Math.min(...cells.map(one => one.clientWidth)) - 1;

@@ -54,6 +54,8 @@ kinds.heatmap = (panel, scenario) => {
       ...heads.map((lines, i) => textBlock({ x: left + (i + 0.5) * wide, y: 31, 'text-anchor': 'middle' }, lines)),
       ...panel.cells.map((cell, i) => cellOf(cell, { x: left + i % xs.length * wide + 2,
         y: top + Math.floor(i / xs.length) * tall + 2, width: wide - 4, height: tall - 4 })));
+    // A map that is a little too wide shrinks. A larger one scrolls sideways.
+    Object.assign(chart.style, { maxWidth: `max(100%, ${0.7 * width}px)`, height: 'auto' });
     host.append(chart);
   };
 

@@ -40,7 +40,7 @@ public sealed class LayoutTests
           ...[...document.querySelectorAll('body :not(svg, svg *, .spoken)')].filter(one => {
             const { overflowX, overflowY } = getComputedStyle(one);
             return (overflowY !== 'visible' && one.scrollHeight > one.clientHeight + 1)
-              || (overflowX === 'hidden' && one.scrollWidth > one.clientWidth + 1);
+              || ((overflowX === 'hidden' || one.matches('.wide')) && one.scrollWidth > one.clientWidth + 1);
           }).map(one => `hides content: ${one.tagName} ${one.className}`),
           ...document.documentElement.scrollWidth > document.documentElement.clientWidth ? ['scrolls sideways'] : [],
         ]
