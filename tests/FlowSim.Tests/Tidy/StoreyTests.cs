@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Tidy;
 
@@ -70,6 +71,24 @@ public sealed class StoreyTests
             from used in Own(References.Of(user)).Where(used => house.Contains(used.Assembly))
             where !Same(user.Namespace, used.Namespace) && StoreyOf(used, storeys) >= StoreyOf(user, storeys)
             select $"{user} uses {used}", Is.Empty);
+    }
+
+    /// <summary>These folders share a namespace. Their text also shows constants, which compiling inlines.</summary>
+    [Test]
+    public void Figures_and_phrases_use_no_topic_or_table()
+    {
+        string[] above = [.. Code("Topics", "Tables", "Findings", "Answers", "Stories", "Writers")
+            .SelectMany(text => Regex.Matches(text, @"(?m)^\w[\w ]* (?:class|record|enum) ([A-Z]\w+)"))
+            .Select(type => type.Groups[1].Value)];
+        string[] used = [.. Code("Figures", "Phrases")
+            .SelectMany(text => Regex.Matches(text, @"(?<=[^\w.]|Report\.)[A-Z]\w+")).Select(name => name.Value)];
+        Assert.That(above, Has.Member(nameof(DivergenceText)).And.Member(nameof(SummaryTable)));
+        Assert.That(used, Has.Member(nameof(Strings)));
+        Assert.That(used.Intersect(above, StringComparer.Ordinal), Is.Empty);
+
+        static IEnumerable<string> Code(params string[] folders) => folders
+            .SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, "Analysis", "Report", folder)))
+            .Select(path => Regex.Replace(File.ReadAllText(path), "//.*", ""));
     }
 
     private static int StoreyOf(Type type, string[][] storeys) =>

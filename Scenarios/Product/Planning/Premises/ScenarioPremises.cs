@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ScenarioPremises
 {
     private static readonly string[] Labels =
-        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "load", "network"];
+        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "load", "schedule", "network"];
 
     /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
     private static readonly (string Key, string Label)[] Worded =
@@ -18,6 +18,7 @@ internal static class ScenarioPremises
         ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
         ("operators.downtime", "operators"), ("operators.swap-delay", "operators"), ("early.execution", "hcu"),
         ("early.verification", "hcu"), ("pipeline.workload.rate", "load"), ("pipeline.workload.steps", "load"),
+        ("epoch.behind-schedule", "schedule"),
     ];
 
     /// <param name="conditions">The scenario under each condition that the answer covers.</param>
@@ -54,7 +55,7 @@ internal static class ScenarioPremises
         return
         [
             .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),
-            new("network", Network(scenario, sets)),
+            .. Schedule(sets).Under("schedule"), new("network", Network(scenario, sets)),
             .. scenario.StudyPremises.Count > 0 ? scenario.StudyPremises : Scripted(scenario, sets),
         ];
     }
@@ -99,6 +100,14 @@ internal static class ScenarioPremises
             return $"The network has {count} consensus {nodes}, and no other role.";
         bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
         return $"The network has {count} {nodes}{(hasPipeline ? "" : ", but only consensus is simulated")}.";
+    }
+
+    private static IEnumerable<string> Schedule(PerSet<ParameterSet> sets)
+    {
+        string? offset = sets.Text(set => set.Epoch.BehindSeconds is not 0 and var late
+            ? Invariant($"{Math.Abs(late)} s {(late > 0 ? "behind" : "ahead of")} schedule")
+            : null);
+        if (offset is not null) yield return $"The run starts {offset}.";
     }
 
     private static IEnumerable<string> Load(Scenario scenario, PerSet<ParameterSet> all)
