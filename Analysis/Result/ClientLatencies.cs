@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Result;
 internal static class ClientLatencies
 {
     /// <summary>The finality that an answer shows beside any of them.</summary>
-    public static MetricDefinition Finality => PipelineMetrics.TimeToFinality[0];
+    public static MetricDefinition Finality => MetricCatalogue.Named("tx-finality-p50");
 
     public static bool Has(string metric) => metric.Split('-') is ["tx" or "client", ..]
         && MetricCatalogue.Named(metric).Unit is "s";

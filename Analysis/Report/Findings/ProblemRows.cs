@@ -74,14 +74,17 @@ internal static class ProblemRows
         return new RunCount(same.SelectMany(one => one.Keys).Distinct().Count(), total, example);
     }
 
-    /// <summary>A row for each cause that is the most frequent one in some set and condition.</summary>
+    /// <summary>A row for each cause that is the most frequent one of its kind in some set and condition.</summary>
     private static IEnumerable<ProblemRow> Causes(ScenarioResult result, ProblemRow whole)
     {
         var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same),
                 (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
         var byName = causes.ToLookup(one => one.Name, StringComparer.Ordinal);
-        return causes.DistinctBy(one => one.Scope).OrderByDescending(one => one.Runs.Length)
+        return ProblemLabels.ByKind(whole.Finding.Code, whole.Finding.Occurrences)
+            .SelectMany(kind => kind.GroupBy(one => one.Scope))
+            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same).Take(1))
+            .OrderByDescending(one => one.Runs.Length)
             .DistinctBy(one => one.Name, StringComparer.Ordinal)
             .Select(main => new ProblemRow(whole.Finding, $"cause: {main.Name}", byName[main.Name].ToDictionary(
                 one => one.Scope, one => new RunCount(one.Runs.Length, whole.Counts[one.Scope].OfRuns, one.Runs[0]))));

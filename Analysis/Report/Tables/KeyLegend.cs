@@ -11,7 +11,8 @@ internal static class KeyLegend
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
         ("(ruled out)", "ruled out: it cannot win, because of its halts or incorrect seals."),
-        (") inconclusive", "inconclusive: not significantly beyond the equivalence margin, with this many seeds."),
+        ("inconclusive", "inconclusive: not significantly beyond the equivalence margin, with this many seeds."),
+        ("unknown", "unknown: halts hide too much of the value."),
         ("(n=", "n: the runs that measured the value."),
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];

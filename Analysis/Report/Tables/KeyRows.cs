@@ -61,8 +61,9 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         List<string> notes =
             [.. Shown.Where(set => describe(set) is not null).Select(set => $"{LabelOf(set)}: {describe(set)}")];
         notes.AddRange(result.Limits.Where(limit => limit.State is not LimitState.Met && sets.Count > 1)
-            .GroupBy(limit => limit.InPercent, limit => limit.Set, StringComparer.Ordinal).Select(same =>
-                $"Not shown to meet {same.Key}: {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
+            .GroupBy(limit => (limit.InPercent, IsBroken: limit.State is LimitState.Broken), limit => limit.Set)
+            .Select(same => $"The limit {same.Key.InPercent} is {(same.Key.IsBroken ? "broken" : "not confirmed")} "
+                + $"with {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
         int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
         return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], notes)

@@ -27,6 +27,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             .Union(Totals.Select(scope => scope.Key)).GroupBy(scope => scope.Set, StringComparer.Ordinal),
     ];
 
+    private bool AreStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
+
     private bool ShowsWorstConditions =>
         Totals.Count > MostColumns && Sets.Length is > 2 and <= MostColumns && result.RareCause is null;
 
@@ -36,7 +38,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
             .Select(one => $"{one.Text} [{one.Code}]")];
         if (rows.Length + sentences.Length > 0) return Counts() with { Sentences = sentences, Notes = [.. Notes()] };
-        return result.Samples.Count == 0 ? null : new($"none in {Count(result.Runs, "run")}", [], [], [.. Notes()]);
+        if (result.Samples.Count == 0) return null;
+        return new($"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}", [], [], [.. Notes()]);
     }
 
     private KeyTable Counts()
@@ -100,8 +103,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     private IEnumerable<string> Notes()
     {
         if (Unaffected() is { } others) yield return others;
-        if (!result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored))
-            yield return $"Some problems of these runs are {SymptomText.NotStored}.";
+        if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))

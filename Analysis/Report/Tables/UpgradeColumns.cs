@@ -49,7 +49,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             + (overall.Concat(values).Any(HasInterval) ? " (95% CI)" : ""),
         set => descriptions.Of(set) ?? Meaning(set), overall, values);
 
-    private static bool HasInterval(KeyColumn column) => column.Cells.Any(cell => cell.Figure?.Ends() is not null);
+    private static bool HasInterval(KeyColumn column) => column.Cells.Any(cell => cell.Text.Contains('('));
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null

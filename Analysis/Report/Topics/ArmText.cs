@@ -102,6 +102,7 @@ internal sealed class ArmText(ScenarioResult result)
     private Prose? AskedValue()
     {
         if (result.PrimaryMetrics is not [var metric, ..] || Same(metric, WindowMetrics.Diverged.Name)) return null;
+        if (Same(metric, WindowMetrics.Downtime.Name) && RecoveryText.Answer(divergence) is not null) return null;
         var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");

@@ -46,7 +46,8 @@ internal static class FrequencyText
         return $"{string.Join(", ", parts[..^1])}, and {parts[^1]}";
 
         string NameOf(DivergenceArm arm) =>
-            arm.Name.Split('@')[0] + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "");
+            arm.Name.Split('@')[0] + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "")
+            + (UpgradeFindings.Unharmed(arm) > 0 ? " (by chance)" : "");
     }
 
     private static string Range(DivergenceArm[] arms)

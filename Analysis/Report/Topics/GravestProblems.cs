@@ -8,6 +8,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Tells the gravest problem of each set that an Answer speaks well of, or else the gravest of all.</summary>
 internal static class GravestProblems
 {
+    private const string Throughout = " under every condition";
+
     /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
     private static readonly string[] OtherHarms =
         ["divergence", "not-activated", "spork", "outside-window", "wrong-rules", BeaconKeyFindings.Code];
@@ -30,16 +32,16 @@ internal static class GravestProblems
             var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
                 .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
             var told = worst.Where(one => untold.Remove(one.Key.Set) || (rank == 0 && !hasVerdict)).ToArray();
-            if (told is [] || (lead.Topic is Topic.Liveness && LivenessText.Tells(harm))) continue;
+            if (told is [] || LivenessText.Tells(result, harm)) continue;
 
             // Rivals that fared alike are named too, or the problem would seem to be the leader's own.
-            var places = worst.GroupBy(one => Runs(result, one.Key, one.Value), one => one.Key)
-                .IntersectBy(told.Select(one => Runs(result, one.Key, one.Value)), same => same.Key)
+            var places = worst.GroupBy(one => Runs(result, one.Key, counts), one => one.Key)
+                .IntersectBy(told.Select(one => Runs(result, one.Key, counts)), same => same.Key)
                 .OrderByDescending(same => counts[same.First()].Share).ToArray();
 
             // A failure of the only set comes first, unless the question is how often nodes diverge.
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
-                && (result.Runs == 1 || !result.Subject.IsOfUpgrade());
+                && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
             {
                 Place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion,
@@ -52,15 +54,23 @@ internal static class GravestProblems
     private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
         && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code, StringComparer.Ordinal));
 
-    private static (string Runs, string Where) Runs(ScenarioResult result, FindingScope scope, RunCount count) =>
-        (Invariant($"{(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Count(count.OfRuns, "run")}"),
-            FindingText.Where(result, scope));
+    private static (string Runs, string Where) Runs(
+        ScenarioResult result, FindingScope scope, Dictionary<FindingScope, RunCount> counts)
+    {
+        RunCount count = counts[scope];
+        bool isThroughout = result is { Conditions.Count: > 1, RareCause: null } && scope.Set is { } set
+            && result.SamplesOf(set).All(sample => counts.GetValueOrDefault(sample.Scope)?.Runs == count.Runs);
+        return (Invariant($"{(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Count(count.OfRuns, "run")}"),
+            isThroughout ? Throughout : FindingText.Where(result, scope));
+    }
 
     private static Prose Sentence(
         ScenarioResult result, Diagnostic harm, IGrouping<(string Runs, string Where), FindingScope>[] places)
     {
         HashSet<FindingScope> scopes = [.. places.SelectMany(same => same)];
-        Occurrence[] some = [.. harm.Occurrences.Where(one => scopes.Contains(result.AsSampled(one.Scope)))];
+        HashSet<string?> named = [.. scopes.Select(scope => scope.Set)];
+        Occurrence[] some = [.. harm.Occurrences.Where(one => places.Any(same => same.Key.Where is Throughout)
+            ? named.Contains(one.Scope.Set) : scopes.Contains(result.AsSampled(one.Scope)))];
         Prose what = ProblemLabels.Of(result, harm, some);
         double? onset = some.Min(one => one.Evidence.FirstSeconds);
         if (result.PlannedRuns == 1)

@@ -104,7 +104,8 @@ internal static class ImpactText
         if (diverged.Length > 0)
             notes.Add($"Divergence can delay sealing too, and occurred in {Strings.Joined(diverged, "and")}.");
         return new SummaryTable(
-            Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
+            "Impact of the release, median over runs"
+                + (all.Any(one => one.HasInterval) ? Invariant($" [{Median.Confidence * 100:0}% CI]") : ""),
             ["", "before", "after", ResultTables.Change],
             [
                 .. from name in Order

@@ -16,9 +16,10 @@ internal static class LivenessText
     public static bool Leads(ScenarioResult result) =>
         result.Subject is AnswerSubject.Liveness && LivenessRow.Of(result).Length > 0;
 
-    /// <summary>Whether the conclusion tells a finding already.</summary>
-    public static bool Tells(Diagnostic finding) => finding.Code is "epoch-fallback"
-        || (finding.Code is RunFindings.Outage && finding.Occurrences.All(one => one.Evidence.Cause is "finalization"));
+    /// <summary>Whether its sentences tell a finding already.</summary>
+    public static bool Tells(ScenarioResult result, Diagnostic finding) => LivenessRow.Of(result).Length > 0
+        && (finding.Code, finding.Occurrences.All(one => one.Evidence.Cause is "finalization"))
+            is ("epoch-fallback", _) or (RunFindings.Outage, true);
 
     /// <summary>The outcome of each set; null unless the runs have these metrics.</summary>
     public static Claims? Of(ScenarioResult result)

@@ -16,6 +16,10 @@ internal static class ModelText
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
             run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }));
+
+        // The other kinds of study name the period above their Results.
+        FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
+            : [.. result.Estimates.SelectMany(estimate => PeriodText.Of(result, estimate.Metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
         return new Claims(Topic.Model)
         {
@@ -37,6 +41,7 @@ internal static class ModelText
                 ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", skipsDkg ? "They switch without a DKG, and so cannot fail; 'protocol' simulates it." : null),
                 ("load", isIdle ? "No transaction was measured, so Problems covers only blocks." : null),
+                ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
                 ("time", result.TimeCompression is { } time ? Prose.Say($"It is compressed {time.Factor}x.") : null),
             ],
             Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),

@@ -29,6 +29,9 @@ internal static class RobustnessStatement
                 + "it breaks a limit or halts."],
         };
         if (result.HasUntestedSet) return claims;
+        bool isTooSmall = result.Seeds < result.Decision?.FewestSeeds;
+        Prose? assumed = result.Decision is not { } decision ? null
+            : Say($"With the assumed model: {DecisionText.Answer(result, decision)}");
 
         return claims with
         {
@@ -36,12 +39,11 @@ internal static class RobustnessStatement
                 : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
                     robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
+            Explanations = [isTooSmall ? assumed : null],
             Provisos = [DecisionText.DefaultMetric(result)],
             Details =
             [
-                result.Decision is { } decision
-                    ? Say($"With the assumed model: {DecisionText.Answer(result, decision)}")
-                    : null,
+                isTooSmall ? null : assumed,
                 .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
                     StringComparer.Ordinal).Select(set => Say($"{set} {Losses(robustness, set)}.")),
             ],
