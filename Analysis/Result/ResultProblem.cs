@@ -126,6 +126,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
     internal Measures.RunKey? Example { get; init; }
 
+    /// <summary>All such runs.</summary>
+    internal Measures.RunKey[]? Affected { get; init; }
+
     /// <summary>The nodes that were due back, summed over runs; null for other problems.</summary>
     internal int? Nodes { get; init; }
 

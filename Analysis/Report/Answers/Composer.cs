@@ -47,7 +47,7 @@ internal static class Composer
         IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!, StringComparer.Ordinal)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
-        (ScenarioResult counted, Diagnostic[] findings) = ProblemRows.ByMechanism(result, [.. statement.Diagnostics]);
+        (ScenarioResult counted, Diagnostic[] findings) = ProblemScopes.Of(result, statement.Diagnostics);
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
             [.. paragraphs.Where(text => text.Length > 0)],
@@ -64,7 +64,7 @@ internal static class Composer
             .ToLookup(claim => claim.Rank >= ClaimRank.Drawback, claim => claim.Sentence);
         return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
             [.. statement.Tables.Select(table => table with { Notes = [] })],
-            [.. statement.Diagnostics.SelectMany(one => one.LinesByScope(result))],
+            [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
             [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true], StringComparer.Ordinal)]);
     }
 

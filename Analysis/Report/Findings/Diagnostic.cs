@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
@@ -53,6 +54,10 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 
     public RunKey[] Keys => Unmeasured is { } key ? [key] : [.. Runs.Select(run => run.Key)];
 
+    /// <summary>All affected runs, of which <see cref="Keys"/> may have only an example.</summary>
+    [AllowNull]
+    public RunKey[] Affected { get => field ?? Keys; init; }
+
     /// <summary>What happened, if that is more exact than the label of its finding.</summary>
     public string? Label { get; init; }
 
@@ -85,7 +90,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
 
     /// <summary>Whether Problems counts its runs. Otherwise its sentence is its row.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
-        && Occurrences.All(one => one.Evidence is { Runs: > 0, OfRuns: > 0 });
+        && Occurrences.All(one => one is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
     public string Kind => Severity switch
     {

@@ -181,13 +181,13 @@ public static class FindingCatalogue
         new("unplanned-change", "The rules changed unplanned", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The rules changed at an unplanned height"),
             "The sealed chain adopted the new rules at an unplanned height."),
-        new("outside-window", "Nodes diverged uncounted", Warning, UpgradeFindings.OutsideWindow,
+        new("outside-window", "Nodes diverged outside the window", Warning, UpgradeFindings.OutsideWindow,
             text => text.InRuns("Nodes diverged outside the counted period",
                 "write a longer 'divergence-window' to count them"),
             "Divergence rates omit nodes that diverged outside the [window](../divergence.md#the-window). It is "
             + "reported if only such nodes diverged, or if they exceed 1% of a role's nodes.")
         { Concern = Concern.Divergence },
-        new("wrong-rules", "Nodes ran the wrong version", Warning, UpgradeFindings.WrongRules,
+        new("wrong-rules", "Nodes ran the wrong rules", Warning, UpgradeFindings.WrongRules,
             text => text.InRuns("Nodes processed blocks with the wrong software version",
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")

@@ -28,6 +28,7 @@ internal static class ProblemFindings
         Status = problem.Status,
         IsIn = problem.Example is { } example ? run => run.Key == example : null,
         Unmeasured = problem.Kind is ProblemKind.ProtocolViolation ? problem.Example : null,
+        Affected = problem.Affected,
         Detail = problem.Detail?.TrimEnd('.'),
     };
 

@@ -37,7 +37,7 @@ internal static class ProblemLabels
         "early-end" => ByKind(finding.Code, finding.Occurrences).SelectMany(Remedies),
         "outside-window" => ["To count all divergences, write a longer 'divergence-window'."],
         "procedure-overrun" => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
-        "wrong-rules" => ["Only chance kept the nodes with the wrong version from diverging."],
+        "wrong-rules" => ["Only chance kept the nodes with the wrong rules from diverging."],
         BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
         _ => [],
     };
@@ -50,8 +50,8 @@ internal static class ProblemLabels
     private static string? HaltEnding(Occurrence one) => one.Evidence.Cause switch
     {
         "finalization-may-resume" => "Finalization stalled until the end",
-        "resumed" => "The chain stalled beyond the counted period",
-        "recovered" => "The chain halted until it was repaired",
+        "resumed" => "The chain stalled beyond the observed period",
+        "recovered" => "The chain halted and needed a repair",
         _ => null,
     };
 

@@ -24,30 +24,6 @@ internal static class ProblemRows
     public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue));
 
-    /// <summary>Regroups a study of orderings by mechanism, as each ordering is only one of a mechanism's runs. Other
-    /// results stay as they are.</summary>
-    public static (ScenarioResult, Diagnostic[]) ByMechanism(ScenarioResult result, Diagnostic[] findings)
-    {
-        if (result.Limitations is null) return (result, findings);
-        ILookup<FindingScope, Measurement> runs = result.Samples
-            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))
-            .ToLookup(one => one.Scope, one => one.run);
-        ScenarioResult merged = result with
-        {
-            Sets = [.. runs.Select(same => same.Key.Set!).Distinct(StringComparer.Ordinal)],
-            Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
-        };
-        return (merged, [.. findings.Select(one => one with { Occurrences = [.. one.Occurrences.Select(Moved)] })]);
-
-        static FindingScope Wider(FindingScope scope) => scope with { Set = scope.Set?.Split('+')[0] };
-
-        Occurrence Moved(Occurrence one) => one with
-        {
-            Scope = Wider(one.Scope),
-            Evidence = one.Evidence with { OfRuns = runs[Wider(one.Scope)].Count() },
-        };
-    }
-
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its main causes.</summary>
     public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
     {
@@ -70,8 +46,9 @@ internal static class ProblemRows
         int most = same.Max(one => one.Evidence.Runs!.Value), total = same.Max(one => one.Evidence.OfRuns!.Value);
         RunKey? example = same.SelectMany(one => one.Runs).MaxBy(Symptoms.Gravity)?.Key ?? same[0].Unmeasured;
         if (same.Length == 1 || most == total) return new RunCount(most, total, example);
-        if (same.Any(one => one.Keys.Length != one.Evidence.Runs)) return new(most, total, example, IsLowerBound: true);
-        return new RunCount(same.SelectMany(one => one.Keys).Distinct().Count(), total, example);
+        if (same.Any(one => one.Affected.Length != one.Evidence.Runs))
+            return new(most, total, example, IsLowerBound: true);
+        return new RunCount(same.SelectMany(one => one.Affected).Distinct().Count(), total, example);
     }
 
     /// <summary>A row for each cause that is the most frequent one of its kind in some set and condition.</summary>

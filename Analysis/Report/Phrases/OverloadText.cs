@@ -35,7 +35,7 @@ internal static class OverloadText
     }
 
     public static Prose Capacity(Overload one) =>
-        $"{Notation.TwoDigits("", 1).Text(one.Capacity)} {NameOf(one.Unit)} per second";
+        $"{Notation.TwoDigits("", 1).Text(one.Capacity)} {NameOf(one.Unit)}/s";
 
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>
     public static string Workers(Overload one) => one.Stage is not LoadedStage.Verification ? ""

@@ -25,7 +25,8 @@ internal static class RecoveryText
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook.</summary>
     public static Prose? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
-        ? Say($"Sealing was down for {Figure.Duration(only.MeanDowntime)} per upgrade on average")
+        ? Say($"Sealing was down for {Figure.Duration(only.MeanDowntime)}")
+            + (arm.Runs > 1 ? " per upgrade on average" : "")
             + (arm.Scenario.Split('@', 2) is [_, var variant] ? $" under '{variant}'. " : ". ")
             + Invariant($"{only.Outages.Count} of {Strings.Count(only.Downtime.Count, "run")} had an outage ")
             + (Unrepaired(arm) is > 0 and var lasting

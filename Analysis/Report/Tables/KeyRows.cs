@@ -78,7 +78,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     private KeyCell Level(string set, int factor) => new(result.LevelsOf(set).ElementAtOrDefault(factor)?.Text ?? "");
 
     /// <summary>A set's name. The factors' columns complete that of a swept set.</summary>
-    private string LabelOf(string set) => result.LevelsOf(set).FirstOrDefault() is not { } level ? set
+    private string LabelOf(string set) => result.LevelsOf(set).FirstOrDefault() is not { } level
+        ? (result.Arms is [] ? PrintedRates.ArmOf(result, set, null)?.Name : null) ?? set
         : result.Arms.FirstOrDefault(arm => Same(arm.Set, set))?.Series ?? level.Text;
 
     /// <summary>The condition whose row has a set's rank: the one under which it breaks a limit, if any.</summary>

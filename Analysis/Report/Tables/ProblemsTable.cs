@@ -54,7 +54,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         }
 
         FindingScope[] scopes = [.. Sets.SelectMany(set => set)];
-        bool isBySet = result.Sets.Count > 1 && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
+        bool isBySet = result.Sets.Count > 1 && !scopes.Any(IsUntested)
+            && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
         if (isBySet) caption += FindingText.Where(result, scopes[0]);
         KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
             : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
@@ -87,15 +88,14 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         return new KeyCell(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example };
     }
 
-    private string NameOf(string? set)
-    {
-        if (result.Sets.Count == 1) return "";
-        return set is null ? "any set" : SweepLabels.InFull(result, set);
-    }
+    private string NameOf(string? set) => result.Sets.Count == 1 ? "" : SweepLabels.InFull(result, set!);
+
+    private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
 
     private string Heading(FindingScope scope)
     {
         if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
+        if (IsUntested(scope)) return $"{scope.Condition} ({OverrideText.NotTested})";
         bool isOnly = result.Samples.Count <= 1 && Totals.Count == 1 && scope.Condition is null;
         return isOnly ? "" : BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
     }
@@ -115,12 +115,13 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     /// <summary>Says that the sets and conditions without a column have only zeros; null if there are none.</summary>
     private string? Unaffected()
     {
-        FindingScope[] left = [.. result.Samples.Select(one => one.Scope).Where(scope => !Totals.Contains(scope))];
+        FindingScope[] left = [.. result.Samples.Select(one => one.Scope)
+            .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
-        if (rows is [] || left is [] || Sets.Any(set => set.Key is null)) return null;
+        if (rows is [] || left is []) return null;
         var bySet = left.ToLookup(scope => scope.Set!, StringComparer.Ordinal);
         if (bySet.Any(set => set.Count() < result.SamplesOf(set.Key).Count()))
-            return $"The other {(result.Sets.Count > 1 ? "sets and " : "")}conditions had none of these.";
+            return "The cases that are not listed had none of these.";
         if (bySet.Count > FindingText.MostNamed) return $"The other {Count(bySet.Count, "set")} had none of these.";
         return $"{Joined(bySet.Select(set => NameOf(set.Key)), "and")} had none of these.";
     }

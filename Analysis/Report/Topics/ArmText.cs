@@ -106,7 +106,9 @@ internal sealed class ArmText(ScenarioResult result)
         var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");
-        return $"{Digits.Capitalized(MetricCatalogue.Named(metric).Called)}{PeriodText.Over(result, metric)}: {each}.";
+        string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
+        string name = Digits.Capitalized(MetricCatalogue.Named(metric).Called);
+        return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
     }
 
     /// <summary>The sets in which the main metric counted no run under any condition.</summary>

@@ -12,12 +12,12 @@ internal static class GravestProblems
 
     /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
     private static readonly string[] OtherHarms =
-        ["divergence", "not-activated", "spork", "outside-window", "wrong-rules", BeaconKeyFindings.Code];
+        ["divergence", "not-activated", "spork", "outside-window", BeaconKeyFindings.Code];
 
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {
         if (lead is null) yield break;
-        (result, findings) = ProblemRows.ByMechanism(result, findings);
+        (result, findings) = ProblemScopes.Of(result, findings);
         Diagnostic[] harms = [.. ProblemRows.InOrder(findings).Where(IsHarm)];
         bool isOpen = lead.Topic is Topic.Study && result.Subject is AnswerSubject.Metrics or AnswerSubject.Risk
             && result.Decision is { Outcome: DecisionOutcome.Inconclusive, Gains: [] } decision
@@ -73,8 +73,9 @@ internal static class GravestProblems
             ? named.Contains(one.Scope.Set) : scopes.Contains(result.AsSampled(one.Scope)))];
         Prose what = ProblemLabels.Of(result, harm, some);
         double? onset = some.Min(one => one.Evidence.FirstSeconds);
-        if (result.PlannedRuns == 1)
-            return what + (onset is { } at ? Say($" at {Notation.ForTime(at).Text(at)}.") : ".");
+        string word = what.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
+        if (result is { Runs: 1, Sets.Count: 1 })
+            return what + (onset is { } at ? Say($"{word} {Notation.ForTime(at).Text(at)}.") : ".");
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
         IEnumerable<string> counts = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal).Select(where =>

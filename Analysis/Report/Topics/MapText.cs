@@ -23,8 +23,9 @@ internal static class MapText
         {
             Conclusion = Answer(map),
             Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1).Take(MostDetails)
-                .Select(line => $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
+            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1).Take(MostDetails + 1)
+                .Select((line, i) => i == MostDetails ? "Results has the other cases."
+                    : $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
         };
     }
 

@@ -185,7 +185,7 @@ internal sealed class SweepText(ScenarioResult result)
             [
                 row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
                     + (row.First.Panel is "" ? "" : PlainTable.GroupMark + row.First.Panel),
-                .. Labels(IsFirst(row.Metric) ? Digits.Heading(row.Condition) : "", RowLabel(row.Metric)),
+                .. Labels(Digits.Heading(row.Condition), RowLabel(row.Metric)),
                 .. row.Sets.Select(set => Cell(row.Metric, set, row.Condition)),
             ])],
             rows.Any(row => row.Sets.Any(set => Cell(row.Metric, set, row.Condition).Text is DivergenceRows.Zero))
@@ -205,7 +205,7 @@ internal sealed class SweepText(ScenarioResult result)
     {
         var known when known == ExposureMetrics.Diverged => "diverged nodes",
         var known when known == ExposureMetrics.Starts => "exposed starts",
-        var known when known == ExposureMetrics.Risk.Metric => "risk of each",
+        var known when known == ExposureMetrics.Risk.Metric => "risk per start",
         _ => "of all nodes",
     };
 

@@ -97,6 +97,7 @@ internal static class ProblemSearch
             {
                 Set = set.Key,
                 Example = early[0].Run.Key,
+                Affected = [.. early.Select(run => run.Run.Key)],
                 Status = StatusOf(!records.Scenario.Format.MayEndEarly
                     && early.Any(run => records.Asked?.Contains(run.Run.Key) ?? true)),
             };
@@ -104,13 +105,15 @@ internal static class ProblemSearch
 
     private static IEnumerable<ResultProblem> In(OnRecord records, DivergenceResult? divergence)
     {
+        ILookup<string?, RunKey> violated = records.Failures.Where(done => done.Failure!.IsResult)
+            .Select(done => done.Run.Key).ToLookup(run => GroupOf(records.Scenario, run.Set), StringComparer.Ordinal);
         ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
             [.. records.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
             records.OfAsked.Measured).Select(one => one.Kind is not ProblemKind.ProtocolViolation ? one : one with
             {
-                Example = records.Failures.First(done => done.Failure!.IsResult
-                    && Same(GroupOf(records.Scenario, done.Run.Set.Name), one.Set)).Run.Key,
+                Example = violated[one.Set].First(),
+                Affected = [.. violated[one.Set]],
             })];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
@@ -165,6 +168,7 @@ internal static class ProblemSearch
         {
             Set = set.Key,
             Example = diverged[0].Key,
+            Affected = [.. diverged.Select(run => run.Key)],
         };
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
@@ -209,6 +213,7 @@ internal static class ProblemSearch
             Set = set.Key,
             Status = StatusOf(records.Scenario.Grid is null || records.IsStudy),
             Example = missed[0].Key,
+            Affected = [.. missed.Select(run => run.Key)],
             Metric = expectation.Metric,
             Min = expectation.Min,
             Max = expectation.Max,

@@ -36,16 +36,17 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
         (PlannedRun Run, UnobservedNode Node)[] all = [.. runs.SelectMany(NodesOf, (run, node) => (run.Run, node))];
         if (all.Length == 0) yield break;
         SimDuration needed = Written(all.Max(one => ObservedBy(one.Run.Spec, one.Node)));
-        int affected = all.DistinctBy(one => one.Run.Key).Count();
-        string[] roles = [.. all.CountBy(one => one.Node.Spec.Role).OrderBy(role => role.Key)
+        var byRun = all.ToLookup(one => one.Run.Key, one => one.Node.Spec.Role);
+        string[] roles = [.. byRun.MaxBy(run => run.Count())!.CountBy(role => role).OrderBy(role => role.Key)
             .Select(role => Words.Count(role.Value, $"{NodesFormat.NameOf(role.Key)} node"))];
-        yield return new ResultProblem(ProblemKind.NodesDueBack, affected, runs.Length)
+        yield return new ResultProblem(ProblemKind.NodesDueBack, byRun.Count, runs.Length)
         {
             Example = all.MaxBy(one => one.Node.MayDiverge).Run.Key,
+            Affected = [.. byRun.Select(run => run.Key)],
             Nodes = all.Length,
             Censors = all.Any(one => one.Node.MayDiverge),
             Value = needed.TotalSeconds,
-            Detail = Words.List(roles) + (affected > 1 ? " in all" : ""),
+            Detail = Words.List(roles) + (byRun.Count > 1 ? " in the worst run" : ""),
         };
     }
 
@@ -96,6 +97,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
         select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
         {
             Example = same.First(),
+            Affected = [.. same],
             Detail = same.Key,
         };
 

@@ -57,6 +57,11 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Time(one => one.Study.RestoreRate?.MeanBetween) is { } restores)
             events.Add($"is restored from a backup every {restores}");
         if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.";
+        PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
+        if (restored.Time(one => one.Study.RestoreRate!.OldestBackup) is { } age)
+            yield return $"A backup is at most {age} old.";
+        if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
+            yield return $"An older release runs on {outdated}.";
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
         string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null, Whole);
         if (joiners is null) yield break;

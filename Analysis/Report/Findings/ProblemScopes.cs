@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Gives findings the sets by which an answer counts them. result.json keeps its released scopes.</summary>
+internal static class ProblemScopes
+{
+    public static (ScenarioResult, Diagnostic[]) Of(ScenarioResult result, IEnumerable<Diagnostic> findings)
+    {
+        Diagnostic[] all = [.. findings.Select(one => BySet(result, one))];
+
+        // Each ordering is only one of a mechanism's runs.
+        if (result.Limitations is not null) return Regrouped(result, all, set => set.Split('+')[0]);
+        if (result is not { Kind: StudyKind.Grid, Arms: [], Divergence: { } rates }) return (result, all);
+
+        // A grid's cells that share their runs have one arm.
+        var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name, StringComparer.Ordinal);
+        return Regrouped(result, all, set => result.SamplesOf(set).Any() ? names[set].FirstOrDefault() : set);
+    }
+
+    /// <summary>Splits the occurrences in which a map, grid or study pools its sets.</summary>
+    public static Diagnostic BySet(ScenarioResult result, Diagnostic finding) =>
+        finding with { Occurrences = [.. finding.Occurrences.SelectMany(one => Split(result, one))] };
+
+    private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence whole)
+    {
+        if (whole.Scope.Set is not null || whole.Affected.Length != whole.Evidence.Runs || whole.Affected is [])
+            return [whole];
+        var labels = result.Samples
+            .ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set, StringComparer.Ordinal);
+        var sets = whole.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set, StringComparer.Ordinal);
+        return
+            from own in sets
+            let scope = whole.Scope with { Set = own.Key }
+            let runs = result.SamplesOf(own.Key).FirstOrDefault(one => one.Scope == result.AsSampled(scope))?.Runs ?? []
+            select whole with
+            {
+                Scope = scope,
+                Evidence = whole.Evidence with
+                {
+                    Runs = own.Count(),
+                    OfRuns = own.Union(runs.Select(run => run.Key)).Count(),
+                    FirstSeconds = sets.Count == 1 ? whole.Evidence.FirstSeconds : null,
+                },
+                Runs = [.. runs.Where(run => own.Contains(run.Key))],
+                Affected = [.. own],
+                Unmeasured = whole.Unmeasured is null ? null : own.First(),
+                Detail = sets.Count > 1 && whole.Evidence.Count is not null ? null : whole.Detail,
+            };
+    }
+
+    /// <param name="nameOf">The group of a set; null if another set has the same runs.</param>
+    private static (ScenarioResult, Diagnostic[]) Regrouped(
+        ScenarioResult result, Diagnostic[] findings, Func<string, string?> nameOf)
+    {
+        ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
+            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))
+            .ToLookup(one => one.Scope, one => one.run);
+        ScenarioResult merged = result with
+        {
+            Sets = [.. result.Sets.Select(nameOf).OfType<string>().Distinct(StringComparer.Ordinal)],
+            Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
+        };
+        return (merged, [.. findings.Select(finding => !finding.CountsRuns ? finding : finding with
+        {
+            Occurrences = [.. finding.Occurrences.Where(one => IsKept(one.Scope)).Select(Moved)],
+        })]);
+
+        bool IsKept(FindingScope scope) => Wider(scope).Set is not null;
+
+        FindingScope Wider(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
+
+        Occurrence Moved(Occurrence one) => one with
+        {
+            Scope = Wider(one.Scope),
+            Evidence =
+                one.Evidence with { OfRuns = Math.Max(one.Evidence.OfRuns ?? 0, runs[Wider(one.Scope)].Count()) },
+        };
+    }
+}
