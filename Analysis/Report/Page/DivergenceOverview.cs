@@ -80,7 +80,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     /// <summary>An arm's diverged nodes, with its symptoms as the badge.</summary>
-    private ChartRow Nodes(DivergenceArm arm, int index)
+    public ChartRow Nodes(DivergenceArm arm, int index)
     {
         ChartRow row = Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole,
             zero: arm.Of(result.MainRole)?.ByConstruction);

@@ -131,13 +131,18 @@ const axisHeight = 40;
  * @param {number} width The chart's width, which bounds the label.
  */
 const xAxis = (x, top, bottom, label, width) => {
-  const half = Math.min(widthOf(label, 13), width) / 2;
-  const middle = Math.max(half, Math.min(width - half, (x.from + x.to) / 2));
+  /** The nearest centre that keeps a text in the chart. @type {(at: number, text: string) => number} */
+  const inside = (at, text) => {
+    const half = Math.min(widthOf(text, 13), width) / 2;
+    return Math.max(half, Math.min(width - half, at));
+  };
+  const middle = inside((x.from + x.to) / 2, label);
   const roomy = ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55));
   // One tick gives no scale.
   return shape('g', { class: 'axis' }, ...(roomy.length > 1 ? roomy : ticks(x.low, x.high, 5)).flatMap(tick => [
     shape('path', { d: `M${x.at(tick)} ${top}V${bottom}`, class: 'grid' }),
-    shape('text', { x: x.at(tick), y: bottom + 14, 'text-anchor': 'middle' }, tickText(tick))]),
+    shape('text', { x: inside(x.at(tick), tickText(tick)), y: bottom + 14, 'text-anchor': 'middle' },
+      tickText(tick))]),
   ...label === '' ? []
     : [fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, label, width, 13)]);
 };

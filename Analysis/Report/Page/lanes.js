@@ -57,7 +57,7 @@ kinds.lanes = (panel, scenario) => {
   const draw = (host, quantity) => {
     const whole = button(() => zoom(0, panel.seconds), { id: 'whole' }, 'Whole run');
     whole.hidden = from === 0 && until === panel.seconds;
-    host.parentElement.querySelector('h2').after(
+    host.parentElement.querySelector('h2')?.after(
       selector('Quantity', panel.quantities.map(one => one.name), quantity, at => { state.quantity = at; }));
     const room = roomIn(host, ...setToggles(scenario)), width = room.width;
     const height = Math.max(room.height, bottom + 80 * scenario.shown.length);

@@ -2,7 +2,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Draws a node's state with the shapes and the light theme of the HTML report's Run tab.</summary>
+/// <summary>Draws a node's state with the shapes and the light theme of the HTML report's Replay tab.</summary>
 /// <param name="images">The images that ran; empty without an upgrade.</param>
 internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
 {

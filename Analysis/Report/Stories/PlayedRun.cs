@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A run as the Run tab and its picture show it.</summary>
+/// <summary>A run as the Replay tab and its picture show it.</summary>
 internal sealed class PlayedRun
 {
     /// <param name="spec">The run's inputs; null to leave out its course.</param>

@@ -27,10 +27,6 @@ internal static class LoadText
     /// </summary>
     public static bool Leads(ScenarioResult result) => Conclusion(result) is not null;
 
-    /// <summary>The set at whose load the conclusion says that sealing falls behind; null for none.</summary>
-    public static string? Subject(ScenarioResult result) => !Leads(result) ? null : result.Samples
-        .Where(one => one is { Scope.Condition: null, Symptoms.Count: > 0 }).MinBy(PeakRate)?.Scope.Set;
-
     /// <summary>A sentence on the peak lag, the recovery and the losses; null if no lag was measured.</summary>
     public static Prose? Outcome(Func<MetricDefinition, Bounded?> valueOf)
     {

@@ -29,7 +29,7 @@ public sealed class LastingHarmTests
     {
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
-        Assert.That(new DivergenceOverview(result).ByCondition().Facets[0].Rows[0].Badge,
+        Assert.That(new DivergenceOverview(result).Nodes(result.Divergence!.Arms[0], 0).Badge,
             Is.EqualTo("incorrect seals 1/2, halts 1/2"));
     }
 

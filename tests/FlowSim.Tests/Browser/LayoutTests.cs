@@ -71,7 +71,7 @@ public sealed class LayoutTests
         ["controller-error"] = ["view since the start of the run", "controller error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
         ["compare"] = ["difference (equivalence margins"],
-        ["divergence"] = ["divergence rate (%)"],
+        ["divergence"] = ["share of nodes (%)"],
         ["latency-stages"] = ["Mean time to seal by stage", "Seconds in"],
         ["map"] = ["offline", "timeout"],
         ["sweep"] = ["finality latency (s)", "timeout"],
