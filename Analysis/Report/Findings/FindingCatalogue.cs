@@ -72,7 +72,7 @@ public static class FindingCatalogue
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
-        new("crash-loop", "Nodes kept crashing", Critical,
+        new("crash-loop", "Nodes crashed repeatedly", Critical,
             SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
             "A node [exited on the same error](../read-results.md#symptoms) again after its restart. In the worst run, "
             + "`value` is the number of crashes, and `cause` is `bug`, `no-beacon-key`, `not-in-snapshot`, "

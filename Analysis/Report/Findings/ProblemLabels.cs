@@ -10,10 +10,14 @@ internal static class ProblemLabels
     public static Prose Of(ScenarioResult result, Diagnostic finding, Occurrence[] some)
     {
         if (Sized(finding.Code, some) is { } sized) return Digits.Capitalized(sized);
-        if (ByKind(finding.Code, some) is [{ Key: { } only }]) return only;
-        bool hasDetail = result.Samples.Count == 1 && some is [{ Detail: not null, IsTrendOnly: false }]
-            && finding.Severity is not FindingSeverity.Error;
-        return finding.Rule.Label + (hasDetail ? Say($" ({some[0].Detail})") : "");
+        string label = ByKind(finding.Code, some) is [{ Key: { } only }] ? only : finding.Rule.Label!;
+        if (finding.Code is "crash-loop") label += CrashText.OnlyReason(some.SelectMany(one => one.Runs));
+
+        // With several sets or conditions, the details have each one's size. A halt that ended keeps its length.
+        bool hasDetail = some is [{ Detail: not null, Label: null, IsTrendOnly: false }]
+            && (result.Samples.Count == 1 || finding.Code is "halt")
+            && finding is { Severity: not FindingSeverity.Error, Code: not "early-end" };
+        return label + (hasDetail ? Say($" ({some[0].Detail})") : "");
     }
 
     /// <summary>Splits a finding into the kinds that a reader must tell apart.</summary>
@@ -51,7 +55,7 @@ internal static class ProblemLabels
     {
         "finalization-may-resume" => "Finalization stalled until the end",
         "resumed" => "The chain stalled beyond the observed period",
-        "recovered" => "The chain halted and needed a repair",
+        "recovered" => "The chain halted until repaired",
         _ => null,
     };
 
@@ -74,7 +78,10 @@ internal static class ProblemLabels
 
     private static string Stages(Occurrence[] some, Func<string, string> ofCause) => Joined(
         some.Select(one => ofCause(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),
-        some.All(one => one.Evidence.Runs == one.Evidence.OfRuns && one.Scope == some[0].Scope) ? "and" : "or");
+        some.GroupBy(one => ofCause(one.Evidence.Cause!), StringComparer.Ordinal).All(same => Runs(same) == Runs(some))
+            ? "and" : "or");
+
+    private static int Runs(IEnumerable<Occurrence> some) => some.SelectMany(one => one.Affected).Distinct().Count();
 
     private static Prose Stalled(Occurrence[] some)
     {

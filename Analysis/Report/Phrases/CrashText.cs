@@ -14,6 +14,11 @@ internal static class CrashText
         return $"nodes crashed repeatedly {Joined(causes.Select(Reason), "or")}";
     }
 
+    /// <summary>Why all nodes crashed, after a space; empty if they had several reasons.</summary>
+    public static string OnlyReason(IEnumerable<Measurement> runs) =>
+        runs.SelectMany(CrashLoops.Of).Select(one => one.Cause).Distinct().ToArray() is [var only]
+            ? $" {Reason(only)}" : "";
+
     /// <summary>For instance <c>20 crashes of 4 nodes in the worst run</c>.</summary>
     public static string Extent(SharedSymptom loop)
     {

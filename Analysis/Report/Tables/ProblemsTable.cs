@@ -37,9 +37,11 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     {
         string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
             .Select(one => $"{one.Text} [{one.Code}]")];
-        if (rows.Length + sentences.Length > 0) return Counts() with { Sentences = sentences, Notes = [.. Notes()] };
-        if (result.Samples.Count == 0) return null;
-        return new($"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}", [], [], [.. Notes()]);
+        if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
+        KeyTable table = Counts() with { Sentences = sentences, Notes = [.. Notes()] };
+        bool isHealthy = rows is [] && result.Runs > 0 && findings.All(one => one.Severity is FindingSeverity.Note);
+        string none = $"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}";
+        return isHealthy ? table with { Caption = none } : table;
     }
 
     private KeyTable Counts()

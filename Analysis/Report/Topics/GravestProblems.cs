@@ -74,7 +74,7 @@ internal static class GravestProblems
         Prose what = ProblemLabels.Of(result, harm, some);
         double? onset = some.Min(one => one.Evidence.FirstSeconds);
         string word = what.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
-        if (result is { Runs: 1, Sets.Count: 1 })
+        if (result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 })
             return what + (onset is { } at ? Say($"{word} {Notation.ForTime(at).Text(at)}.") : ".");
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";

@@ -19,7 +19,8 @@ internal static class LoadText
         {
             Conclusion = Conclusion(result),
             Qualifiers = [Losses(result)],
-            Caveats = [("capacity", "It follows from assumed processing times; put measured ones under 'processing'.")],
+            Caveats =
+                [("capacity", "Capacities follow from assumed processing times; put measured ones under 'processing'.")],
         };
     }
 

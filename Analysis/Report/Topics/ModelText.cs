@@ -39,10 +39,11 @@ internal static class ModelText
                 .. result.Premises.Select(one => (one.Label, (Prose?)one.Text)),
                 ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
                 ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
-                ("epochs", skipsDkg ? "They switch without a DKG, and so cannot fail; 'protocol' simulates it." : null),
+                ("epochs", !skipsDkg ? null
+                    : "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."),
                 ("load", isIdle ? "No transaction was measured, so Problems covers only blocks." : null),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
-                ("time", result.TimeCompression is { } time ? Prose.Say($"It is compressed {time.Factor}x.") : null),
+                ("time", result.TimeCompression is { } time ? Prose.Say($"Time is compressed {time.Factor}x.") : null),
             ],
             Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
         };

@@ -22,7 +22,7 @@ internal static class PriceText
     {
         Conclusion = DivergenceAnswer.Conclusion(result.Divergence!),
         Provisos =
-            [("release", $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds.")],
+            [("divergence", $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds.")],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Key = null,
     };
