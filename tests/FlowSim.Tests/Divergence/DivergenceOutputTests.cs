@@ -1,5 +1,4 @@
-using System.IO.Compression;
-using System.Text.Json.Nodes;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
 
@@ -83,34 +82,37 @@ public sealed class DivergenceOutputTests
             Is.All.EqualTo(3));
 
     [Test]
-    public void The_halt_precedes_the_answer_in_every_format()
+    public void The_halt_is_in_every_format()
     {
         // How many runs halt depends on the seeds: two upgraded nodes must be caught up at the first difference.
         Dictionary<string, string>[] runs = [.. Rows("runs.csv").Where(row => row["set"] is "rolling+all+0.01")];
         Assert.That(runs, Has.Length.EqualTo(3));
         int stopped = runs.Count(row => row["execution-forks [nodes]"].TrimStart('>', '=') is not "0");
         Assert.That(stopped, Is.Positive, "choose seeds with an execution fork");
-        string halt = FormattableString.Invariant($"Finalization stopped in {stopped} of 3 runs of rolling");
-        const string answer = "No node diverged under protocol-version (not in flow-go).";
         Assert.That(code, Is.Zero);
+        JsonElement problems = tiny.Html().GetProperty("parts").GetProperty("problems");
+        string[] halts = [.. problems.All("columns").Select(column =>
+            column.Text("heading")!.StartsWith("rolling", StringComparison.Ordinal) ? $"{stopped}" : "0")];
+        Assert.That(CountsOf(problems, "halt"), Is.EqualTo(halts));
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
-        {
-            Assert.That(text.IndexOf(halt, StringComparison.Ordinal),
-                Is.InRange(0, text.IndexOf(answer, StringComparison.Ordinal)));
-        }
-
-        PageBlock block = PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single();
-        using ZLibStream packed =
-            new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
-        JsonNode page = JsonNode.Parse(packed)!;
-        Assert.That(page["failures"]!.AsArray().Select(line => (string?)line), Has.Some.Contain(halt));
-        Assert.That((string?)page["answer"]![0], Does.Match($"{Regex.Escape(halt)}.*{Regex.Escape(answer)}"));
+            Assert.That(text, Does.Match($@"\[halt\\?\][ |0]+{stopped}\b"));
         int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
             || row["sealing-lost [s]"].StartsWith('>'));
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
         Assert.That(Text("divergence.svg"),
             Does.Match(FormattableString.Invariant($@"rolling \([^)]*halts {halted}/3")));
+    }
+
+    [Test]
+    public void Cases_that_share_their_runs_have_the_same_divergences()
+    {
+        JsonElement problems = tiny.Html().GetProperty("parts").GetProperty("problems");
+        Assert.That(CountsOf(problems, "divergence"),
+            Is.EqualTo(problems.All("columns").Select(column => $"{Diverged(column.Text("heading")!.Split('+')[0])}")));
+
+        int Diverged(string strategy) => cases.Where(row => IsOf(row, strategy) && row["diverged"] is "1")
+            .DistinctBy(row => row["seed"], StringComparer.Ordinal).Count();
     }
 
     [Test]
@@ -145,7 +147,7 @@ public sealed class DivergenceOutputTests
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
         Assert.That(two.Run().Output.Split("\nSummary\n")[1].Split('\n'), Has.ItemAt(0)
             .StartsWith("timeouts  missed expectation; ")
-            .And.ItemAt(1).StartsWith("tiny      divergence").And.ItemAt(1).Contains("execution-003 diverged"));
+            .And.ItemAt(1).StartsWith("tiny      ").And.ItemAt(1).Contains("1.0 of 4 execution nodes"));
     }
 
     [TestCase("0s..", "needs an end")]
@@ -163,7 +165,11 @@ public sealed class DivergenceOutputTests
                 decides: [diverged-nodes]
                 conditions: [ { name: crashy, faults: [ { crash: { nodes: [execution-003] }, during: 30s..35s } ] } ]
             """);
-        Assert.That(conditions.Run().Output, Does.Contain("Under base@crashy, 1.0 of 4 execution nodes diverged"));
+        var answer = Answered.Of(conditions);
+        Assert.That(answer.Result.Findings.Where(one => one.Code is "divergence")
+            .Select(one => (one.Scope.Condition, one.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
+        Assert.That(FrequencyText.Of(answer.Result.Divergence!), Does.Match("'crashy'[^.]* 2 of 2 "));
+        Assert.That(answer.Parts.Answer, Has.Some.Contains(FrequencyText.Of(answer.Result.Divergence!)));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
     }
@@ -172,6 +178,10 @@ public sealed class DivergenceOutputTests
     public void An_act_at_a_random_time_points_to_random_restores() => Assert.That(
         () => Written.Load(UpgradeTexts.Restored.But(("at: 110s", "at: 100s..200s"))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains("'restores: { every:"));
+
+    private static IEnumerable<string?> CountsOf(JsonElement problems, string finding) => problems.All("rows")
+        .Single(row => row.Text("label")!.EndsWith($"[{finding}]", StringComparison.Ordinal))
+        .All("cells").Select(cell => cell.Text("text"));
 
     private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);

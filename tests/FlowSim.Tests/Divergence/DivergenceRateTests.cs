@@ -80,7 +80,8 @@ public sealed class DivergenceRateTests
         DivergenceResult result = Simulated(Restored.But(("sensitivity: 1 }", $"sensitivity: {share} }}"))).Result;
         RoleDivergence executors = result.Arms[0].Of(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
-        Assert.That(DivergenceText.Answer(result).Contains("2 nodes ran the wrong rules", StringComparison.Ordinal),
+        Assert.That(UpgradeFindings.Unharmed(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
+        Assert.That(DivergenceText.Answer(result).Contains("ran the wrong", StringComparison.Ordinal),
             Is.EqualTo(isNamed));
     }
 

@@ -147,7 +147,7 @@ public sealed class DivergenceResultTests
     }
 
     [Test]
-    public void Every_shape_of_result_has_a_short_answer_with_its_halts_first([Range(1, 9)] int arms)
+    public void Every_shape_of_result_has_its_halts_in_the_answer_and_by_set([Range(1, 9)] int arms)
     {
         Random random = new(arms);
         for (int trial = 0; trial < 20; trial++)
@@ -159,13 +159,16 @@ public sealed class DivergenceResultTests
                         (CaseKind)random.Next(6), 200, random.Next(8) == 0 ? 210 : null, node))],
                     haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
                     set: FormattableString.Invariant($"strategy-number-{arm}"))]);
+            Statement statement = DivergenceAnswer.Of(result, isShort: true);
             using StringWriter terminal = new();
-            StatementWriter.WriteTerminal(terminal, DivergenceAnswer.Of(result, isShort: true), null);
-            string[] lines = terminal.ToString().Split('\n');
-            Assert.That(DivergenceText.Answer(result).Split(' '), Has.Length.AtMost(25));
-            Assert.That(lines, Has.All.Length.AtMost(100));
-            Assert.That(lines[2].StartsWith("Finalization stopped", StringComparison.Ordinal),
-                Is.EqualTo(result.Arms.Any(arm => arm.Halts.Count > 0)));
+            StatementWriter.WriteTerminal(terminal, statement, null);
+            Assert.That(terminal.ToString().Split('\n'), Has.All.Length.AtMost(100));
+            DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
+            Assert.That(statement.Claims.Any(claim => claim is { Code: "halt", Place: <= ClaimPlace.Conclusion }),
+                Is.EqualTo(halted.Length > 0), terminal.ToString());
+            Assert.That(statement.Diagnostics.Where(one => one.Code is "halt").SelectMany(one => one.Occurrences)
+                    .Select(one => (one.Scope.Set, one.Evidence.Runs)),
+                Is.EquivalentTo(halted.Select(arm => (arm.Set, arm.Halts.Count))));
             if (trial > 0) continue;
             using MemoryStream figure = new();
             new DivergencePlot(result).WriteSvg(figure);

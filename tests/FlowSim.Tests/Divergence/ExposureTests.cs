@@ -106,7 +106,7 @@ public sealed class ExposureTests
         string period = PeriodText.Length(answer.Result.Divergence!);
         Assert.That(answer.Result.Answer, Does.Contain($"per upgrade over {period}"));
         Assert.That(answer.Table.Columns[0].Heading, Does.EndWith($"over {period}"));
-        Assert.That(answer.Text, Does.Contain($"Exposure never ends {cause}"));
+        Assert.That(PeriodOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
         ArmExposure exposure = answer.Arm(strategy).Exposure!;
         Assert.That((exposure.Starts, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
     }
@@ -116,7 +116,8 @@ public sealed class ExposureTests
     {
         var answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only", "--seeds", "2");
         Assert.That(answer.Arm("base").Exposure, Has.Property("HasOutdatedNodes").True.And.Property("IsSplit").False);
-        Assert.That(answer.Text, Does.Contain("Exposure never ends for outdated nodes").And.Not.Contain("risk per"));
+        Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
+        Assert.That(answer.Text, Does.Not.Contain("risk per"));
     }
 
     [Test, Long]
@@ -125,7 +126,8 @@ public sealed class ExposureTests
         using Tiny tiny = new(Restores.Replace("2%", "0.01%", StringComparison.Ordinal)
             + "      outdated: { execution: 1 }\n");
         var answer = Answered.Of(tiny, "--seeds", "2");
-        Assert.That(answer.Text, Does.Contain("never ends for outdated nodes").And.Not.Contain("exposed start"));
+        Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
+        Assert.That(answer.Text, Does.Not.Contain("exposed start"));
         Assert.That(CsvRow.Read(tiny.Derived, EstimatesCsv.File).Select(row => row["metric"]),
             Does.Contain(ExposureMetrics.Diverged.Name).And.Not.Contain(ExposureMetrics.Starts.Name)
                 .And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
@@ -262,8 +264,10 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
-        Assert.That(answer.Text,
-            Does.Contain("incorrect seals").And.Contain("The risk under a bug leaves out starts"));
+        Assert.That(answer.Parts.Problems!.Rows[0].Label, Does.EndWith("[incorrect-seal]"));
+        Assert.That(answer.Table.Columns.Select(column => column.Heading), Has.None.EqualTo(ExposureTable.RiskHeading));
+        Assert.That(ResultText.Of(answer.Result, new AnswerContext()).Appendix.Sentences,
+            Has.Some.Contains("The risk under a bug leaves out starts"));
     }
 
     [Test, Long]
@@ -296,4 +300,7 @@ public sealed class ExposureTests
                 run.Upgrade.Operators.Restores?.MeanBetween, run.Nodes.Count(node => node.FirstEpoch > 0));
         }
     }
+
+    private static string PeriodOf(Answered answer) =>
+        answer.Parts.Assumptions.Single(row => row.Label is "period").Text;
 }

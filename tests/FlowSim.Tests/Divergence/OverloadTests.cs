@@ -37,9 +37,9 @@ public sealed class OverloadTests
         Assert.That(JsonDocument.Parse(json).RootElement.All("scenarios").Select(scenario => string.Join(' ',
                 scenario.All("problems").Select(one => $"{one.Text("kind")}:{one.Text("metric")}"))),
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
-        string output = tiny.Run().Output;
+        string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
-        string[] summary = output.Split("\nSummary\n")[1].Split('\n');
+        string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
         Assert.That(summary[0],
             Does.Match("^slower +unsealed transactions in 1 of 1 run; overload in 1 of 1 run; verifiers stop; After "));
         Assert.That(summary[1], Does.Match("^grid +overload in 1 of 1 run; No node diverged in 1 run"));

@@ -50,7 +50,8 @@ public sealed class SetUpIndependenceTests
         ];
         Assert.That(both[1].Result.Divergence!.Window.Until, Is.GreaterThan(both[0].Result.Divergence!.Window.Until));
         Assert.That(Moved(both[0], both[1]), Is.Empty);
-        Assert.That(both.Select(one => one.Text), Has.None.Contain("rejoin").And.None.Contain("never ends"));
+        Assert.That(both.Select(one => one.Text), Has.None.Contain("rejoin"));
+        Assert.That(both.SelectMany(one => one.Parts.Assumptions).Select(row => row.Label), Has.None.EqualTo("period"));
     }
 
     [Test]
@@ -61,7 +62,7 @@ public sealed class SetUpIndependenceTests
             .But(("execution: 8", "execution: 4")));
         string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
         string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
-        Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation;"));
+        Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation\."));
         Assert.That(beside, Does.Match(
             @"join up to [6-9][\d.]* min before the activation, as the longest rollout \(slower\) decides for all"));
     }
@@ -70,17 +71,20 @@ public sealed class SetUpIndependenceTests
     private static IEnumerable<string> Moved(Answered first, Answered second)
     {
         string period = PeriodText.Length(second.Result.Divergence!);
-        return from column in second.Table.Columns
-               where column.Heading is not ("symptoms" or "") && column.Cells[0].Text.Any(char.IsAsciiDigit)
-               where !column.Heading.EndsWith(period, StringComparison.Ordinal)
-               where Distance(Only(first), Only(second), CountBehind(column.Heading)) > Beyond
-               select column.Heading;
+        IEnumerable<string> headings = second.Table.Columns
+            .Where(column => column.Heading is not "" && column.Cells[0].Text.Any(char.IsAsciiDigit))
+            .Select(column => column.Heading);
+
+        // Under a bug, only the details print the risk.
+        return headings.Union([ExposureTable.RiskHeading], StringComparer.Ordinal)
+            .Where(heading => !heading.EndsWith(period, StringComparison.Ordinal))
+            .Where(heading => Distance(Only(first), Only(second), CountBehind(heading)) > Beyond);
     }
 
     private static DivergenceArm Only(Answered answer) => answer.Result.Divergence!.Arms
         .MinBy(arm => arm.Set is not "mine")!;
 
-    private static Func<CountedRun, RateCount> CountBehind(string heading) => heading switch
+    private static Func<CountedRun, RateCount> CountBehind(string heading) => heading.Split(" (of ")[0] switch
     {
         "diverged execution nodes per upgrade" => run => new RateCount(run.DivergedNodes(Role.Execution), 1, 0),
         "exposed starts per upgrade" => run => new RateCount(run.Count(ExposureMetrics.Risk).Total, 1, 0),

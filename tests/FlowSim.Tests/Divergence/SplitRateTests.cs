@@ -57,7 +57,7 @@ public sealed class SplitRateTests
             Result(Run([In(Old, CaseKind.Join, 1) with { Idle = new Outage(At(420), null), IsStuck = true }]));
         Assert.That(result.Arms[0].Cases.Single().Outcome, Is.EqualTo(CaseOutcome.NotDiverged));
         Assert.That(DivergenceText.Failures(result, isShort: true).Single(),
-            Does.EndWith("(1 execution node, 1 after the counted period). [stuck-nodes]"));
+            Does.Contain("1 execution node").And.Contain("after the counted period").And.EndWith("[stuck-nodes]"));
     }
 
     [Test]

@@ -54,9 +54,15 @@ public sealed class StudyVerdictTests
 
         string answer = result.Text("answer")!;
         Assert.That(answer, Does.StartWith("protocol-version (not in flow-go) is best: 0 of 6 execution nodes"));
-        Assert.That(output.ReplaceLineEndings(" "), Does.Contain(answer).And.Contain("All verdicts are final"));
-        Assert.That(tiny.Html().Texts("answer")[0], Is.EqualTo(answer));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(answer));
+        string[] paragraphs = tiny.Html().GetProperty("parts").Texts("answer");
+        Assert.That(paragraphs[1], Does.StartWith(answer[..answer.IndexOf(". ", StringComparison.Ordinal)]));
+        Assert.That(output, Does.Contain("All verdicts are final"));
+        foreach (string paragraph in paragraphs)
+        {
+            Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal), Does.Contain(paragraph));
+            Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(paragraph));
+        }
+
         Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])
             ["grid.md", "grid.csv", "scoreboard.csv", "runs.csv", "divergence-rates.csv", "compare.csv", "arms.csv"]));
     }

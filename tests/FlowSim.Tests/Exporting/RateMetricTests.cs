@@ -1,4 +1,5 @@
 using System.Text.Json;
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Exporting;
@@ -39,7 +40,7 @@ public sealed class RateMetricTests
         using Tiny tiny = new(Study.Replace("1..3", "1..2", StringComparison.Ordinal)
             .Replace("execution: 3", "execution: 6", StringComparison.Ordinal)
             .Replace("over: 1m", "over: 2m", StringComparison.Ordinal) + Sweep);
-        string output = tiny.AsTyped("run", "--workers", "1").Output;
+        KeyColumn[] ages = [.. Answered.Of(tiny).Table.Columns.Where(column => !column.IsLabel)];
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
@@ -61,12 +62,10 @@ public sealed class RateMetricTests
             }
         }
 
-        foreach (var line in groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)))
-        {
-            double nodes = line.Average(run => run.Number("execution-nodes-diverged"));
-            string first = output.Split('\n').First(text => text.Contains("nodes  ", StringComparison.Ordinal));
-            Assert.That(first, Does.Contain($" {Notation.MeanCount.Text(nodes)} ("));
-        }
+        // The first row is the base case of hcu, with the smallest share of chunks.
+        Assert.That(ages.Select(column => column.Cells[0].Text.TrimStart('≥', ' ').Split(' ')[0]),
+            Is.EqualTo(groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)).Select(all =>
+                Notation.MeanCount.Text(all.Average(run => run.Number("execution-nodes-diverged"))).ToString())));
 
         foreach (CsvRow row in CsvRow.Read(tiny.Derived, EstimatesCsv.File)
             .Where(row => row.Has("metric", WindowMetrics.Diverged.Name)))
@@ -78,8 +77,9 @@ public sealed class RateMetricTests
         Assert.That(CsvRow.Read(tiny.Derived, ArmsCsv.File).Select(row => row["metric"]), Has.None.EqualTo(Rejoin));
         File.AppendAllText(tiny.Scenario,
             $"    decides: [{string.Join(", ", RateMetrics.Main.Select(rate => rate.Metric.Name))}]\n");
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output,
-            Does.Match(@"Divergence per rejoin by backup-age\s+in\s+a\s+window\s+of").And.Contain("0 runs simulated"));
+        var named = Answered.Of(tiny, "--figures");
+        Assert.That(named.Table.Caption, Does.Contain("per rejoin by backup-age in a window of"));
+        Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("per rejoin (%)"));
 
@@ -169,8 +169,8 @@ public sealed class RateMetricTests
             Is.EqualTo(printed.Select(row => row.Number("rate"))).Within(1e-5));
 
         File.AppendAllText(tiny.Scenario, $"    decides: [{Split}, {Verifiers}, diverged-access-share]\n");
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output,
-            Does.Contain("Divergence per restore (new image, old state) by backup-age"));
+        Assert.That(Answered.Of(tiny, "--figures").Table.Caption,
+            Does.Contain("per restore (new image, old state) by backup-age"));
         Assert.That(Named().Select(Cells), Is.EquivalentTo(unnamed.Select(Cells)));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("verification"));
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);

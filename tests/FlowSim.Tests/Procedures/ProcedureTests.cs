@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Scenarios.Studies;
 using static FlowSim.Tests.Procedures.SomeProcedure;
@@ -73,7 +74,7 @@ public sealed class ProcedureTests
 
         using Tiny tiny = new(Scripted());
         Assert.That(With(Slow, () => tiny.AsTyped("run", "--workers", "1")).Output,
-            Does.Contain("The procedure outlasted its time").And.Contain("[procedure-overrun]"));
+            Does.Match(@" 17\d s\)? \[procedure-overrun\]"));
 
         static Steps Slow(Operators operators)
         {
@@ -259,8 +260,10 @@ public sealed class ProcedureTests
     public void The_warning_counts_the_nodes_that_a_run_has_left()
     {
         using Tiny tiny = new(SomeStudy.Text($"{Rolling}, procedure: mine", Nodes, "seeds: 1..2"));
-        Assert.That(With(_ => [], () => tiny.AsTyped("run", "--workers", "1")).Output.ReplaceLineEndings(" "),
-            Does.Match(@"left nodes on the old image in 2 of 2 runs \(up to 3 nodes in a run\)"));
+        ResultFinding left = With(_ => [], () => Answered.Of(tiny)).Result.Findings
+            .Single(one => one.Code is "plan-deviation");
+        Assert.That((left.Evidence.Runs, left.Evidence.OfRuns), Is.EqualTo((2, 2)));
+        Assert.That(left.Message, Does.Contain("on the old image").And.Contain("up to 3 nodes"));
     }
 
     [Test]

@@ -55,8 +55,8 @@ public sealed class FilesOf070Tests
         using Release then = new(Release.Ninth);
         File.Delete(then.PathOf("parts/nightly.yaml"));
         string now = Path.Combine(Opened(then, "parts/results", Build070), "halts");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/halts")), Scenario(now), "answer"),
-            Is.Empty);
+        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/halts")), Scenario(now), "answer")
+            .Where(change => !Kept.IsRewording(change)), Is.Empty);
     }
 
     [Test]

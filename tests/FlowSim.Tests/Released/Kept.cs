@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using CsvHelper;
 
 namespace FlowSim.Tests.Released;
@@ -58,6 +59,11 @@ internal static class Kept
             _ => [$"{path}: {now?.ToJsonString()} instead of {then?.ToJsonString()}"],
         };
     }
+
+    /// <summary>Whether one of the <see cref="JsonChanges"/> only gives a finding another message, which is prose.
+    /// </summary>
+    public static bool IsRewording(string change) => Regex.IsMatch(
+        change, """^\S*\.findings\[\d+\]\.message: "[^"]""", RegexOptions.NonBacktracking);
 
     /// <summary>Claims are ordered by rank, so new ones can stand anywhere. Their sentences are prose.</summary>
     private static bool IsSameClaim(JsonNode? released, JsonNode? today) =>

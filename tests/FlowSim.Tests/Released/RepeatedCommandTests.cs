@@ -128,6 +128,7 @@ public sealed class RepeatedCommandTests(string commit)
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
                     "file", "program", "answer", "historyNotes")
                 .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
+                .Where(change => !Kept.IsRewording(change))
                 // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
                 .Where(change => name is not "studies/late/result.json"
                     || !change.Contains(".claims: ", StringComparison.Ordinal))

@@ -159,8 +159,7 @@ public sealed class StoredStudyTests
         File.Delete(then.PathOf("un/compressed.yaml"));
         Directory.Delete(then.PathOf("un/results/.plans"), recursive: true);
         string[] lines = then.Call(records).Output.Split('\n');
-        Assert.That(lines, Has.Length.LessThan(25).And.Some.Contains("All times are simulated seconds")
-            .And.Some.Contains("Sealing stopped"));
+        Assert.That(lines, Has.Some.Contains("All times are simulated seconds").And.Some.Contains("Sealing stopped"));
     }
 
     [Test]
@@ -312,7 +311,8 @@ public sealed class StoredStudyTests
         // 0.6.0 answered this study of late operators with its halts, and not with its stalls.
         string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
-            !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
+            !Kept.IsRewording(change)
+            && !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
             Is.Empty, scenario);
         Assert.That(Scenario(now)["notStored"]?.ToJsonString(),
             Is.EqualTo(scenario is "own/own" ? """["block-shares"]""" : null), scenario);

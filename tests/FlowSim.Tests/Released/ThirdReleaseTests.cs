@@ -170,6 +170,15 @@ public sealed class ThirdReleaseTests
     public void Only_appended_fields_pass(string today, bool passes) => Assert.That(
         Kept.JsonChanges(JsonNode.Parse("""{"a":[1,2],"b":null}"""), JsonNode.Parse(today)).Any(), Is.EqualTo(!passes));
 
+    [TestCase("""{"code":"halt","message":"New."}""", true)]
+    [TestCase("""{"code":"fork","message":"New."}""", false)]
+    [TestCase("""{"code":"halt","message":""}""", false)]
+    [TestCase("""{"code":"halt","message":null}""", false)]
+    [TestCase("""{"code":"halt"}""", false)]
+    public void A_finding_may_change_only_the_words_of_its_message(string today, bool passes) => Assert.That(
+        Kept.JsonChanges(JsonNode.Parse("""{"findings":[{"code":"halt","message":"Old."}]}"""),
+            JsonNode.Parse($$"""{"findings":[{{today}}]}""")).All(Kept.IsRewording), Is.EqualTo(passes));
+
     private static IEnumerable<string> CsvNames() =>
         Release.Offered(Release.Third, "file").Where(name => name.EndsWith(".csv", StringComparison.Ordinal));
 

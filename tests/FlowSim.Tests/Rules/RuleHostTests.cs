@@ -51,7 +51,7 @@ public sealed class RuleHostTests
     }
 
     [Test, Long]
-    public void The_templates_answer_fits_in_25_lines()
+    public void The_templates_answer_has_all_its_sets()
     {
         using Written files = new();
         New(files);

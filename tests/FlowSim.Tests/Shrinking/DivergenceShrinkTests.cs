@@ -1,4 +1,5 @@
 using System.Threading;
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Shrinking;
@@ -72,8 +73,8 @@ public sealed class DivergenceShrinkTests
         string text = File.ReadAllText(tiny.PathOf("small.yaml"));
         Assert.That(text, Does.Contain("restore-backup").And.Contain("like-execution").And.Contain("execution: 2"));
         using Tiny small = new(text);
-        (int code, string output, _) = small.Run();
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Match(@"execution-\d+ diverged \(after restores\)"));
+        Assert.That(small.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(Answered.Of(small).Arm("base").Cases.Where(one => one.DivergedInWindow)
+            .Select(one => (one.Case.Role, one.Case.Kind)), Is.EqualTo([(Role.Execution, CaseKind.Restore)]));
     }
 }

@@ -143,11 +143,16 @@ public sealed class StudyBugTests
             """);
         Statement statement = ResultText.Of(result);
 
-        Assert.That(statement.Key!.Header, Is.EqualTo(["", "no bug", "change", "cache"]));
-        Assert.That(statement.Key.Rows[1], Is.EqualTo(["canary", "0, 0, 0", "0, 0, 1.0", "0, 0, 1.0"]));
+        KeyTable table = statement.Parts.Results!;
+        Assert.That(table.Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
+        Assert.That(table.Columns.Select(column => column.Heading), Is.EqualTo(["no bug", "change", "cache"]));
+        Assert.That(table.Columns.Select(column => column.Cells[0].Figure!.Value), Is.EqualTo([0, 1, 1]));
+        Assert.That(table.Columns.Select(column => column.Cells[1].Figure!.Value), Is.All.Zero);
+        Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
+            .Select(arm => arm.Exposure!.Diverged.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(new BugOverview(result).Chart.Cells.Select(one => one.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
         Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
-        Assert.That(statement.Notes, Has.Some.Contain("only if it runs for longer than its memory (7.2 s)"));
+        Assert.That(statement.Parts.Assumptions.Single(row => row.Label is "cache").Text, Does.Contain("7.2 s"));
     }
 
     /// <summary>Both plans fail in every run: one halts before it can seal anything, and the other seals.</summary>
@@ -236,11 +241,9 @@ public sealed class StudyBugTests
     public void A_zero_by_construction_says_that_it_assumes_no_bug()
     {
         ScenarioResult result = Result(Study(null, "1..3", "rollout: { over: 1m }, restarts: { every: 5m }"));
-        using StringWriter answer = new();
-        new AnswerWriter(answer, null).Write(ResultText.Of(result).Parts);
 
-        Assert.That(answer.ToString(),
-            Does.Contain("is zero by construction, assuming no bug").And.Contain("; no bug"));
+        Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "release").Text,
+            Does.Contain("zero by construction").And.Contain("no bug"));
         Assert.That(DivergenceTable.Of(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
         Assert.That(new DivergenceOverview(result).Chart.Title, Does.EndWith("†: by construction, assuming no bug"));
     }
