@@ -92,6 +92,9 @@ internal static class TopicCatalogue
                     [criterion.Key, .. criterion.Select(score =>
                         Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
             ], []);
-        return new Claims(Topic.Study) { Tables = [table], Key = table };
+        IEnumerable<string> tallies = scores.GroupBy(score => score.Strategy, StringComparer.Ordinal).Select(own =>
+            Invariant($"{own.Count(one => one.Met == one.Seeds && one.Seeds > 0)} of {own.Count()} with {own.Key}"));
+        string met = $"Criteria met in every seed: {Strings.Joined(tallies, "and")}.";
+        return new Claims(Topic.Study) { Details = [met], Tables = [table], Key = table };
     }
 }

@@ -99,7 +99,10 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
         if (IsUntested(scope)) return $"{scope.Condition} ({OverrideText.NotTested})";
         bool isOnly = result.Samples.Count <= 1 && Totals.Count == 1 && scope.Condition is null;
-        return isOnly ? "" : BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+        if (isOnly) return "";
+        string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+        return result.Sensitivity?.Combined.FirstOrDefault(one => Same(string.Join(',', one.Variants), name))?.Name
+            ?? name.Replace(",", " with ", StringComparison.Ordinal);
     }
 
     private IEnumerable<string> Notes()

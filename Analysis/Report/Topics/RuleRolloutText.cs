@@ -47,7 +47,7 @@ internal static class RuleRolloutText
         [
             .. all.Select(one => (string[])
             [
-                one.Set,
+                one.Set + ArmLabels.NotInFlowGo,
                 .. ((int[])[one.RunsWithDispute, one.RunsWithDivergence, one.RunsWithStall, one.RunsWithHalt])
                     .Select(runs => Invariant($"{runs}/{one.Runs}")),
             ]),
