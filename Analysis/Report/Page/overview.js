@@ -96,18 +96,6 @@ const runsOf = scenario => scenario.pictures.flatMap(one =>
   one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
 
 /**
- * The columns of Results that have bars.
- * @param {KeyTable} table
- * @returns {KeyTable}
- */
-const onlyBars = table => {
-  /** @type {(_: unknown, column: number) => boolean} */
-  const isKept = (_, column) => table.columns[column].isText || table.rows.some(row => row.cells[column].bar);
-  const rows = table.rows.map(row => ({ ...row, cells: row.cells.filter(isKept) }));
-  return { ...table, columns: table.columns.filter(isKept), rows };
-};
-
-/**
  * Adds a scenario's row to the overview: its question, the start of its answer, its problems and a picture.
  * @param {HTMLElement} list
  * @param {Scenario} scenario
@@ -124,10 +112,10 @@ const drawSummary = (list, scenario) => {
     ...runsOf(scenario).slice(0, 1).map(run => button(
       () => { addressWindow().location.hash = addressOf(scenario, run); },
       { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
-  const hasBars = barsIn(results).length > 1, charts = hasBars ? [] : mainPicture(scenario);
+  const charts = barsIn(results).length > 1 ? [] : mainPicture(scenario);
   if (results && charts.length === 0) {
     figure.append(element('p', { class: 'note' }, results.caption),
-      keyTableOf(scenario.name, hasBars ? onlyBars(results) : results, scenario),
+      keyTableOf(scenario.name, results, scenario),
       ...results.notes.map(text => element('p', { class: 'note' }, text)));
   }
   for (const chart of charts) {
