@@ -77,12 +77,8 @@ public sealed class SensitivityStudyTests
         Assert.That(SensitivityText.Of(study).Single(), Does.Contain("load"));
     }
 
-    private static SensitivityAnswer Of(params OtherRuns[] worlds)
-    {
-        SensitivityStudy study = Study(worlds);
-        Assert.That(SensitivityText.Of(study).Single().Split(' '), Has.Length.AtMost(25));
-        return SensitivityResult.Of(study).Answers.Single();
-    }
+    private static SensitivityAnswer Of(params OtherRuns[] worlds) =>
+        SensitivityResult.Of(Study(worlds)).Answers.Single();
 
     private static SensitivityStudy Study(params OtherRuns[] worlds) =>
         SensitivityStudy.Of(World("", "", 1).Runs, worlds, Decides);

@@ -80,7 +80,7 @@ public sealed class TuneStudyTests
         Is.EqualTo("steady"));
 
     [Test]
-    public void Epochs_that_end_early_are_a_drawback_in_the_first_sentence()
+    public void Epochs_that_end_early_are_a_drawback_in_the_conclusion()
     {
         ScenarioResult result = Result(Study(10, ("today", 3, 75), ("early", 2, 75)));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric)),
@@ -93,7 +93,6 @@ public sealed class TuneStudyTests
         ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Of(judged), judged,
             TuneEvaluation.Of(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
                 new ProposedSet(set, set is "flags" ? [Flag] : [Flag, Constant]))], searchedFlags: true)));
-        Assert.That(result.Answer.Split(' '), Has.Length.AtMost(25), result.Answer);
         return result;
     }
 

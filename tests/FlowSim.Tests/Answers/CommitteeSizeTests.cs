@@ -59,7 +59,8 @@ public sealed class CommitteeSizeTests
         const string Answer = "The limit lost-views ≤ 170 per 1000 is met with 24 consensus nodes; broken with 5; "
             + "the chain halts with 3.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
-        Assert.That(output.Replace('\n', ' '), Does.Contain(Answer).And.Contain("0 runs simulated"));
+        Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal),
+            Does.Contain(Answer).And.Contain("0 runs simulated"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
             .Where(line => line.Contains(",consensus-nodes=24,", StringComparison.Ordinal)),

@@ -110,22 +110,19 @@ public sealed partial class EveryFindingTests
         Assert.That(Flat(Terminal(statement)), Does.Contain(line));
         Assert.That(StatementWriter.Markdown(statement).Replace("\\", "", StringComparison.Ordinal),
             Does.Contain(line));
-        JsonElement page = Page(result);
-        Assert.That(page.GetProperty("details").Texts("failures").Single(), Does.EndWith(line));
-        Assert.That(Flat(Short(result)), Does.Contain(line));
-        string? place = finding.Text("severity") switch
-        {
-            "note" => null,
-            "error" => "errors",
-            _ => Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Contains(code, StringComparer.Ordinal)
-                ? "symptoms"
-                : "first",
-        };
-        if (place is not null) Assert.That(page.GetProperty("warnings").Texts(place), Is.EqualTo([sentence]));
+        JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
+        string[] sentences = problems.Texts("sentences");
+        Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).Single(), Does.EndWith(line));
+
+        string row = problems.All("rows").Select(one => one.Text("label")!).Concat(sentences).First();
+        Assert.That(row, Does.Match($@"^\S+ \S.* \[{code}\]$"));
+        Assert.That(CodesIn(Short(result)), Does.Contain(code));
+        Assert.That(parts.Texts("errors"),
+            finding.Text("severity") is "error" ? Is.EqualTo([$"Error: {line}"]) : Is.Empty);
     }
 
     [Test]
-    public void Symptoms_precede_the_conclusion_by_gravity_and_other_warnings_follow_it()
+    public void Problems_has_the_symptoms_by_gravity_and_then_the_other_warnings()
     {
         Measurement run = Run([Case(CaseKind.Restart, 150) with { IsStuck = true }], haltedAt: 300);
         ScenarioResult result = Upgrade(run with
@@ -134,24 +131,18 @@ public sealed partial class EveryFindingTests
             Divergence = run.Divergence! with { WrongSealAt = At(200), FallbackAt = At(200) },
         }) with
         {
-            Problems = [new ResultProblem(ProblemKind.EpochsUsedUp, 1, 1) { Status = ResultStatus.CheckFailed }],
+            Problems = [new(ProblemKind.EpochsUsedUp, 1, 1) { Set = "a", Status = ResultStatus.CheckFailed }],
             Samples = Triggers["outage"]().Samples,
         };
-        Statement statement = ResultText.Of(result);
-        foreach (string text in (string[])[Short(result), Terminal(statement)])
-        {
-            Assert.That(Flat(text).Split(statement.Conclusion).Select(CodesIn), Is.EqualTo((string[][])
-            [
-                ["incorrect-seal", "halt", "outage", "epoch-fallback", "stuck-nodes"], ["early-end", "plan-deviation"],
-            ]));
-        }
+        Assert.That(CodesIn(Short(result)), Is.EqualTo(
+            ["incorrect-seal", "halt", "outage", "epoch-fallback", "stuck-nodes", "early-end", "plan-deviation"]));
     }
 
     [Test]
     public void An_error_precedes_the_answer()
     {
         ScenarioResult result = With(ProblemKind.InternalError);
-        string then = $"[internal-error] {ResultText.Of(result).Answer}";
+        string then = $"[internal-error] Answer {ResultText.Of(result).Answer}";
         Assert.That((string[])[Flat(Short(result)), Flat(Terminal(ResultText.Of(result)))], Has.All.Contain(then));
     }
 

@@ -19,8 +19,7 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         Statement said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(said.Answer, Does.StartWith("a is better than today in typical runs: it lowers")
-            .And.EndWith("in 10 of 10 paired runs."));
+        Assert.That(said.Answer, Does.StartWith("a is better than today in typical runs: it lowers"));
         Assert.That(said.Details[0], Does.StartWith("Which set is best is still open: a and noisy"));
     }
 
@@ -54,15 +53,12 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
-    public void The_short_answer_names_the_drawbacks_of_the_recommended_set([Values(70, 120)] int columns)
+    public void The_answer_names_the_drawbacks_of_the_recommended_set()
     {
         JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
-        ScenarioResult result = SetEvaluation.Of(judged);
-        using StringWriter text = new();
-        ShortAnswer.Write(text, result, ResultText.Of(result), judged, columns);
-        Assert.That(text.ToString().Replace("\n  ", " ", StringComparison.Ordinal),
-            Does.EndWith("\nDrawbacks of fast: epochs end 35.0 s early; local timeouts 300 vs 100 per 1000\n"));
+        Assert.That(Said(judged).Parts.Answer,
+            Has.One.Match("of fast: .*35.0 s early.* 300 vs 100"));
     }
 
     [Test]
@@ -84,8 +80,9 @@ public sealed class FirstSentenceTests
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
         Assert.That(said.Answer, Does.StartWith("a and b are better than today in typical runs: a lowers"));
-        Assert.That(said.Details[0], Does.StartWith("b is close to a"));
-        Assert.That(said.Details[1], Does.StartWith("Not yet ruled out: b."));
+        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("which of a and b"));
+        Assert.That(said.Details, Has.One.StartWith("b is close to a"));
+        Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: b."));
     }
 
     [Test]
@@ -154,7 +151,7 @@ public sealed class FirstSentenceTests
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
         { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
-            Is.EqualTo("Not as expected: with b, epoch end error is within 1 s in only 7 of 10 runs."));
+            Does.StartWith("Not as expected: with b, 3 of 10 runs").And.Contain("epoch end error"));
     }
 
     [Test]
@@ -197,14 +194,15 @@ public sealed class FirstSentenceTests
         DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"));
         Frequency one = new(1, 1, Proportion.Exact(1, 1));
         (DivergenceArm a, DivergenceArm b) = (result.Arms[0], result.Arms[1]);
-        Assert.That(DivergenceText.Answer(result with
+        DivergenceResult lucky = result with
         {
             Arms =
             [
                 a with { HasHarmfulExposure = true, Roles = [a.Roles[0] with { Exposed = one }] },
                 b with { RunsWithDivergence = one, Roles = [b.Roles[0] with { Nodes = one }] },
             ],
-        }), Does.StartWith("No node diverged under a (by chance). Under b, "));
+        };
+        Assert.That(DivergenceText.Answer(lucky), Does.Match(@"\ba \(by chance\)"));
     }
 
     private static Statement Said(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged));

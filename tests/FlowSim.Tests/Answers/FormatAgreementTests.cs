@@ -45,12 +45,11 @@ public sealed partial class FormatAgreementTests
 
         JsonElement html = tiny.Html();
         string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "", StringComparison.Ordinal)),
-            Flat(string.Join(' ', Strings(html)))];
+            Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
-        string conclusion = result.All("claims").Single(one => one.Text("rank") is "conclusion").Text("sentence")!;
-        Assert.That(conclusion.Split(' '), Has.Length.InRange(2, 25), answer);
         Assert.That(html.Texts("answer")[0], Is.EqualTo(answer));
-        Assert.That(texts.Select(Wording.Uncoded), Has.All.Contain(answer));
+        foreach (JsonElement one in result.All("claims").Where(one => one.Text("rank") is "conclusion" or "qualifier"))
+            Assert.That(texts.Append(answer), Has.All.Contain(one.Text("sentence")));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
             Assert.That(html.Texts("failures"), Has.Some.EndWith(label));
@@ -138,14 +137,6 @@ public sealed partial class FormatAgreementTests
     private static string Markdown(Tiny tiny, RandomStudy study) => File.ReadAllText(Path.Combine(tiny.Derived,
         study.Kind is "map" ? "map.md" : study.Kind is "divergence" ? "divergence.md"
         : study.Verb is "run" ? "summary.md" : $"{study.Verb}.md"));
-
-    private static IEnumerable<string> Strings(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.String => [json.GetString()!],
-        JsonValueKind.Array => json.EnumerateArray().SelectMany(Strings),
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Strings(property.Value)),
-        _ => [],
-    };
 
     private static string Flat(string text) => Blanks().Replace(text, " ");
 

@@ -64,7 +64,7 @@ public sealed class HarmTableTests
         ["incorrect-seal"] = "incorrect",
         ["called-off"] = "called off",
         ["collection-outage"] = "[Cc]ollection stall",
-        ["off-schedule"] = "off schedule|not held",
+        ["off-schedule"] = "off schedule|not held|epoch ran",
     };
 
     private static readonly Lazy<(VariedWorlds Worlds, IReadOnlyList<PlannedRun> Plan)> Variants = new(() =>
@@ -79,11 +79,11 @@ public sealed class HarmTableTests
     private static IEnumerable<string> Codes => Harm.All.Select(harm => harm.Code);
 
     [Test, Long]
-    public void No_first_sentence_favours_a_set_without_naming_its_harm(
+    public void No_conclusion_favours_a_set_without_naming_its_harm(
         [ValueSource(nameof(KindNames))] string kind, [ValueSource(nameof(Codes))] string harm)
     {
         string answer = Kinds[kind](new Planted(harm));
-        Assert.That(answer.Split(". ")[0], Does.Match(Words[harm]));
+        Assert.That(answer, Does.Match(Words[harm]));
         Assert.That(answer, Does.Not.Match("can ship|(?<!no set )is best|Recommended"));
     }
 
@@ -97,7 +97,9 @@ public sealed class HarmTableTests
         ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
-        Assert.That(Answer(outcome), Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is better"));
+        Assert.That(Answer(outcome), Does.Match($"fast is better.*({Words[harm]}).* every set"));
+        Assert.That(ResultText.Of(outcome.Result).Answer,
+            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is better"));
     }
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a
@@ -109,7 +111,15 @@ public sealed class HarmTableTests
             Sets[..^1] + ", { name: fast-too, hotstuff-min-timeout: 2s } ]")).Result.Decision!
             .PlaceOf("fast").Place, Is.EqualTo(place));
 
-    private static string Answer(ScenarioOutcome outcome) => ResultText.Of(outcome.Result).Answer;
+    private static string Answer(ScenarioOutcome outcome) => Answer(outcome.Result);
+
+    /// <summary>The paragraph of the Answer that has the conclusion.</summary>
+    private static string Answer(ScenarioResult result)
+    {
+        Statement statement = ResultText.Of(result);
+        string conclusion = statement.At(ClaimRank.Conclusion).Single();
+        return statement.Parts.Answer.Single(paragraph => paragraph.Contains(conclusion, StringComparison.Ordinal));
+    }
 
     private static ScenarioFile FileOf(params string[] keys) =>
         ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));
@@ -121,8 +131,8 @@ public sealed class HarmTableTests
     {
         JudgedStudy judged = runs.Of(Length, Decides, Sets).Judged;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
-        return ResultText.Of(TuneEvaluation.With(
-            SetEvaluation.Of(judged), judged, TuneEvaluation.Of(judged, [set], searchedFlags: true))).Answer;
+        return Answer(TuneEvaluation.With(
+            SetEvaluation.Of(judged), judged, TuneEvaluation.Of(judged, [set], searchedFlags: true)));
     }
 
     private static string Badge(Planted runs) =>

@@ -3,7 +3,7 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>The answer's table counts symptoms in every kind of study, and stays readable at any width.</summary>
+/// <summary>Results and Problems cover every kind of study, and stay readable at any width.</summary>
 public sealed class KeyTableTests
 {
     private const string Consensus = """
@@ -42,7 +42,8 @@ public sealed class KeyTableTests
         new KeyTableWriter(table, width).Write(text);
         string said = text.ToString();
         Assert.That(said.Split('\n'), Has.All.Length.AtMost(width));
-        for (int i = 0; i < 6; i++) Assert.That(said, Does.Match($"shipped +base case .*b{i}.*\n +slow .*s{i}"));
+        for (int i = 0; i < 6; i++)
+            Assert.That(said, Does.Match($"shipped +base case .*b{i}.*\n +shipped +slow .*s{i}"));
     }
 
     [Test, Long]
@@ -53,10 +54,12 @@ public sealed class KeyTableTests
                 sweep: { chunks-affected: [0.001%, 100%] }
                 conditions: [ { name: down, faults: [ { crash: { role: consensus, count: 2 }, during: 50s.. } ] } ]
             """);
-        Assert.That(Answer(tiny, "run"),
-            Does.Match(@"protocol-version +.* none\n.* down .* halts 2, 2 of 2")
-            .And.Match(@"rolling +base case .* halts 0, 2 of 2\n +down .* halts 2, 2 of 2")
-            .And.Not.Contain("more sets"));
+        Assert.That(Shown(tiny).AffectedBy("halt"), Is.EqualTo(
+        [
+            "protocol-version+chunks-affected=0.001% down: 2", "protocol-version+chunks-affected=100% down: 2",
+            "rolling+chunks-affected=0.001% down: 2", "rolling+chunks-affected=100% base case: 2",
+            "rolling+chunks-affected=100% down: 2",
+        ]));
     }
 
     [Test, Long]
@@ -68,12 +71,12 @@ public sealed class KeyTableTests
                 conditions: [ { name: big, upgrade-study: { change: { chunks-affected: 100% } } } ]
                 sweep: { staged: [0s, 2m] }
             """);
-        Assert.That(Answer(tiny, "run").Replace('\n', ' '),
+        Assert.That(string.Join(' ', Shown(tiny).Answer),
             Does.Match(@"go from 0 at staged 0s to (at least )?[1-9]\.\d at 2m under condition 'big'"));
     }
 
     [Test, Long]
-    public void A_sweep_of_another_metric_reports_divergence_and_counts_no_untested_runs()
+    public void A_sweep_of_another_metric_reports_divergence_and_marks_the_untested_runs()
     {
         using Tiny tiny = new(Upgrade + """
                 upgrade-study: { strategies: [rolling], rollout: { waves: [50%, rest], over: 1m } }
@@ -81,7 +84,11 @@ public sealed class KeyTableTests
                 decides: [wait-to-finality-p50]
                 sweep: { chunks-affected: [0.1%, 3%] }
             """);
-        Assert.That(Answer(tiny, "run"), Does.Contain("Nodes diverged in").And.Match("big .* not tested\n"));
+        PageAnswer answer = Shown(tiny);
+        Assert.That(answer.AffectedBy("divergence"),
+            Is.EqualTo(["chunks-affected=3% base case: 2", $"chunks-affected=3% big ({OverrideText.NotTested}): 2"]));
+        Assert.That(answer.Results!.Rows.SelectMany(row => row.Cells).Select(cell => cell.Text),
+            Has.Member(OverrideText.NotTested));
     }
 
     [Test, Long]
@@ -91,8 +98,10 @@ public sealed class KeyTableTests
                 upgrade-study: { strategies: [hcu, rolling], rollout: { over: 1m }, verifiers: by-operator,
                                  verifier-restarts: { before: 0s, after: 20s } }
             """);
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "tiny@chunks-affected=100%").Output,
-            Does.Match(@"runs of hcu and [^.]*\.\s+Causes?:\s").And.Contain("verifiers restart within 20 s"));
+        PageAnswer answer = Shown(tiny, "--scenario", "tiny@chunks-affected=100%");
+        Assert.That(answer.ProblemsShown().Where(one => one is { Code: "halt", Place: "hcu" }).Select(one => one.Label),
+            Has.Some.StartWith("cause: "));
+        Assert.That(answer.Assumptions.Select(row => row.Text), Has.One.Contain("within 20 s"));
     }
 
     [Test, Long]
@@ -105,7 +114,9 @@ public sealed class KeyTableTests
                 conditions: [ { name: early, chance: 5%, upgrade-study: { early: { execution: 1, before: 30s } } } ]
                 sets: [ { name: a }, { name: b, upgrade-study: { max-version: exact } } ]
             """);
-        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  a .* 0/2, 2/2 .*\n  b .* 0/2, 0/2 "));
+        PageAnswer answer = Shown(tiny);
+        Assert.That(answer.AffectedBy("divergence"), Is.EqualTo(["a: 2"]));
+        Assert.That(answer.Problems!.Caption, Does.Contain("'early'"));
     }
 
     [Test]
@@ -128,8 +139,10 @@ public sealed class KeyTableTests
                   y: { name: set, sets: [{{string.Join(", ", Enumerable.Range(1, 13).Select(i => $"s{i}"))}}] }
                   outcome: { metric: block-rate, min: 1 }
             """);
-        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  s13 +2/2 \S+ +0/2 \S+ +halts 0, 2 of 2")
-            .And.Contain("in 26 of 52 runs"));
+        PageAnswer answer = Shown(tiny);
+        Assert.That(answer.Results!.Rows.Single(row => row.Label is "s13").Cells.Select(cell => cell.Text[..3]),
+            Is.EqualTo(["2/2", "0/2"]));
+        Assert.That(answer.AffectedBy("halt"), Has.Length.EqualTo(13).And.All.EndWith("offline-50: 2"));
     }
 
     [Test, Long]
@@ -141,8 +154,12 @@ public sealed class KeyTableTests
                 conditions: [ { name: slow, faults: [ { slow-link: { extra: 150ms }, during: 0s.. } ] } ]
                 sets: [ { name: a, flags: { KI: 0.1 } }, { name: b, epoch: { target-view-time: 300ms } } ]
             """);
-        Assert.That(Answer(tiny, "run"), Does.Match(@"\n +slow +\d+% late .* breaks limit\n")
-            .And.Contain("not held in 5 of 5 runs of b").And.Contain("under 'constants'"));
+        Assert.That(Answer(tiny, "run"), Does.Match(@"under\s+'constants'"));
+        PageAnswer answer = tiny.PartsShown();
+        PageRow broken = answer.Results!.Rows.Single(row => row.Label is "b (breaks limit)");
+        Assert.That(broken.Group, Is.EqualTo("slow"));
+        Assert.That(broken.Cells.Select(cell => cell.Text), Has.One.Match(@"\d+% late"));
+        Assert.That(answer.AffectedBy("off-schedule"), Is.EqualTo(["b: 5"]));
         Assert.That(tiny.Run().Output, Does.Contain("b breaks |schedule-drift| ≤ 1% under"));
     }
 
@@ -153,8 +170,11 @@ public sealed class KeyTableTests
                 decides: [wait-to-finality-p50]
                 sets: [ { name: a }, { name: b, epoch: { target-view-time: 50ms } } ]
             """);
-        Assert.That(Answer(tiny, "sensitivity"), Does.Contain("(b, a)").And.Match(@"\n  as assumed .* 2, 0 of 2")
-            .And.Match(@"\n  placement=\S+ .* 2, 0 of 2").And.Not.Match("does not use them:.* placement"));
+        Assert.That(Answer(tiny, "sensitivity"), Does.Not.Match("does not use them:.* placement"));
+        string[] counts = tiny.PartsShown().AffectedBy("off-schedule");
+        Assert.That(counts, Has.Some.Contain("placement="));
+        Assert.That(counts, Has.All.Match("^b .*: 2$"));
+        Assert.That(counts, Has.None.Match(@"\S{60}"), "a terminal must be able to wrap a variant's name");
     }
 
     [Test, Long]
@@ -168,6 +188,12 @@ public sealed class KeyTableTests
             """);
         string drift = Regex.Match(tiny.Run().Output, @"epochs end (\d+%) late").Groups[1].Value;
         Assert.That(Answer(tiny, "run"), Does.Match($@"\n  b .* {drift} late \(mean\)"));
+    }
+
+    private static PageAnswer Shown(Tiny tiny, params string[] options)
+    {
+        tiny.AsTyped("run", options);
+        return tiny.PartsShown();
     }
 
     private static string Answer(Tiny tiny, string verb)

@@ -6,12 +6,12 @@ namespace FlowSim.Tests.Answers;
 public sealed class LastingHarmTests
 {
     [Test]
-    public void The_answer_counts_the_nodes_that_a_rollback_left_diverged()
+    public void The_answer_counts_the_runs_in_which_a_rollback_left_nodes_diverged()
     {
         DivergenceCase[] repaired =
             [Diverged(3) with { Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(310) } }, Back(3)];
         Assert.That(ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired]))).At(ClaimRank.Detail),
-            Has.One.Contains("2 execution nodes in 1 run stayed diverged to the end, including 1 that went back"));
+            Has.One.Match("in 1 of 1 run, .* stayed diverged"));
         Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).All, Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
@@ -29,6 +29,7 @@ public sealed class LastingHarmTests
     {
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
+        result = result with { Arms = [new StudyArm("a", "a", "hcu")] };
         Assert.That(new DivergenceOverview(result).Nodes(result.Divergence!.Arms[0], 0).Badge,
             Is.EqualTo("incorrect seals 1/2, halts 1/2"));
     }

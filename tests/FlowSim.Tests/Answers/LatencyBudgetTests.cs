@@ -26,10 +26,9 @@ public sealed class LatencyBudgetTests
 
     [Test]
     [Long]
-    public void The_answer_the_table_and_the_data_files_agree()
+    public void The_sentence_the_table_and_the_data_files_agree()
     {
         using Scenarios.Tiny tiny = new(Text);
-        string answer = tiny.AsTyped("run", "--workers", "1").Output;
         string details = tiny.Run("--figures").Output;
         string Read(string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
         double Tick(string set) => Kept.Cells(Read("latency-stages.csv"), "set", "stage", "mean")
@@ -42,7 +41,7 @@ public sealed class LatencyBudgetTests
         Assert.That(new[] { details, Read("summary.md") }, Has.All.Match(
             FormattableString.Invariant($@"request tick\W+waiting\W+{usual:F2} s\W+{slow:F2} s")));
         Assert.That(Read("latency-stages.svg"), Does.Contain(FormattableString.Invariant($"{usual:F2} → {slow:F2}")));
-        Assert.That(answer, Does.Match(FormattableString.Invariant(
+        Assert.That(details, Does.Match(FormattableString.Invariant(
             $@"slow differs from shipped most in .wait for the request tick.\s+\(\+{slow - usual:F2}")));
     }
 

@@ -77,8 +77,8 @@ public sealed class LeadingSetTests
             """).Scenarios[0];
         Statement statement = ResultText.Of(result);
         Assert.That(statement.Conclusion, Does.Contain("are better than today"));
-        Assert.That(statement.Details[0], Does.Contain("is close to"));
-        Assert.That(statement.Details[0], Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
+        string close = statement.Details.Single(one => one.Contains("is close to", StringComparison.Ordinal));
+        Assert.That(close, Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (ClaimRank rank in (ClaimRank[])[ClaimRank.Drawback, ClaimRank.Outline])
             Assert.That(statement.At(rank), Has.One.Match(@"of \S+ and \S+: 33% more blocks"));

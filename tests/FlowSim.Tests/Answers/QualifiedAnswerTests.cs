@@ -19,8 +19,8 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(result.All("contrasts").Select(one => one.Text("verdict")), Has.None.EqualTo("better"));
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
-        Assert.That(output, Does.Contain("No winner: ").And.Not.Contain("by construction")
-            .And.Match(@"[^.]* in 8 of 8 runs of plain [^.]* in 8 of 8 runs of crashing[^[]*\. \[halt\]"));
+        Assert.That(output, Does.Contain("No winner: ").And.Not.Contain("by construction"));
+        Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["plain: 8", "crashing: 8"]));
     }
 
     [Test]
@@ -116,7 +116,7 @@ public sealed partial class QualifiedAnswerTests
     }
 
     [Test]
-    public void One_of_six_candidates_leads()
+    public void Six_candidates_beat_today_and_none_is_called_best()
     {
         using Tiny tiny = Case("six-candidates");
         string output = Flat(tiny.Run().Output);
@@ -124,8 +124,8 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(decision.Texts("best"), Is.EqualTo(["650ms+KI=0.06"]));
         Assert.That(decision.Texts("winners"), Is.EqualTo([.. decision.Texts("best"), .. decision.Texts("notRuledOut")])
             .And.Length.EqualTo(6));
-        Assert.That(output, Does.Contain("650ms+KI=0.06 leads").And.Not.Match(@"\d best\b")
-            .And.Match(@"To decide: flowsim compare .* --until-decided \d+"));
+        Assert.That(output, Does.Contain("cannot tell which").And.Not.Match(@"\d (best|leads)\b")
+            .And.Match(@"decide flowsim compare .* --until-decided \d+"));
         Assert.That(output, Does.Match(@"latency by ([\d.]+) s .* 650ms\+KI=0.06 [\d.]+ s -\1 s \("));
     }
 

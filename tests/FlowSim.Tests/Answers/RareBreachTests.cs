@@ -13,7 +13,7 @@ public sealed class RareBreachTests
     public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(Bound bound, string worst) =>
         Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))),
             Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
-                .And.Contain($"Warning: base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
+                .And.Contain($"base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
 
     [Test]
     public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
@@ -21,7 +21,7 @@ public sealed class RareBreachTests
         string said = Short(Limited(P99, 25, null,
             [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", Bound.None)]));
         Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
-            .And.Contain($"Warning: spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
+            .And.Contain($"spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
     }
 
     [Test]
@@ -30,7 +30,7 @@ public sealed class RareBreachTests
         JudgedStudy judged = Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Spiking("b", Bound.None)], P99);
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Winners, Is.Empty);
-        Assert.That(Short(judged), Does.Contain("Warning: a breaks").And.Contain(" b breaks"));
+        Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
         Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("limit"));
         Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
@@ -38,12 +38,12 @@ public sealed class RareBreachTests
     [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
         Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
-        Does.Contain($"Warning: base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
+        Does.Contain($"base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
 
     [Test]
     public void The_short_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(
         Short(Limited(P99, 25, null, [.. Set("a", (P99, 5)), .. Set("b", (P99, 9)), .. Set("c", (P99, 40))], P99)),
-        Does.Match(@" c 4\S+ s .* breaks limit"));
+        Does.Contain(" c (breaks limit) 40"));
 
     /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]

@@ -37,6 +37,15 @@ internal static class Reported
     public static string[] Texts(this JsonElement json, string name) =>
         [.. json.All(name).Select(item => item.GetString()!)];
 
+    /// <summary>All strings, at any depth.</summary>
+    public static IEnumerable<string> StringsIn(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.String => [json.GetString()!],
+        JsonValueKind.Array => json.EnumerateArray().SelectMany(StringsIn),
+        JsonValueKind.Object => json.EnumerateObject().SelectMany(property => StringsIn(property.Value)),
+        _ => [],
+    };
+
     /// <summary>A property that may be null.</summary>
     public static JsonElement? Part(this JsonElement json, string name) =>
         json.GetProperty(name) is { ValueKind: not JsonValueKind.Null } part ? part : null;

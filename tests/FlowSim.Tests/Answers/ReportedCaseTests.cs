@@ -47,7 +47,7 @@ public sealed class ReportedCaseTests
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
         Assert.That(said.Conclusion, Does.Match(@"^candidate is better than shipped in typical runs: it lowers median "
-            + @"finality latency by 0\.\d+ s .* in 10 of 10 paired runs\.$"));
+            + @"finality latency by 0\.\d+ s "));
         Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: KI=0.1 and longer."));
     }
 

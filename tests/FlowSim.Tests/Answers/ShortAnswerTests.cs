@@ -4,7 +4,7 @@ using static FlowSim.Tests.Answers.DecisionTests;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>An answer is a sentence, a small table or story, and every warning.</summary>
+/// <summary>The parts of an answer, as the terminal prints them without <c>--details</c>.</summary>
 public sealed class ShortAnswerTests
 {
     private const string P50 = "wait-to-finality-p50";
@@ -48,23 +48,22 @@ public sealed class ShortAnswerTests
             Assert.That(cells, Has.One.StartsWith("-2.00").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
-        Assert.That(said, Does.Contain("by 2.00 s").And.Match(@"new +5.00 s +-2.00 s \(").And.Not.Contain("1.00 s"));
+        Assert.That(said, Does.Contain("by 2.00 s").And.Not.Contain("1.00 s"));
+        Assert.That(result.PartsShown().Results!.Rows[1].Cells[1].Text, Does.StartWith("-2.00 s ("));
     }
 
     [Test]
-    public void A_terminal_gets_bars_and_only_a_coloured_one_gets_escapes()
+    public void Only_a_coloured_terminal_gets_escapes()
     {
         ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 40)), Set("new", (P50, 20))));
         using StringWriter coloured = new();
         new AnswerWriter(new Coloured(coloured), 100).Write(ResultText.Of(result).Parts);
-        Assert.That(Printed(result), Does.Not.Contain("█"));
-        Assert.That(Printed(result, 100), Does.Match("today +█{10} ").And.Match("new +█{5} "));
-        Assert.That(coloured.ToString(), Does.Contain("[32mbest"));
+        Assert.That(coloured.ToString(), Does.Contain("\e[1mAnswer"));
         Assert.That(Regex.Replace(coloured.ToString(), @"\e\[\d+m", ""), Is.EqualTo(Printed(result, 100)));
     }
 
     [Test]
-    public void Many_sets_and_long_descriptions_fit([Values(40, 80, 100)] int columns)
+    public void Many_sets_and_long_descriptions_wrap_to_the_terminal([Values(40, 80, 100)] int columns)
     {
         string text = string.Join(' ', Enumerable.Repeat("long", 30));
         ScenarioResult result = SetEvaluation.Of(Judged([P50],
@@ -72,24 +71,34 @@ public sealed class ShortAnswerTests
         string said = Printed(
             result with { Descriptions = new Dictionary<string, string>(StringComparer.Ordinal) { ["sa"] = text } },
             columns);
-        Assert.That(said.Split('\n'), Has.All.Length.AtMost(columns));
-        Assert.That(Flat(said), Does.Contain($"sa: {text}").And.Contain("also has sb, sc and sd"));
+        Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
+        Assert.That(Flat(said), Does.Contain($"sa: {text}"));
+        foreach (string set in result.Sets) Assert.That(said, Does.Contain($"\n  {set}  "));
     }
 
     [Test, Long]
-    public void One_run_tells_its_story_and_several_count_their_halts_in_a_column()
+    public void One_run_tells_its_story_and_several_count_their_halts()
     {
         using Tiny tiny = new(Study);
-        string story = tiny.AsTyped("run", "--workers", "1", "--set", "rolling", "--seed", "1").Output;
-        Assert.That(story, Does.Match(@"\?\n\w+ halted .* because .* block \d+")
-            .And.Match(@"\n +\d+ s  \w+-00\d.* at block \d+").And.Contain("[halt]"));
+        tiny.AsTyped("run", "--set", "rolling", "--seed", "1");
+        PageAnswer story = tiny.PartsShown();
+        Assert.That(story.Answer[0], Does.Match(@"^\w+ halted "));
+        Assert.That(story.Results!.Rows.Select(row => row.Cells[0].Text), Has.Some.Match(@"\w+-00\d.* at block \d+"));
+        Assert.That(story.LabelsOfProblem("halt"), Has.One.StartWith("cause: "));
         using Tiny calm = new(Study);
-        Assert.That(calm.AsTyped("run", "--workers", "1", "--set", "protocol-version", "--seed", "1").Output,
-            Does.Contain("?\nNo node diverged in 1 run"));
-        (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
-        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* none")
-            .And.Match(@"rolling \(node by node\) +≥?[\d.]+ \([\d.-]+\).* [1-3]/3")
-            .And.Contain("Assumed: 100% of chunks change; no bug;").And.Match(@"\.\s+Causes?:\s"));
+        calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
+        Assert.That(calm.PartsShown().Answer[0], Does.StartWith("No node diverged"));
+
+        string notes = tiny.AsTyped("run").Error;
+        PageAnswer all = tiny.PartsShown();
+        Assert.That(all.Results!.Rows.Select(row => row.Label),
+            Is.EqualTo(["protocol-version (not in flow-go)", "rolling"]));
+        Assert.That(all.Results.Rows[0].Cells[0].Text, Is.EqualTo(DivergenceRows.Zero));
+        Assert.That(all.Results.Rows[1].Cells[0].Bar!.Low, Is.Positive);
+        Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
+        Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
+        Assert.That(all.Assumptions.Single(row => row.Label is "release").Text,
+            Does.Contain("100% of chunks").And.Contain("no bug"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
 
@@ -97,8 +106,10 @@ public sealed class ShortAnswerTests
     public void A_node_that_diverges_on_the_old_version_is_in_a_column()
     {
         using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "joiner-memory-only").Output,
-            Does.Contain("outdated").And.Match(@"\n  base +1\.0 "));
+        tiny.AsTyped("run", "--scenario", "joiner-memory-only");
+        PageAnswer answer = tiny.PartsShown();
+        Assert.That(answer.Answer, Has.One.Contain("old version"));
+        Assert.That(answer.Results!.Rows.Single().Cells[0].Bar!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

@@ -45,16 +45,19 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("halted-without-symptom");
         Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((1, 0)));
-        Assert.That(Printed(result), Does.Match(@"ended by itself after 4\d s").And.Contain("Cause: a lost quorum")
-            .And.Contain("none (the chain resumed)"));
+        string[] labels = result.PartsShown().LabelsOfProblem("halt");
+        Assert.That(labels[0], Does.Match("resumed|by itself").And.Match(@"\b4\d s"));
+        Assert.That(labels[1..], Is.EqualTo(["cause: a lost quorum"]));
     }
 
     [Test]
-    public void A_crash_loop_opens_the_answer_and_misses_the_expectation()
+    public void A_crash_loop_is_in_the_answer_and_misses_the_expectation()
     {
         ScenarioResult result = Case("crash-loop-is-healthy");
         Assert.That(result.Claims[0].Code, Is.EqualTo("crash-loop"));
-        Assert.That(Printed(result), Does.Contain("crashed repeatedly on a bug").And.Contain("crash loops 2/2"));
+        Assert.That(result.PartsShown().Answer[0], Does.Contain("crashed"));
+        Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
+        Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
         Assert.That(result.Problems.Single(one => one.Kind is ProblemKind.ExpectationMissed).Status,
             Is.EqualTo(ResultStatus.CheckFailed));
         foreach (Measurement run in result.Samples[0].Runs)
@@ -73,21 +76,26 @@ public sealed class StallCaseTests
     }
 
     [Test]
-    public void The_cause_of_a_halt_names_the_crashes() => Assert.That(Printed(Case("crash-untold")),
-        Does.Contain("too few execution nodes after crashes. [halt]").And.Contain("crashed repeatedly on a bug"));
+    public void The_cause_of_a_halt_names_the_crashes()
+    {
+        PageAnswer answer = Case("crash-untold").PartsShown();
+        Assert.That(answer.LabelsOfProblem("halt"), Has.One.EndWith("too few execution nodes after crashes"));
+        Assert.That(answer.LabelsOfProblem("crash-loop"), Has.One.Contain("bug"));
+    }
 
     [Test]
     public void Restarts_in_the_dkg_leave_nodes_without_a_key()
     {
         ScenarioResult result = Case("keyless-after-dkg");
         Assert.That(result.Findings.Single(one => one.Code is "missing-beacon-keys").Scope.Set, Does.Contain("dkg"));
-        Assert.That(Printed(result), Does.Contain("no beacon key").And.Contain("2 of 10 nodes"));
+        Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
+        Assert.That(ResultText.Of(result).Appendix.Findings, Has.One.Contain("2 of 10 nodes"));
     }
 
     [Test]
-    public void Transactions_that_are_sealed_late_are_called_late() => Assert.That(Printed(Case("sealed-late")),
-        Does.Contain("39% of transactions were sealed late (").And.Contain("late transactions 1/1")
-            .And.Not.Contain("not sealed"));
+    public void Transactions_that_are_sealed_late_are_called_late() => Assert.That(
+        Case("sealed-late").PartsShown().LabelsOfProblem("unsealed-transactions")[0],
+        Does.Contain("39% of transactions were sealed late").And.Not.Contain("not sealed"));
 
     [Test]
     public void A_compressed_halt_lasts_until_the_real_end_of_its_run()
@@ -109,7 +117,9 @@ public sealed class StallCaseTests
         Assert.That((CrashLoops.MainCause(run), loop.IsConsequence), Is.EqualTo((CrashCause.DivergedState, true)));
         Assert.That(loop.Size?.Value, Is.EqualTo(run.Starts.Count(start => start.EndedBy is StopCause.Failure)));
         Assert.That(result.Problems.Select(one => one.Kind), Does.Contain(ProblemKind.ExpectationMissed));
-        Assert.That(Printed(result), Does.Contain("crash loops 1/1").And.Contain("of chunks on 1 execution node ("));
+        Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["1"]));
+        Assert.That(result.PartsShown().Assumptions.Select(row => row.Text),
+            Has.One.Contain("of chunks on 1 execution node ("));
     }
 
     [Test]
@@ -129,8 +139,10 @@ public sealed class StallCaseTests
     public void The_story_of_one_run_comes_with_its_primary_metric()
     {
         using Tiny tiny = new(Text("one-run-with-metric"));
-        Assert.That(tiny.AsTyped("run", "--workers", "1").Output,
-            Does.Match(@"execution pause.*\s+hcu .* \d+ s").And.Contain("Sealing stops, as planned"));
+        tiny.AsTyped("run");
+        string[] timeline = [.. tiny.PartsShown().Results!.Rows.Select(row => row.Cells[0].Text)];
+        Assert.That(timeline, Has.One.StartWith("Sealing stops, as planned"));
+        Assert.That(timeline[^1], Does.Match(@"^Execution pause: \d+ s"));
     }
 
     [Test]
@@ -138,8 +150,8 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("scripted-repair");
         double seconds = RunStalls.HaltOf(result.Samples[0].Runs[0])!.Length.Seconds.Value;
-        Assert.That(Printed(result),
-            Does.Contain($"halted until operators repaired it in 1 of 1 run (for {Figure.Duration(seconds)})"));
+        Assert.That(result.PartsShown().LabelsOfProblem("halt")[0],
+            Does.Contain("repaired").And.Contain($"{Figure.Duration(seconds)}"));
         Assert.That(PeriodText.Length(result.Divergence!), Is.EqualTo("10 min"));
     }
 
@@ -148,11 +160,4 @@ public sealed class StallCaseTests
     private static string Text(string name) => Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
 
     private static ScenarioResult Case(string name) => Simulate.Yaml(Text(name)).Scenarios[0];
-
-    private static string Printed(ScenarioResult result)
-    {
-        using StringWriter text = new();
-        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
-        return Regex.Replace(text.ToString(), @"\s+", " ");
-    }
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Answers;
 public sealed class SweepWarningTests
 {
     [Test, Long]
-    public void Warnings_count_all_runs_and_name_the_factor_and_a_story_keeps_restores_apart()
+    public void Problems_counts_each_set_and_names_the_factor_and_a_story_keeps_restores_apart()
     {
         using Tiny tiny = new("""
             format: 2
@@ -30,11 +30,11 @@ public sealed class SweepWarningTests
                   restores: { every: 10m, backup-age: 2m }
 
             """);
-        string output = string.Join(' ', tiny.AsTyped("run", "--workers", "1").Output.Split('\n').Select(Trimmed));
-        CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
-        double diverged = runs.Sum(run => run.Number("diverged-run"));
-        Assert.That(output, Does.Contain(FormattableString.Invariant(
-            $"Nodes diverged in {diverged} of 10 runs, in 4 of 5 sets (backup-age=")));
+        tiny.AsTyped("run");
+        IEnumerable<string> diverged = CsvRow.Read(tiny.Derived, AllRunsCsv.File)
+            .Where(run => run.Number("diverged-run") > 0).CountBy(run => run["set"], StringComparer.Ordinal)
+            .Select(set => FormattableString.Invariant($"backup-age={set.Key}: {set.Value}"));
+        Assert.That(tiny.PartsShown().AffectedBy("divergence"), Is.EqualTo(diverged).And.Length.EqualTo(4));
 
         // Seed 1 restores two execution nodes in the same second, and a third over two minutes later.
         CsvRow[] cases = [.. CsvRow.Read(tiny.Derived, "divergence-cases.csv").Where(one => one.Has("set", "10m")

@@ -1,9 +1,8 @@
-using System.Text.RegularExpressions;
 using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>An answer over a broken network opens with its symptoms, and calls no affected set best.</summary>
+/// <summary>An answer over a broken network tells its gravest symptom, and calls no affected set best.</summary>
 [Long]
 public sealed class SymptomAnswerTests
 {
@@ -18,30 +17,34 @@ public sealed class SymptomAnswerTests
     [TestCase("day-late", "outage", @"stalled for (at least )?24 h")]
     [TestCase("compressed-outage", "collection-outage", @"\b(9|10|11)(\.\d)? min")]
     [TestCase("compressed-back-off", "collection-outage", @"\b(19|20|21) min")]
-    [TestCase("size-sweep", "off-schedule", "not held in [^.]* with hotstuff-min-timeout=4s")]
-    public void Symptoms_precede_the_conclusion(string file, string code, string words)
+    [TestCase("size-sweep", "off-schedule", "not held in [^.]*hotstuff-min-timeout=4s")]
+    public void Problems_has_the_symptom_and_the_Answer_has_the_gravest(string file, string code, string words)
     {
         ScenarioResult result = Case(file);
         Statement statement = ResultText.Of(result);
         Assert.That(statement.Of(ClaimRank.Symptom).Select(one => one.Code), Does.Contain(code));
-        string said = Printed(result), flat = Regex.Replace(said, @"\s+", " ");
-        Assert.That(flat[..flat.IndexOf(statement.Conclusion, StringComparison.Ordinal)], Does.Match(words));
-        Assert.That(said, Does.Match(@" symptoms\b").And.Not.Match(@"(^|Warning: |, )\[[a-z-]+\]"));
+        Assert.That(statement.At(ClaimRank.Symptom), Has.Some.Match(words));
+        PageAnswer answer = result.PartsShown();
+        Assert.That(answer.AffectedBy(code), Is.Not.Empty);
+        Assert.That(ToldIn(statement).Select(one => one.Code), Does.Contain(answer.ProblemsShown().First().Code));
     }
 
-    [TestCase("winner-loses-a-node", "nodes behind")]
-    [TestCase("winner-overloads", "unsealed transactions")]
-    [TestCase("winner-skips-approvals", "unverified seals")]
-    [TestCase("fallback-wins", "EFM")]
-    [TestCase("fallback-set-is-best", "EFM")]
-    public void A_winner_with_a_symptom_that_its_rival_lacks_only_leads(string file, string symptom)
+    [TestCase("winner-loses-a-node", "nodes-behind")]
+    [TestCase("winner-overloads", "unsealed-transactions")]
+    [TestCase("winner-skips-approvals", "unapproved-seals")]
+    [TestCase("fallback-wins", "epoch-fallback")]
+    [TestCase("fallback-set-is-best", "epoch-fallback")]
+    public void A_winner_with_a_symptom_that_its_rival_lacks_only_leads(string file, string code)
     {
         ScenarioResult result = Case(file);
         Assert.That(result.Decision!.Best, Is.EqualTo(["fast"]));
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
-        Assert.That(Printed(result), Does.Match(@"\nfast leads\b").And.Match(@"\n  fast .* leads\n")
-            .And.Match($@"{symptom} \d/8").And.Not.Match(@" (best|better)\b(?!.*\?)"));
+        PageAnswer answer = result.PartsShown();
+        Assert.That(answer.Answer, Has.One.StartWith("fast leads"));
+        Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
+        Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
+        Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));
     }
 
     [Test]
@@ -49,7 +52,7 @@ public sealed class SymptomAnswerTests
         ResultText.Of(Case("compressed-back-off")).At(ClaimRank.Detail), Has.One.Contain("'time-compression: 1'"));
 
     [Test]
-    public void A_table_keeps_every_row_with_a_symptom()
+    public void Problems_keeps_every_set_with_a_symptom()
     {
         string levels = string.Join(", ", Enumerable.Range(0, 16).Select(i => $"{60 + i}ms").Append("800ms"));
         ScenarioResult result = Simulate.Yaml($$"""
@@ -64,16 +67,13 @@ public sealed class SymptomAnswerTests
                 duration: 100s
                 sweep: { target-view-time: [{{levels}}] }
             """).Scenarios[0];
-        Assert.That(Regex.Count(Printed(result), @"\n  \S*\d+ms .* off schedule 1/1"), Is.EqualTo(16));
+        Assert.That(result.PartsShown().AffectedBy("off-schedule"), Has.Length.EqualTo(16).And.All.EndWith("ms: 1"));
     }
 
     private static ScenarioResult Case(string name) =>
         Simulate.Yaml(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml")).Scenarios[0];
 
-    private static string Printed(ScenarioResult result)
-    {
-        using StringWriter text = new();
-        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
-        return text.ToString();
-    }
+    /// <summary>The problems in the paragraph of the conclusion.</summary>
+    private static IEnumerable<AnswerClaim> ToldIn(Statement statement) =>
+        statement.Claims.Where(one => one is { Code: not null, Place: ClaimPlace.Alarm or ClaimPlace.Conclusion });
 }

@@ -65,7 +65,7 @@ public sealed class TopicPairTests
                 Runs = [.. sample.Runs.Select(run =>
                     run with { Health = run.Health! with { Load = new(5, 100, 1, [8, 9], []) } })],
             })],
-        }, "Capacities follow from assumed"),
+        }, "from assumed processing times"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =
@@ -79,7 +79,7 @@ public sealed class TopicPairTests
                 Arms = [.. result.Divergence.Arms.Select(arm =>
                     arm with { Exposure = new ArmExposure(ExposureSource.Bug, 3, new Estimate(1, 0, 2, "nodes", 2)) })],
             },
-        }, "Exposure never ends"),
+        }, "the longer the network runs"),
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
@@ -115,8 +115,8 @@ public sealed class TopicPairTests
             // The short answer leaves the details of methods to the full summary.
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (string sentence in statement.At(ClaimRank.Symptom, ClaimRank.Conclusion, ClaimRank.Qualifier,
-                ClaimRank.Detail, ClaimRank.Caveat)) Assert.That(text, Does.Contain(sentence), format);
+            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place is not ClaimPlace.Details))
+                Assert.That(text, Does.Contain(claim.Sentence), format);
         }
     }
 
@@ -197,7 +197,8 @@ public sealed class TopicPairTests
             ("short", brief.ToString()),
             ("details", details.ToString()),
             ("Markdown", StatementWriter.Markdown(ResultText.Of(result)).Replace("\\", "", StringComparison.Ordinal)),
-            ("HTML", string.Join(' ', [.. page.Texts("answer"), .. page.GetProperty("details").Texts("notes")])),
+            ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
+                .SelectMany(Reported.StringsIn))),
             ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),
         }.ToDictionary(one => one.Name, one => Regex.Replace(one.Text, @"\s+", " "), StringComparer.Ordinal);
     }

@@ -20,13 +20,13 @@ public sealed class TypedAnswerTests
         """).Scenarios[0]);
 
     [Test]
-    public void The_conclusion_and_the_cells_hold_the_unrounded_estimate()
+    public void Results_and_the_details_hold_the_unrounded_estimate()
     {
         ScenarioResult result = Study.Value;
         Statement statement = ResultText.Of(result);
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(Values([statement.Of(ClaimRank.Conclusion).Single().Content]),
+        Assert.That(Values(statement.Parts.Results!.Columns[0].Cells.Select(cell => cell.Content)),
             Has.Some.EqualTo(nodes).Within(1e-9));
         Assert.That(Values(statement.Tables[0].Cells[1]), Has.Some.EqualTo(nodes / 3).Within(1e-9));
 

@@ -21,7 +21,7 @@ public sealed class WeightedDowntimeTests
         JudgedStudy judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
         DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
-        Assert.That(text.Changes().Single().Text, Does.StartWith("The leading change to flow-go is ideal, with 0.5 min")
+        Assert.That(text.Changes().Single().Text, Does.Contain("is ideal, with 0.5 min")
             .And.Contain("which beats slow. Its paired difference from fast is -10 min"));
     }
 

@@ -24,6 +24,7 @@ internal sealed class SimulatedStudy
             throw new InvalidOperationException(Answer + error);
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")));
         Result = json.RootElement.Items("scenarios")[0].Clone();
+        Shown = Answers.ShownParts.PartsShown(tiny);
         string proposals = Path.Combine(tiny.Results, "s", "tiny-proposals.yaml");
         AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
         if (!Shared.Contains(study)) return;
@@ -33,6 +34,9 @@ internal sealed class SimulatedStudy
 
     /// <summary>The terminal's short answer.</summary>
     public string Answer { get; }
+
+    /// <summary>The parts of that answer.</summary>
+    public PageAnswer Shown { get; }
 
     /// <summary>The scenario in result.json.</summary>
     public JsonElement Result { get; }

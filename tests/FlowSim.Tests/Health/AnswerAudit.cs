@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Generated;
 
 /// <summary>The judged runs of one set under one condition.</summary>
 /// <param name="Set">The set's name in result.json.</param>
-/// <param name="Row">The label of its row in the table.</param>
+/// <param name="Row">Its label in the tables.</param>
 /// <param name="Condition">Null for the base case.</param>
 internal sealed record JudgedSample(string Set, string Row, string? Condition, IReadOnlyList<TraceJudge> Runs)
 {
@@ -29,7 +29,7 @@ internal sealed class AnswerAudit
     {
         var study = SimulatedStudy.Of(new AnyStudy(scenario.Yaml));
         (Output, result) = (study.Answer, study.Result);
-        answer = new SeenAnswer(Output, result);
+        answer = new SeenAnswer(study.Shown, result);
         Samples =
         [
             .. from run in Plan.Of(ScenarioFile.Of("s.yaml", study.AnsweredYaml))
@@ -55,6 +55,8 @@ internal sealed class AnswerAudit
                 .Select(violation => $"{sample}: {violation}"))
         .Concat(WrongSentences()).Distinct(StringComparer.Ordinal);
 
+    private bool HasOneSet => result.Texts("sets").Count() == 1;
+
     /// <summary>An upgrade's arms have labels, and a map has a row for all cells of a set.</summary>
     private static string RowOf(PlannedRun run) => run.Scenario.Map is not null ? run.Set.Name.Split('+')[0]
         : run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal))?.Label
@@ -79,46 +81,44 @@ internal sealed class AnswerAudit
     private IEnumerable<string> Omissions(JudgedSample sample, ClearSymptom symptom)
     {
         SymptomKind[] kinds = symptom.ToldBy;
-        string rows = answer.RowsOf(sample.Row);
-        bool leads = Samples.All(other => other.Set.Equals(sample.Set, StringComparison.Ordinal))
+        IEnumerable<SymptomKind> graver =
+            Enum.GetValues<SymptomKind>().Where(kind => kind < symptom.Kind && IsCounted(sample, kind));
+        bool leads = HasOneSet
             || answer.Favoured.Intersect([sample.Set, sample.Row], StringComparer.Ordinal).Any()
             || answer.Praises(sample.Row);
         bool isAvoidable = Samples.Any(rival =>
             string.Equals(rival.Condition, sample.Condition, StringComparison.Ordinal) && !kinds.Any(rival.MayHave));
 
         if (!kinds.Intersect(Health(sample)).Any()) yield return $"`health` lacks {symptom.Kind}";
-        if (!kinds.Any(kind => SeenAnswer.Says(answer.Text, kind))) yield return $"no words tell {symptom.Kind}";
-        if (leads && !kinds.Any(kind => SeenAnswer.Says(answer.Opening, kind)))
-            yield return $"{symptom.Kind} does not precede the conclusion";
-        if (answer.HasTable && !kinds.Any(kind => SeenAnswer.Counts(rows, kind)))
-            yield return $"no table row counts {symptom.Kind}";
+        if (!kinds.Any(kind => IsCounted(sample, kind))) yield return $"Problems does not count {symptom.Kind}";
+        if (leads && !kinds.Concat(graver).Any(kind => SeenAnswer.Says(answer.Answer, kind)))
+            yield return $"the Answer tells neither {symptom.Kind} nor a graver problem";
         if (isAvoidable && answer.Praises(sample.Row))
             yield return $"it is best or recommended, although a rival lacks {symptom.Kind}";
         if (symptom.Seconds > 1.25 * answer.LongestStall && !Health(sample).Contains(SymptomKind.Halt))
             yield return $"{symptom.Kind} of at least {Choices.Text((int)symptom.Seconds)} s is understated";
     }
 
+    private bool IsCounted(JudgedSample sample, SymptomKind kind) => answer.Counts(HasOneSet ? null : sample.Row, kind);
+
     private IEnumerable<string> FalseAlarms(JudgedSample sample) =>
         from kind in Enum.GetValues<SymptomKind>()
         let sameRow = Samples.Where(other => other.Row.Equals(sample.Row, StringComparison.Ordinal))
         where (Health(sample).Contains(kind) && !sample.MayHave(kind))
-            || (SeenAnswer.Counts(answer.RowsOf(sample.Row), kind) && !sameRow.Any(other => other.MayHave(kind)))
+            || (IsCounted(sample, kind) && !sameRow.Any(other => other.MayHave(kind)))
         select $"false alarm of {kind}";
 
     private IEnumerable<string> WrongSentences()
     {
         foreach (SymptomKind kind in Enum.GetValues<SymptomKind>())
         {
-            // A story may tell a short stall with its length.
-            if (kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall
-                && answer.LongestStall is > 0 and < 60) continue;
-            if (SeenAnswer.Says(answer.Findings, kind) && !Samples.Any(sample => sample.MayHave(kind)))
+            if (SeenAnswer.Says(answer.Alarms, kind) && !Samples.Any(sample => sample.MayHave(kind)))
                 yield return $"a sentence gives a false alarm of {kind}";
         }
 
         if (Samples.SelectMany(sample => sample.Runs).Any(run => run.HasLongPause)
             && !((string[])["planned", "stall", "halt", "stopped"]).Any(word =>
-                answer.Text.Contains(word, StringComparison.OrdinalIgnoreCase)))
+                Output.Contains(word, StringComparison.OrdinalIgnoreCase)))
         {
             yield return "no words tell a pause of over a minute";
         }

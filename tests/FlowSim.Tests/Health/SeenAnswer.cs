@@ -1,31 +1,31 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using FlowSim.Tests.Answers;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>Reads the short answer of a terminal as its user would. result.json only locates the conclusion.</summary>
+/// <summary>Reads an answer as its user would: by its words, and not by its codes.</summary>
 internal sealed class SeenAnswer
 {
-    /// <summary>How sentences and table cells name each symptom.</summary>
-    private static readonly Dictionary<SymptomKind, (string Words, string Cell)> Names = new()
+    /// <summary>How the Answer and Problems name each symptom.</summary>
+    private static readonly Dictionary<SymptomKind, string> Names = new()
     {
-        [SymptomKind.Fork] = ("two blocks of one height", "forks"),
-        [SymptomKind.IncorrectSeal] = ("incorrect (execution )?results? (was|were) sealed", "incorrect seals"),
-        [SymptomKind.Halt] = (@"\bhalted|(finalization|sealing) stopped", "halts"),
-        [SymptomKind.FinalizationStall] = (Stalled("finalization"), "finalization stalls"),
-        [SymptomKind.ExecutionStall] = (Stalled("execution"), "execution stalls"),
-        [SymptomKind.SealingStall] = (Stalled("sealing"), "sealing stalls"),
-        [SymptomKind.CollectionStall] =
-            (Stalled(@"(collection|cluster \d+)") + "|reached no block", "collection stalls"),
-        [SymptomKind.EpochFallback] = ("epoch fallback mode", "EFM"),
-        [SymptomKind.UnverifiedSeals] = ("sealed without (the )?(approvals|verification)", "unverified seals"),
-        [SymptomKind.UnsealedTransactions] = ("transactions were (not sealed|sealed late)", "transactions"),
-        [SymptomKind.Overload] = ("(was|were) overloaded", "overload"),
-        [SymptomKind.CrashLoop] = ("crashed repeatedly", "crash loops"),
-        [SymptomKind.CalledOff] = ("called off", "called off"),
-        [SymptomKind.StuckNodes] = (@"\bstuck|never recovered", "stuck nodes"),
-        [SymptomKind.NodesBehind] = (@"(fell|ended)[^.;]* behind(?! schedule)", "nodes behind"),
-        [SymptomKind.OffSchedule] = ("off schedule|view time was not held", "off schedule"),
+        [SymptomKind.Fork] = "chain forked",
+        [SymptomKind.IncorrectSeal] = "incorrect result was sealed",
+        [SymptomKind.Halt] = @"\bhalted|stalled (until the end(?!,)|beyond)",
+        [SymptomKind.FinalizationStall] = Stalled("finalization"),
+        [SymptomKind.ExecutionStall] = Stalled("execution"),
+        [SymptomKind.SealingStall] = Stalled("sealing"),
+        [SymptomKind.CollectionStall] = Stalled("collection"),
+        [SymptomKind.EpochFallback] = "epoch fallback mode",
+        [SymptomKind.UnverifiedSeals] = "sealed unverified",
+        [SymptomKind.UnsealedTransactions] = "transactions were (not sealed|sealed late)",
+        [SymptomKind.Overload] = "(was|were) overloaded",
+        [SymptomKind.CrashLoop] = "crashed repeatedly",
+        [SymptomKind.CalledOff] = "called off",
+        [SymptomKind.StuckNodes] = "got stuck",
+        [SymptomKind.NodesBehind] = "fell behind",
+        [SymptomKind.OffSchedule] = "epoch ran .*(early|late|off schedule)",
     };
 
     private static readonly Dictionary<string, double> Units = new(StringComparer.Ordinal)
@@ -35,73 +35,50 @@ internal sealed class SeenAnswer
         ["h"] = 3_600,
     };
 
-    private readonly string[] lines;
+    private readonly PageAnswer parts;
+    private readonly string conclusion;
 
-    /// <param name="result">The scenario in result.json.</param>
-    public SeenAnswer(string output, JsonElement result)
+    /// <param name="result">The scenario in result.json, which only locates the conclusion and the alarms.</param>
+    public SeenAnswer(PageAnswer parts, JsonElement result)
     {
-        lines =
-        [
-            .. output.Split('\n').SkipWhile(line => !line.Contains("What happens?", StringComparison.Ordinal))
-                .Skip(1).TakeWhile(line => line.Length > 0),
-        ];
-        Text = Flat(lines);
+        this.parts = parts;
         JsonElement[] conclusions = [.. result.Items("claims").Where(claim => claim.Text("rank") is "conclusion")];
-        Conclusion = Flat(conclusions.Select(claim => claim.Text("sentence")!));
+        conclusion = string.Join(' ', conclusions.Select(claim => claim.Text("sentence")));
         Favoured = [.. conclusions.SelectMany(claim => claim.Texts("sets"))];
-        Opening = Text[..Math.Max(0, Text.IndexOf(Conclusion, StringComparison.Ordinal))];
+        Alarms = string.Join(' ', result.Items("claims").Where(claim => claim.At("code") is not null)
+            .Select(claim => claim.Text("sentence")!).Where(Answer.Contains));
     }
 
-    /// <summary>The whole answer on one line, without the codes of its findings.</summary>
-    public string Text { get; }
+    public string Answer => string.Join(' ', parts.Answer);
 
-    /// <summary>What precedes the conclusion.</summary>
-    public string Opening { get; }
-
-    public string Conclusion { get; }
+    /// <summary>The sentences of the Answer that report problems.</summary>
+    public string Alarms { get; }
 
     /// <summary>The sets that the conclusion speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; }
 
-    public bool HasTable => lines.Any(IsRow);
-
-    /// <summary>The sentences that report findings: the opening, and each warning.</summary>
-    public string Findings => Opening + Flat(
-        Regex.Matches(string.Join('\n', lines), "^Warning: [^[]*", RegexOptions.Multiline).Select(one => one.Value));
-
-    /// <summary>The longest duration in a sentence about a stall, in seconds.</summary>
-    public double LongestStall => Regex.Matches(Text, @"(stall|reached no block).*?(\. |$)", RegexOptions.IgnoreCase)
-        .SelectMany(sentence => Regex.Matches(sentence.Value, @"(?<!at )\b(\d[\d,.]*) (s|min|h)\b"))
+    /// <summary>The longest duration that Problems gives a stall, in seconds.</summary>
+    public double LongestStall => parts.ProblemsShown()
+        .SelectMany(one => Regex.Matches(one.Label, @"(?<=stalled .*)\b(\d[\d,.]*) (s|min|h)\b"))
         .Select(time => double.Parse(time.Groups[1].Value, CultureInfo.InvariantCulture) * Units[time.Groups[2].Value])
         .DefaultIfEmpty().Max();
 
     public static bool Says(string sentences, SymptomKind kind) =>
-        Regex.IsMatch(sentences, Names[kind].Words, RegexOptions.IgnoreCase);
+        Regex.IsMatch(sentences, Names[kind], RegexOptions.IgnoreCase);
 
-    /// <summary>Whether table rows count runs with a symptom.</summary>
-    public static bool Counts(string rows, SymptomKind kind) => Regex.IsMatch(rows, $@"\b{Names[kind].Cell} [\d-]");
+    /// <summary>Whether Problems counts runs of a set with a symptom. A row on several stages leaves that to its parts.
+    /// </summary>
+    /// <param name="label">The set's name in reports; null if it is the only set.</param>
+    public bool Counts(string? label, SymptomKind kind) => parts.ProblemsShown()
+        .Where(one => label is null || Regex.IsMatch(one.Place, $@"(^|=){Regex.Escape(label)}( |\+|$)"))
+        .Any(one => Says(one.Label, kind) && !Regex.IsMatch(one.Label, @"cause: | or \w+ stalled"));
 
-    /// <summary>A set's table rows, with their continuation lines; empty if it has none.</summary>
-    /// <param name="label">The set's name in reports.</param>
-    public string RowsOf(string label) => Flat(
-        from start in Enumerable.Range(0, lines.Length)
-        where Regex.IsMatch(lines[start], $@"^  {Regex.Escape(label)}( |$)") && IsRow(lines[start])
-        from line in lines.Skip(start + 1).TakeWhile(next => next.StartsWith("   ", StringComparison.Ordinal))
-            .Prepend(lines[start])
-        select line);
-
-    /// <summary>Whether the answer calls a set best or recommends it, in the table or in the conclusion.</summary>
-    public bool Praises(string label) => Regex.IsMatch(RowsOf(label), @"\b(best|recommended)\b")
-        || Regex.IsMatch(Conclusion, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
-        || (Conclusion.StartsWith("Recommended", StringComparison.Ordinal) && Favoured is [var first, ..]
+    /// <summary>Whether the answer calls a set best or recommends it, in Results or in the conclusion.</summary>
+    public bool Praises(string label) =>
+        parts.Results?.Rows.Any(row => Strings.Same(row.Label, $"{label} (recommended)")) is true
+        || Regex.IsMatch(conclusion, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
+        || (conclusion.StartsWith("Recommended", StringComparison.Ordinal) && Favoured is [var first, ..]
             && first.Equals(label, StringComparison.Ordinal));
 
-    private static string Stalled(string stage) => $@"{stage}( (and|or) \w+)? stalled|stalled[^.]*, (and )?{stage} for";
-
-    /// <summary>Rows have columns. A story's lines, which begin with a time, are none.</summary>
-    private static bool IsRow(string line) =>
-        Regex.IsMatch(line, @"^  \S.*\S  +\S") && !Regex.IsMatch(line, @"^ +[\d:.,]+ ?(s|min|h)  ");
-
-    private static string Flat(IEnumerable<string> text) =>
-        Regex.Replace(Regex.Replace(string.Join(' ', text), @"\[[a-z-]+\]", ""), @"\s+", " ").Trim();
+    private static string Stalled(string stage) => $@"{stage}((,| and| or) \w+)* stalled (until the end, )?for";
 }
