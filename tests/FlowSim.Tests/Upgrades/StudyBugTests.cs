@@ -242,7 +242,7 @@ public sealed class StudyBugTests
     {
         ScenarioResult result = Result(Study(null, "1..3", "rollout: { over: 1m }, restarts: { every: 5m }"));
 
-        Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "release").Text,
+        Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "divergence").Text,
             Does.Contain("zero by construction").And.Contain("no bug"));
         Assert.That(DivergenceTable.Of(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
         Assert.That(new DivergenceOverview(result).Chart.Title, Does.EndWith("†: by construction, assuming no bug"));
