@@ -117,11 +117,10 @@ public sealed class OverloadCauseTests
         using Tiny tiny = new(Text(Load("rate: 1, steps: [ { rate: 20, during: 10s..30s } ]"), "duration: 90s",
             "expect: [ { metric: symptoms, max: 0 } ]"));
         (int code, string answer, _) = tiny.Run();
-        string rates = Regex.Match(Flat(answer), @"capacity 8\.\d transactions per second at a load of [\d.]+").Value;
-        Assert.That((code, rates.Length > 0), Is.EqualTo((1, true)), answer);
-        string capacity = string.Join(' ', rates.Split(' ')[..3]);
-        Assert.That(tiny.PartsShown().LabelsOfProblem("overload")[0], Does.Contain(capacity));
-        Assert.That(Flat(tiny.AsTyped("explain").Output), Does.Contain($"Execution was overloaded ({rates})"));
+        Match told = Regex.Match(Flat(answer), @"\([^()]*capacity is (8\.\d)\)");
+        Assert.That((code, told.Success), Is.EqualTo((1, true)), answer);
+        Assert.That(tiny.PartsShown().LabelsOfProblem("overload")[0], Does.Contain($"capacity {told.Groups[1]} "));
+        Assert.That(Flat(tiny.AsTyped("explain").Output), Does.Contain($"Execution was overloaded {told}"));
 
         using var cached = JsonDocument.Parse(tiny.Call("run", "--json").Output);
         JsonElement stored = cached.RootElement.All("scenarios").Single().All("health").Single();
