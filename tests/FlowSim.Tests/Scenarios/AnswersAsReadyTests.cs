@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Threading;
 
 namespace FlowSim.Tests.Scenarios;
@@ -80,9 +81,9 @@ public sealed class AnswersAsReadyTests
             + Scenario("missed", 3, "expect: [ { metric: mean-view-time, max: 0.1 } ]") + Scenario("halted", 4, Halts));
         (int code, string output, _) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        string[] answers = output.Split("\n\n");
-        Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(6).And.ItemAt(1).Contain("finality latency"));
-        Assert.That(answers[1], Does.Match(@"^allowed: .*\nFinalization stopped in 1 of 1 run"));
+        string[] answers = Regex.Split(output, @"\n\n(?=\w+: Does it run\?|\d+ runs simulated)");
+        Assert.That(answers[0], Does.Contain("finality latency").And.Contain("\nProblems: none"));
+        Assert.That(answers[1], Does.StartWith("allowed: Does it run?\n").And.Contain("[halt]"));
         Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));
         Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Contain("[halt]"));
         Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\n"));

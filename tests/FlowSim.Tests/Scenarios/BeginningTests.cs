@@ -17,7 +17,7 @@ public sealed class BeginningTests
 
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
     [Long]
-    public void Every_file_to_begin_with_plans_without_a_note_and_answers_in_25_lines(string kind)
+    public void Every_file_to_begin_with_plans_without_a_note_and_runs_without_a_setup_warning(string kind)
     {
         using Written files = new();
         string path = files.PathOf("mine.yaml");

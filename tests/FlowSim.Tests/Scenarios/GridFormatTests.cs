@@ -1,3 +1,5 @@
+using FlowSim.Tests.Divergence;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>Strategies against cases in a scenario, from the file to the tables.</summary>
@@ -101,10 +103,17 @@ public sealed class GridFormatTests
                 @"\| early +\| upgraded-early +\| 2 of 2 \(100%; 95% CI 16 to 100%\) +\| \d+ of \d+ \(100%"));
             Assert.That(tables, Does.Match(@"\| away +\| restarted-unchanged at execution-003 +"
                 + @"\| 0 of 4 \(0%; 95% CI 0 to 84%\) +\| 0 of 2 \(0%; 95% CI 0 to 84%\) +\|"));
-            Assert.That(output, Does.Contain("Nodes diverged under 4 of 12 sets"));
+            Assert.That(output, Does.Contain("[divergence]"));
             Assert.That(output, Does.Match(@"\nheld +0/2 not met +0/2 not met\n"));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "grid.csv")).Count(), Is.EqualTo(13));
         }
+
+        var answered = Answered.Of(tiny);
+        Assert.That(answered.Result.Findings.Where(one => one.Code is "divergence").Select(one => one.Scope.Set),
+            Is.EqualTo(["hcu+early+1", "rolling+calm+1", "rolling+early+1", "rolling+away+1"]));
+        Assert.That(ResultText.Of(answered.Result).Diagnostics.Where(one => one.CountsRuns)
+            .SelectMany(one => one.Occurrences).Select(one => one.Evidence.OfRuns),
+            Is.All.EqualTo(2), "no count is summed over cells");
     }
 
     [TestCase("sensitivities: [1, 0]", "sensitivities: [0, 1]",

@@ -1,3 +1,5 @@
+using FlowSim.Tests.Divergence;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A chain that stops is the first that is said of its scenario, and a chain that only takes long is not
@@ -85,8 +87,11 @@ public sealed class HaltTests
     public void A_quorum_that_never_stays_is_none()
     {
         using Tiny tiny = new(Tidy.Repository.Text("Scenarios/Library/upgrades-by-version.yaml"));
-        (_, string output, _) = tiny.Run("--scenario", "laggards-two-fifths", "--seed", "1");
-        Assert.That(output, Does.Match(@"\nFinalization stopped in 1 of 1 run, at \d+ s"));
+        var answered = Answered.Of(tiny, "--scenario", "laggards-two-fifths", "--seed", "1");
+        FindingEvidence halt = answered.Result.Findings.Single(one => one.Code is "halt").Evidence;
+        Assert.That((halt.Runs, halt.OfRuns), Is.EqualTo((1, 1)));
+        Assert.That(halt.FirstSeconds, Is.Positive);
+        Assert.That(answered.Parts.Answer[0], Does.StartWith("Finalization halted"));
     }
 
     /// <summary>Blocks go on becoming final without execution and verification, and nobody can rely on what they do.

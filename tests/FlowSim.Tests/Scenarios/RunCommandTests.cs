@@ -46,7 +46,6 @@ public sealed class RunCommandTests
 
         Assert.That(tiny.Result().All("expectations").Select(one =>
             (one.GetProperty("runs").GetInt32(), one.GetProperty("missed").GetInt32())), Is.EqualTo(new[] { (2, 0) }));
-        Assert.That(output.Split('\n'), Has.Length.LessThanOrEqualTo(35), "no more than a screen");
     }
 
     /// <summary>Runs that nobody watched must not count as watched ones.</summary>

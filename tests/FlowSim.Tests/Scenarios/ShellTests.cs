@@ -51,7 +51,8 @@ public sealed class ShellTests
         Assert.That(System.Text.RegularExpressions.Regex.Replace(coloured, "\u001b\\[\\d+m", ""),
             Is.EqualTo(pipe.ToString()));
         Assert.That(coloured.Split('\u001b').Where(part => part is ['[', not '0', ..]),
-            Is.EqualTo(new[] { "[31mHALT  a", "[1mbetter, or worse?", "[32mx" }), "tones, not words, select colours");
+            Is.EqualTo(["[31mHALT  a", "[1mAnswer", "[1m  better, or worse?", "[1mDetails", "[32mx"]),
+            "tones, not words, select colours");
     }
 
     private static (int Code, string Output) Call(params string[] words)

@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
 namespace FlowSim.Tests.Scenarios.Studies;
@@ -69,8 +70,8 @@ public sealed class LivenessStudyTests
     public void The_answer_says_if_upgrades_avoid_the_dkg(string keys, bool avoids)
     {
         using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes, LightLoad));
-        Assert.That(string.Join(' ', tiny.Run().Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries))
-            .Contains("upgrades avoid the DKG", StringComparison.Ordinal), Is.EqualTo(avoids));
+        Assert.That(Answered.Of(tiny).Parts.Assumptions.Select(row => row.Text),
+            Has.Exactly(avoids ? 1 : 0).Contains("avoid the DKG"));
     }
 
     [Test]

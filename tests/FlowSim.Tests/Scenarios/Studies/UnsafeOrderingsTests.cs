@@ -140,12 +140,12 @@ public sealed class UnsafeOrderingsTests
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
         Assert.That(output, Does.Contain("0 runs simulated").And.Contain("time compressed")
-            .And.Contain("total halt risk is below")
             .And.Match(@"predicted\s+to\s+lose\s+3\s+or\s+4\s+of\s+4[^\[]*\[halt\]"));
 
         string folder = Path.Combine(tiny.Results, "s", "study");
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
-        JsonElement risks = json.RootElement.GetProperty("scenarios")[0].GetProperty("rareCause");
+        JsonElement scenario = json.RootElement.GetProperty("scenarios")[0], risks = scenario.GetProperty("rareCause");
+        Assert.That(scenario.GetProperty("answer").GetString(), Does.Contain("total halt risk is below"));
         JsonElement[] halts = [.. risks.GetProperty("risks").EnumerateArray()
             .Concat(risks.GetProperty("totals").EnumerateArray())
             .Where(risk => risk.GetProperty("outcome").GetString() is "halt")];
