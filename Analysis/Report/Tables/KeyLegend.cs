@@ -13,6 +13,7 @@ internal static class KeyLegend
         ("(ruled out)", "ruled out: it cannot win, because of its halts or incorrect seals."),
         ("inconclusive", "inconclusive: not significantly beyond the equivalence margin, with this many seeds."),
         ("unknown", "unknown: halts hide too much of the value."),
+        ("cases lost", "cases lost: the conditions and variants in which it is beaten, breaks a limit or halts."),
         ("(n=", "n: the runs that measured the value."),
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];

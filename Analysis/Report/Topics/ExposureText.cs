@@ -96,7 +96,7 @@ internal static class ExposureText
         if (causes.Length > 0)
         {
             yield return $"{Digits.Capitalized(Strings.Joined(causes, "or"))}, more nodes can diverge the longer the "
-                + $"network runs. Those counts hold only for {observed}.";
+                + $"network runs. The counts hold only for {observed}.";
         }
 
         if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))

@@ -58,10 +58,13 @@ internal static class GravestProblems
         ScenarioResult result, FindingScope scope, Dictionary<FindingScope, RunCount> counts)
     {
         RunCount count = counts[scope];
-        bool isThroughout = result is { Conditions.Count: > 1, RareCause: null } && scope.Set is { } set
-            && result.SamplesOf(set).All(sample => counts.GetValueOrDefault(sample.Scope)?.Runs == count.Runs);
-        return (Invariant($"{(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Count(count.OfRuns, "run")}"),
-            isThroughout ? Throughout : FindingText.Where(result, scope));
+        ScopedRuns[] all = result.RareCause is null ? [.. result.SamplesOf(scope.Set!)] : [];
+        int alike = all.Count(sample => counts.GetValueOrDefault(sample.Scope)?.Runs == count.Runs);
+        string where = FindingText.Where(result, scope);
+        if (alike > 1 && result.Conditions.Count > 1)
+            where = alike == all.Length ? Throughout : $"{where} (and as often under {Count(alike - 1, "other")})";
+        string bound = count.IsLowerBound ? "at least " : "";
+        return (Invariant($"{bound}{count.Runs} of {Count(count.OfRuns, "run")}"), where);
     }
 
     private static Prose Sentence(

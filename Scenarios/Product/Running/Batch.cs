@@ -180,7 +180,7 @@ public sealed partial class Batch(
         string report = !Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page))
             && TellsPage ? $"Report: {PageFile}\n" : "";
         report = Files.Closing + report;
-        if (!HasSummary) output.Write(report);
+        if (!HasSummary) output.Write(Files.Closing is "" ? report : $"\n{report}");
         if (stopped is { } early) return early;
         int code = Conclude();
         if (options.TellsCost)
