@@ -61,8 +61,8 @@ internal sealed record Claims(Topic Topic)
     /// <inheritdoc cref="ClaimPlace.Opening"/>
     public Prose? Opening { init => All = With(ClaimRank.Qualifier, [value], ClaimPlace.Opening); }
 
-    /// <summary>Sentences that repeat Results, but complete the Answer.</summary>
-    public IEnumerable<Prose?> Sequels { init => All = With(ClaimRank.Minor, value, ClaimPlace.Answer); }
+    /// <summary>Sentences that repeat Results, but complete the conclusion.</summary>
+    public IEnumerable<Prose?> Sequels { init => All = With(ClaimRank.Minor, value, ClaimPlace.Conclusion); }
 
     /// <summary>Details that tell why, or how a value was computed.</summary>
     public IEnumerable<Prose?> Explanations { init => All = With(ClaimRank.Detail, value, ClaimPlace.Details); }

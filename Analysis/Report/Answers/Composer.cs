@@ -41,7 +41,7 @@ internal static class Composer
         string[] paragraphs =
         [
             Paragraph(claims[ClaimPlace.Opening]),
-            Paragraph([.. claims[ClaimPlace.Alarm], .. claims[ClaimPlace.Conclusion]]),
+            Paragraph([.. claims[ClaimPlace.Alarm], .. claims[ClaimPlace.Conclusion].OrderBy(IsProblem)]),
             .. claims[ClaimPlace.Answer].Select(claim => claim.Sentence),
         ];
         IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
@@ -67,6 +67,8 @@ internal static class Composer
             [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
             [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true], StringComparer.Ordinal)]);
     }
+
+    private static bool IsProblem(AnswerClaim claim) => claim.Code is not null;
 
     private static string Paragraph(IEnumerable<AnswerClaim> claims) =>
         string.Join(' ', claims.Select(claim => claim.Sentence));

@@ -58,6 +58,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     [AllowNull]
     public RunKey[] Affected { get => field ?? Keys; init; }
 
+    /// <summary>The circumstance of a halt, such as the setting of emergency sealing; null for none.</summary>
+    public string? Proviso { get; init; }
+
     /// <summary>What happened, if that is more exact than the label of its finding.</summary>
     public string? Label { get; init; }
 

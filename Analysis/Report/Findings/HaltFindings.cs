@@ -64,6 +64,7 @@ internal static class HaltFindings
            {
                Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
                IsIn = run => KindOf(run) == kind,
+               Proviso = kind is HaltKind.Sealing ? problem.Detail : null,
                Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), one.Detail),
            },
         .. from arm in UpgradeFindings.Arms(result)

@@ -35,7 +35,7 @@ internal static class ProblemLabels
     /// <summary>What follows from a finding, or what to do about it.</summary>
     public static IEnumerable<string> Remarks(Diagnostic finding) => finding.Code switch
     {
-        "halt" when finding.Occurrences.Any(one => one.Evidence.OfRuns > 1) => ["A halt can hide later problems."],
+        "halt" => HaltRemarks(finding.Occurrences),
         "missed-expectation" or "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
             [finding.Text],
         "early-end" => ByKind(finding.Code, finding.Occurrences).SelectMany(Remedies),
@@ -45,6 +45,13 @@ internal static class ProblemLabels
         BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
         _ => [],
     };
+
+    private static IEnumerable<string> HaltRemarks(IReadOnlyList<Occurrence> all)
+    {
+        if (all.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
+        if (all.Select(one => one.Proviso).Distinct(StringComparer.Ordinal).ToArray() is [{ } shared])
+            yield return $"{Digits.Capitalized(shared)}.";
+    }
 
     private static IEnumerable<string> Remedies(IGrouping<string?, Occurrence> same) =>
         UnfinishedFindings.Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
@@ -64,11 +71,13 @@ internal static class ProblemLabels
         "halt" when some.Any(one => HaltEnding(one) is not null) => null,
         "halt" => Stages(some, cause => cause is "sealing" ? cause : "finalization") + " halted",
         "outage" => Stages(some, cause => cause.Split('-')[0]) + Stalled(some),
-        "collection-outage" => "collection" + Stalled(some),
+        "collection-outage" => "collection" + Stalled(some)
+            + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : ""),
         "unsealed-transactions" =>
             Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
         "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
-        "off-schedule" => Say($"the epoch ran {Largest(some)} {Stages(some, side => side)}"),
+        "off-schedule" =>
+            Say($"the epoch ran at a rate that ends it {Largest(some)} {Stages(some, side => side)}"),
         "overload" when some.All(one => one.Overload is not null) =>
             OverloadText.Clause(some.Select(one => one.Overload!))
             + (some.Select(one => OverloadText.Capacity(one.Overload!)).Distinct().ToArray() is [var only]

@@ -30,7 +30,10 @@ internal static class ProblemRows
         ProblemRow whole = Row([.. finding.Occurrences]);
         var kinds = ProblemLabels.ByKind(finding.Code, finding.Occurrences);
         IEnumerable<ProblemRow> parts = kinds.Where(_ => kinds.Length > 1).Select(kind => Row([.. kind]));
-        if (finding.Code is not "epoch-fallback") parts = parts.Concat(Causes(result, whole));
+
+        // Fallback mode always follows a missed deadline, and a consequence has the cause of another row.
+        if (finding.Code is not "epoch-fallback" && !finding.Occurrences.Any(one => one.IsConsequence))
+            parts = parts.Concat(Causes(result, whole));
         return parts.Select(part => part with { IsPart = true })
             .Prepend(whole with { Label = $"{whole.Label} [{finding.Code}]" });
 

@@ -88,6 +88,8 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         if (Subject is not null && judged is not null) overview = overview.About(Subject, result, judged);
         SubjectText? own = Subject is null || judged is null ? null
             : SubjectText.Of(result, judged, overview, favoured.FirstOrDefault());
+        AnswerDetails details = statement.Appendix;
+        IEnumerable<SummaryTable> byRole = result.Divergence is { } rates ? DivergenceTable.Details(rates) : [];
         return this with
         {
             OfSubject = own,
@@ -98,7 +100,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Triage = Triage.Of(result, statement.Diagnostics, leading),
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
-            Details = statement.Appendix,
+            Details = details with { Tables = [.. details.Tables, .. byRole] },
             Overview = overview with { More = [] },
             Pictures =
             [

@@ -58,16 +58,25 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo)
                 + (!isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Aside(Standing(row.Set)) : ""))
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
+        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], Notes(describe))
+        { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
+    }
+
+    private List<string> Notes(Func<string, string?> describe)
+    {
         List<string> notes =
             [.. Shown.Where(set => describe(set) is not null).Select(set => $"{LabelOf(set)}: {describe(set)}")];
         notes.AddRange(result.Limits.Where(limit => limit.State is not LimitState.Met && sets.Count > 1)
             .GroupBy(limit => (limit.InPercent, IsBroken: limit.State is LimitState.Broken), limit => limit.Set)
             .Select(same => $"The limit {same.Key.InPercent} is {(same.Key.IsBroken ? "broken" : "not confirmed")} "
                 + $"with {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
+        if (result.Decision?.At(SetPlace.Halts) is [_, ..] halting)
+            notes.Add($"ruled out: some runs of {OverrideText.Named(halting)} halted or forked.");
+        if (result.Decision?.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
+            notes.Add($"ruled out: {OverrideText.Named(wrong)} had significantly more incorrect seals than a rival.");
         int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
-        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], notes)
-        { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
+        return notes;
     }
 
     private static bool HasText(KeyColumn column) => column.Cells.Any(cell => cell.Text.Length > 0);

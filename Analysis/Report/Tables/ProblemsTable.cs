@@ -124,10 +124,11 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
         if (rows is [] || left is []) return null;
-        var bySet = left.ToLookup(scope => scope.Set!, StringComparer.Ordinal);
-        if (bySet.Any(set => set.Count() < result.SamplesOf(set.Key).Count()))
-            return "The cases that are not listed had none of these.";
-        if (bySet.Count > FindingText.MostNamed) return $"The other {Count(bySet.Count, "set")} had none of these.";
-        return $"{Joined(bySet.Select(set => NameOf(set.Key)), "and")} had none of these.";
+        ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!, StringComparer.Ordinal)
+            .ToLookup(set => set.Count() == result.SamplesOf(set.Key).Count(), set => NameOf(set.Key));
+        List<string> names = [.. isClean[true]];
+        if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];
+        if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
+        return $"{Joined(names, "and")} had none of these.";
     }
 }

@@ -45,7 +45,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         [.. PriceText.Metrics(result).Select(MetricCatalogue.Named).Select(Column)]);
 
     private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
-        Count(rates.Arms.Max(arm => arm.Runs), "run") + (rates.Arms.Count > 1 ? " each" : "")
+        (result.Seeds > 1 ? "means of " : "") + Count(rates.Arms.Max(arm => arm.Runs), "run")
             + (overall.Concat(values).Any(HasInterval) ? " (95% CI)" : ""),
         set => descriptions.Of(set) ?? Meaning(set), overall, values);
 
@@ -123,7 +123,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         if (metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged) return Nodes(IsMain(metric));
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
         {
-            string level = metric.CountsCases ? "" : ResultTables.Interval(result);
+            string level =
+                metric.CountsCases || result.Seeds == 1 ? "" : $", median run{ResultTables.Interval(result)}";
             return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) + level };
         }
 

@@ -119,7 +119,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             .Except(terms.BreakEvens.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
         if (stable.Length > 0)
         {
-            yield return $"At no other chance of {Joined(stable, "or")} does another set's mean lead by more than "
+            yield return $"Whatever the chance of {Joined(stable, "or")}, no other set's mean leads by more than "
                 + Invariant($"{BreakEvenSearch.Margin} s.");
         }
     }

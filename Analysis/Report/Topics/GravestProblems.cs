@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells the gravest problem of each set that an Answer speaks well of, or else the gravest of all.</summary>
+/// <summary>Tells the gravest problem of each set that an Answer speaks well of, and the gravest of all.</summary>
 internal static class GravestProblems
 {
     private const string Throughout = " under every condition";
@@ -31,7 +31,8 @@ internal static class GravestProblems
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
             var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
                 .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
-            var told = worst.Where(one => untold.Remove(one.Key.Set) || (rank == 0 && !hasVerdict)).ToArray();
+            bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
+            var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();
             if (told is [] || LivenessText.Tells(result, harm)) continue;
 
             // Rivals that fared alike are named too, or the problem would seem to be the leader's own.
@@ -42,9 +43,10 @@ internal static class GravestProblems
             // A failure of the only set comes first, unless the question is how often nodes diverge.
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
+            ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
             {
-                Place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion,
+                Place = isFirst ? ClaimPlace.Alarm : place,
                 Code = harm.Code,
                 Sets = [.. places.SelectMany(same => same).Select(scope => scope.Set).OfType<string>()],
             };

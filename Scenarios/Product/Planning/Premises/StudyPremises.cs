@@ -66,6 +66,9 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null, Whole);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
+        string? chance = sets.Where(one => one.World.Joiners.Count > 0)
+            .Number(one => one.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
+        if (chance is not "0%") yield return $"Each has the old software with a chance of {chance}.";
     }
 
     private static string Whole(long number) => FormattableString.Invariant($"{number}");
@@ -104,6 +107,9 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private IEnumerable<string> Rollout()
     {
+        if (sets.Time(one => one.Study.Rollout.Staged) is { } staged)
+            yield return $"The new software is on all disks {staged} in advance.";
+        if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak) yield return $"Canaries soak for {soak}.";
         if (sets.Where(one => one.Study.Rollout.Late is not null).Time(one => one.Study.Rollout.Late!.By) is { } late)
             yield return $"Late operators act {late} after the activation or the rollout.";
         if (sets.Text(one => one.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
@@ -122,8 +128,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     private IEnumerable<string> Hcu()
     {
         PerSet<StudyVariant> hcu = sets.Where(IsHcu);
-        if (hcu.Time(one => VerifierWindow(one.Study)) is { } window)
-            yield return $"Verification nodes restart within {window}.";
+        if (hcu.Text(one => VerifierWindow(one.Study)) is { } window)
+            yield return $"Verification nodes restart {window}.";
         if (hcu.Time(one => one.Study.Drain?.Window) is { } drain)
             yield return $"A drain pauses execution, and gives verification nodes {drain} to restart.";
         if (hcu.Text(one => one.Study.HasEarlyNodes ? StudyText.Some(one.Study.Procedure.Early!) : null) is { } early)
@@ -132,8 +138,14 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
             yield return $"A node that missed the upgrade's height returns {image}.";
     }
 
-    private static SimDuration? VerifierWindow(WrittenStudy study) =>
-        study.TimesVerifiers ? study.Procedure.Restarts.Before + study.Procedure.Restarts.After : null;
+    private static string? VerifierWindow(WrittenStudy study)
+    {
+        if (!study.TimesVerifiers) return null;
+        (SimDuration before, SimDuration after) = study.Procedure.Restarts;
+        if (before == SimDuration.Zero) return $"within {StudyText.Interval(after)} after the height";
+        if (after == SimDuration.Zero) return $"within {StudyText.Interval(before)} before the height";
+        return $"from {StudyText.Interval(before)} before the height to {StudyText.Interval(after)} after it";
+    }
 
     private IEnumerable<string> Network() => StudyText.Reduction(own[0].World)
         .Select(_ => "It is scaled down, and so too small to judge quorum loss, DKG failure or halt times.");
