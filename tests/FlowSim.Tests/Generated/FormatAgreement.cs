@@ -53,13 +53,9 @@ internal sealed partial class FormatAgreement
     [GeneratedRegex(@"\s+")]
     private static partial Regex Blanks();
 
-    /// <summary>A number or ratio, except the count of what an abridged list leaves out.</summary>
-    [GeneratedRegex(@"(?>\d+([./]\d+)?)(?! more)")]
+    /// <summary>A number or ratio.</summary>
+    [GeneratedRegex(@"\d+([./]\d+)?")]
     private static partial Regex Numeral();
-
-    /// <summary>The runs of several sets together, whether it names those sets by a level or counts them.</summary>
-    [GeneratedRegex(@"in \d+ of \d+ runs(?: (?=with |of (?:all|\d+) sets)|, in \d+ of \d+ sets)")]
-    private static partial Regex Pooled();
 
     /// <summary>Exceptions, numbers that are not finite, and objects that were printed without a format.</summary>
     [GeneratedRegex(@"(Exception|\bNaN\b|Infinity|∞|\b(System|FlowSim)\.[A-Z]|\w \{ [A-Z]\w* = ).{0,60}")]
@@ -130,10 +126,12 @@ internal sealed partial class FormatAgreement
 
     private IEnumerable<string> Texts() =>
     [
-        .. Missing(result.Text("answer")!, Uncoded(terminal), Uncoded(markdown),
-            ("the HTML report's answer", html.Texts("answer")[0])),
-        .. html.Texts("failures").SelectMany(line => Missing(Unlabelled(line), terminal)),
-        .. html.Items("details.failures").SelectMany(line => Missing(Unlabelled(line.GetString()!), markdown)),
+        .. Missing(result.Text("answer")!, ("the HTML report's answer", html.Texts("answer")[0])),
+        .. result.All("claims").Where(claim => claim.Text("rank") is "conclusion" or "qualifier" or "caveat")
+            .SelectMany(claim => Missing(claim.Text("sentence")!, terminal, markdown, report)),
+        .. new[] { "parts.errors", "parts.answer", "details.sentences", "details.findings", "details.notes" }
+            .SelectMany(path => html.At(path)!.Value.EnumerateArray())
+            .SelectMany(line => Missing(line.GetString()!, terminal, markdown)),
         .. html.Items("details.tables").SelectMany(table => table.All("rows"))
             .SelectMany(row => Missing($"| {string.Join(" | ", row.EnumerateArray())} |", markdown)),
         .. result.Items("map.cells").Where(cell => cell.Number("met.total") > 0)
@@ -143,32 +141,26 @@ internal sealed partial class FormatAgreement
         .. Numerals(),
     ];
 
-    private static (string, string) Uncoded((string Name, string Text) format) =>
-        (format.Name, Wording.Uncoded(format.Text));
-
-    /// <summary>A symptom before the conclusion has no label.</summary>
-    private static string Unlabelled(string line) => line.Split(": ", 2)[1];
-
-    /// <summary>Markdown has every number from the terminal's answer to its commands. Where the terminal pools
-    /// the runs of many sets, Markdown counts them for each.</summary>
+    /// <summary>Markdown has every number from the terminal's answer to its closing lines, except those in paths.
+    /// </summary>
     private IEnumerable<string> Numerals()
     {
-        int start = terminal.Text.IndexOf(Flat(result.All("claims")[0].Text("sentence")!), StringComparison.Ordinal);
-        int until = terminal.Text.IndexOf(" To decide: ", StringComparison.Ordinal) is >= 0 and var command ? command
-            : terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
-        return start < 0 ? [] : Of(Pooled().Replace(terminal.Text[start..until], ""))
-            .Except(Of(markdown.Text), StringComparer.Ordinal).Select(number => $"Markdown lacks {number}");
+        IEnumerable<string> lines = cached.Output.Split('\n').SkipWhile(line => line is not "Answer")
+            .TakeWhile(line => !line.Says("^Results: ")).Where(line => !line.Says(" --out "));
+        return lines.SelectMany(Of).Except(Of(markdown.Text), StringComparer.Ordinal)
+            .Select(number => $"Markdown lacks {number}");
 
         static IEnumerable<string> Of(string text) => Numeral().Matches(text).Select(number => number.Value);
     }
 
-    /// <summary>The HTML report's table of all roles, and its list of divergences, have an arm's counts.</summary>
+    /// <summary>Markdown's table of all roles and the report's list of divergences have an arm's counts.</summary>
     private IEnumerable<string> Rates(JsonElement arm, int index)
     {
         string name = arm.Text("name")!;
-        JsonElement table = html.Items("details.tables")
-            .Last(one => one.Texts("header").Contains(name, StringComparer.Ordinal));
-        int column = Array.IndexOf(table.Texts("header"), name);
+        string[][] table = [.. fresh.Files["divergence.md"].Split("\nAll roles", 2)[1].Split("\n\n")
+            .First(block => block.Split('\n')[0].Contains($"| {name} ", StringComparison.Ordinal)).Split('\n')
+            .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries))];
+        int column = Array.IndexOf(table[0], name);
         (string Label, JsonElement? Rate)[] rates =
         [
             ("runs: any divergence", arm.At("runsWithDivergence")), ("runs: halted", arm.At("runsHalted")),
@@ -176,12 +168,11 @@ internal sealed partial class FormatAgreement
         ];
         foreach ((string label, JsonElement? rate) in rates.Where(one => one.Rate?.Number("total") > 0))
         {
-            string? cell = table.All("rows").Where(row => row[0].ValueEquals(label))
-                .Select(row => row[column].GetString()).SingleOrDefault();
+            string? cell = table.SingleOrDefault(row => TextSearch.Same(row[0], label))?[column];
             if (!string.Equals(cell?.TrimStart('≥', ' ').Split(' ')[0], Ratio(rate), StringComparison.Ordinal))
-                yield return $"the HTML report has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
+                yield return $"Markdown has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
             if (cell?.StartsWith('≥') != rate?.Number("censored") > 0)
-                yield return $"the HTML report and JSON disagree whether '{cell}' is a bound for {name}, {label}";
+                yield return $"Markdown and JSON disagree whether '{cell}' is a bound for {name}, {label}";
         }
 
         if (html.Items("divergences.arms")[index].All("cases").DistinctBy(one => one.Number("seed")).Count()

@@ -23,6 +23,11 @@ internal static class JsonPaths
     public static double? Number(this JsonElement json, string path) =>
         json.At(path) is { ValueKind: JsonValueKind.Number } number ? number.GetDouble() : null;
 
+    /// <summary>The string or number at a path, as text.</summary>
+    public static string? Word(this JsonElement json, string path) => json.At(path)?.ToString();
+
+    public static bool Is(this JsonElement json, string path) => json.At(path)?.ValueKind is JsonValueKind.True;
+
     /// <summary>A value and everything in it.</summary>
     public static IEnumerable<JsonElement> Descendants(this JsonElement json) => (json.ValueKind switch
     {

@@ -14,12 +14,17 @@ internal sealed class SimulatedStudy
 
     private readonly (RunOutput Fresh, RunOutput Cached)? outputs;
     private readonly RenderedStudy? rendered;
+    private AnswerSubject? subject;
 
     private SimulatedStudy(AnyStudy study)
     {
         using Tiny tiny = new(study.Yaml);
         if (study.ComparesFormats) outputs = RunOutput.Of(tiny);
-        (int code, Answer, string error) = tiny.AsTyped(study.Command, "--workers", "1");
+        using StringWriter output = new();
+        using StringWriter error = new();
+        int code = CommandLine.Run([study.Command, tiny.Scenario, "--out", tiny.Results, "--workers", "1"],
+            output, error, null, null, result => subject = result.Subject);
+        Answer = output.ToString();
         if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
             throw new InvalidOperationException(Answer + error);
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")));
@@ -29,7 +34,7 @@ internal sealed class SimulatedStudy
         AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
         if (!Shared.Contains(study)) return;
         string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
-        rendered = new RenderedStudy(tiny.Results, Answer, details);
+        rendered = RenderedStudy.Read(tiny.Results, Answer, details);
     }
 
     /// <summary>The terminal's short answer.</summary>
@@ -43,6 +48,9 @@ internal sealed class SimulatedStudy
 
     /// <summary>The file whose runs give the answer. For a search, they are those that confirm its proposals.</summary>
     public string AnsweredYaml { get; }
+
+    /// <summary>Only <c>run</c> passes its result on. The other commands' subject is their kind of study.</summary>
+    public AnswerSubject Subject => subject ?? Enum.Parse<AnswerSubject>(Result.Text("kind")!, ignoreCase: true);
 
     public RenderedStudy Rendered => rendered ?? throw new InvalidOperationException("its text was not kept");
 

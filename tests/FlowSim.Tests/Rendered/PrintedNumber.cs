@@ -7,16 +7,15 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
 {
     public const string Numeric = @"[+-]?\d+(?:,\d{3})*(?:\.\d+|:\d\d:\d\d)?", Time = @" (?:s|min|h)\b";
 
-    /// <summary>Reads a group of a match, in the unit that is printed with it; null if it is absent.</summary>
-    public static PrintedNumber? Of(Group digits, Group unit)
+    /// <summary>The numbers in a text. One without a unit has the text's first unit, unless it is in a ratio.</summary>
+    public static PrintedNumber[] In(string text)
     {
-        if (!digits.Success) return null;
-        double[] parts = [.. digits.Value.Split(':').Select(part => double.Parse(part, CultureInfo.InvariantCulture))];
-        if (parts is [var hours, var minutes, var seconds]) return new(3_600 * hours + 60 * minutes + seconds, 0.501);
-
-        double scale = unit.Value.Trim() switch { "%" or "pp" => 0.01, "min" => 60, "h" => 3_600, _ => 1 };
-        int decimals = digits.Value.Split('.') is [_, var fraction] ? fraction.Length : 0;
-        return new PrintedNumber(scale * parts[0], scale * 0.501 * Math.Pow(10, -decimals));
+        MatchCollection all = TextSearch
+            .Pattern($@"(?<![\w.%])(?<ratio>(?<=/))?(?<digits>{Numeric})(?<unit>%| pp\b|{Time})?(?<ratio>/)?")
+            .Matches(text);
+        string shared = all.Select(one => one.Groups["unit"].Value).FirstOrDefault(unit => unit is not "", "");
+        return [.. all.Select(one => Of(one.Groups["digits"].Value,
+            one.Groups["unit"].Success || one.Groups["ratio"].Success ? one.Groups["unit"].Value : shared))];
     }
 
     public double Least => Value - Rounding;
@@ -24,6 +23,16 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
     public double Most => Value + Rounding;
 
     public bool Is(double? measured) => measured >= Least && measured <= Most;
+
+    private static PrintedNumber Of(string digits, string unit)
+    {
+        double[] parts = [.. digits.Split(':').Select(part => double.Parse(part, CultureInfo.InvariantCulture))];
+        if (parts is [var hours, var minutes, var seconds]) return new(3_600 * hours + 60 * minutes + seconds, 0.501);
+
+        double scale = unit.Trim() switch { "%" or "pp" => 0.01, "min" => 60, "h" => 3_600, _ => 1 };
+        int decimals = digits.Split('.') is [_, var fraction] ? fraction.Length : 0;
+        return new PrintedNumber(scale * parts[0], scale * 0.501 * Math.Pow(10, -decimals));
+    }
 }
 
 /// <summary>Searches rendered text.</summary>

@@ -1,118 +1,85 @@
 using System.Text.Json;
-using FlowSim.Tests.Exporting;
-using static FlowSim.Tests.Generated.TextSearch;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>The data on one set under one condition or model variant.</summary>
-/// <param name="Words">The words that together name the set: its series, and its level of each factor.</param>
-/// <param name="Runs">Its rows of all-runs.csv.</param>
-/// <param name="Stalls">Its stalls in result.json.</param>
-internal sealed record DataSample(string Set, string[] Words, string Condition, CsvRow[] Runs, JsonElement[] Stalls)
+/// <summary>A cell of a table, with the words that tell a reader what it is.</summary>
+internal sealed record ShownCell(string Caption, string Row, string Heading, string Text)
 {
-    public string[] ConditionWords => Condition is "calm" ? ["base case", "no bug", "as planned"] : [Condition];
+    /// <summary>The cells that have values. The text columns before them complete the labels of their rows.</summary>
+    public static IEnumerable<ShownCell> In(KeyTable? table) =>
+        from row in (table?.Rows ?? []).Index()
+        let labels = table!.Columns.Where(one => one.IsLabel).Select(one => one.Cells[row.Index].Text)
+        let name = Joined([row.Item.Group, row.Item.Label, .. labels])
+        from column in table!.Columns
+        where !column.IsLabel
+        select new ShownCell(table!.Caption, name, Joined(column.Group, column.Heading), column.Cells[row.Index].Text);
+
+    private static string Joined(params string[] labels) => string.Join(", ", labels.Where(label => label is not ""));
 }
 
-/// <summary>One statement of a format that was compared with the data.</summary>
-/// <param name="Kind">What it is about.</param>
-internal sealed record CheckedStatement(string Format, string Kind, string Text, bool Holds);
-
 /// <summary>All that a command printed and wrote about one scenario.</summary>
-internal sealed class RenderedStudy
+/// <param name="Parts">The first tab of the HTML report, read back from its data.</param>
+/// <param name="DetailCells">The tables of its last tab.</param>
+/// <param name="Terminal">The default output.</param>
+/// <param name="Details">The output with <c>--details</c>.</param>
+internal sealed record RenderedStudy(
+    StudyData Data, AnswerParts Parts, ShownCell[] DetailCells, string Terminal, string Details, string Markdown)
 {
+    private const string Timeline = "one run";
+
+    public bool HasTimeline => Parts.Results?.Caption is Timeline;
+
+    /// <summary>The cells of Results that have a number, unless it is a timeline.</summary>
+    public IEnumerable<ShownCell> Figures =>
+        ShownCell.In(Parts.Results).Where(cell => !HasTimeline && cell.Text.Any(char.IsDigit));
+
+    /// <summary>The sentences of the Answer.</summary>
+    public IEnumerable<string> Sentences => Parts.Answer.SelectMany(text => Regex.Split(text, @"(?<=\.) "));
+
     /// <param name="results">The results folder of the scenario <c>tiny</c> in <c>s.yaml</c>.</param>
-    /// <param name="answer">The terminal's output.</param>
-    /// <param name="details">The same with <c>--details</c>.</param>
-    public RenderedStudy(string results, string answer, string details)
+    public static RenderedStudy Read(string results, string terminal, string details)
     {
         string folder = Path.Combine(results, "s", "tiny");
-        using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
-        Result = json.RootElement.Items("scenarios")[0].Clone();
-        Estimates = File.Exists(Path.Combine(folder, EstimatesCsv.File)) ? CsvRow.Read(folder, EstimatesCsv.File) : [];
-        Samples =
-        [
-            .. CsvRow.Read(folder, AllRunsCsv.File)
-                .Where(run => run.Find("phase") is not ("search" or "step" or "robustness"))
-                .GroupBy(run => (Set: run["set"], Condition: ConditionOf(run)))
-                .Select(runs => SampleOf(runs.Key.Set, runs.Key.Condition, [.. runs])),
-        ];
-
         string html = File.ReadAllText(Directory.GetFiles(results, "*.html").Single());
-        JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data);
-        string[] labels =
-        [
-            .. Samples.SelectMany(sample => sample.Words.Concat(sample.ConditionWords)), .. Samples[0].Runs[0].Headings,
-        ];
-        Stories = [.. ShownText.Descendants(page).Where(one => one.At("played.headline") is not null)];
-        Formats =
-        [
-            ShownText.OfTerminal(answer, details, labels),
-            ShownText.OfMarkdown(
-                Directory.GetFiles(folder, "*.md").Order(StringComparer.Ordinal).Select(File.ReadAllText)),
-            ShownText.OfHtml(page), ShownText.OfJson(Result),
-        ];
+        JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data), parts = page.GetProperty("parts");
+        AnswerParts answer = new($"{page.Word("name")}: {page.Word("question")}", parts.Texts("errors"),
+            parts.Texts("answer"), TableOf(parts.At("results")), TableOf(parts.At("problems")),
+            LinesOf(parts.Items("assumptions")), LinesOf(parts.Items("next")));
+        IEnumerable<ShownCell> cells =
+            from table in page.Items("details.tables")
+            from row in table.Items("rows")
+            from cell in row.EnumerateArray().Zip(table.Texts("header")).Skip(1)
+            select new ShownCell(table.Text("title")!, row[0].GetString()!, cell.Second, cell.First.GetString()!);
+        StudyData data = new(folder);
+
+        // Beside the file that is named after the kind of study, divergence.md answers only how often nodes diverge.
+        string markdown = new[] { data.Result.Text("kind"), "summary", "limitations", "divergence" }
+            .Select(name => Path.Combine(folder, $"{name}.md")).First(File.Exists);
+        return new RenderedStudy(data, answer, [.. cells], terminal, details, File.ReadAllText(markdown));
     }
 
-    public JsonElement Result { get; }
+    private static LabelledLine[] LinesOf(JsonElement[] rows) =>
+        [.. rows.Select(row => new LabelledLine(row.Text("label")!, row.Text("text")!))];
 
-    public CsvRow[] Estimates { get; }
-
-    public DataSample[] Samples { get; }
-
-    public ShownText[] Formats { get; }
-
-    /// <summary>The runs whose stories the HTML report tells.</summary>
-    public JsonElement[] Stories { get; }
-
-    public CheckedStatement[] Statements => field ??=
-    [
-        .. new PrintedEstimates(this).Check(), .. new PrintedCounts(this).Check(), .. new PrintedStalls(this).Check(),
-        .. Unlabelled(),
-    ];
-
-    /// <summary>The samples that some words speak of. Words that name no set or no condition speak of all.</summary>
-    /// <param name="phrases">The nearest first. A later one only chooses among the samples that are left.</param>
-    public DataSample[] NamedBy(params string[] phrases)
+    private static KeyTable? TableOf(JsonElement? json)
     {
-        DataSample[] named = Samples;
-        foreach (string words in phrases)
+        if (json is not { } table) return null;
+        JsonElement[] rows = table.Items("rows");
+        bool isTimeline = table.Text("caption") is Timeline;
+        IEnumerable<KeyRow> labels = rows.Select(row =>
+            new KeyRow(row.Text("label")!) { Group = row.Text("group")!, IsPart = row.Is("isPart") });
+        IEnumerable<KeyColumn> columns = table.Items("columns").Select((column, i) => new KeyColumn(
+            column.Text("heading")!, [.. rows.Select(row => new KeyCell(row.Items("cells")[i].Text("text")!))])
         {
-            named = Best(named, sample => sample.Words.Count(words.Names));
-            named = Best(named, sample => sample.ConditionWords.Any(words.Names) ? 1 : 0);
-        }
-
-        return named;
-
-        static DataSample[] Best(DataSample[] all, Func<DataSample, int> score) =>
-            [.. all.GroupBy(score).MaxBy(same => same.Key)!];
-    }
-
-    /// <summary>The one sample that some phrases name, in the base case unless they name a condition; null if they
-    /// leave the set open.</summary>
-    public DataSample? OneNamedBy(params string[] phrases) =>
-        NamedBy([.. phrases, "base case"]) is [var only] ? only : null;
-
-    private static string ConditionOf(CsvRow run) => string.Join(',',
-        new[] { run["condition"], run.Find("variant") }.Where(name => name is not (null or "calm" or "assumed"))
-            .DefaultIfEmpty("calm"));
-
-    /// <summary>Only a command may name an arm by its set, if it has a label.</summary>
-    private IEnumerable<CheckedStatement> Unlabelled() =>
-        from arm in Result.Items("arms")
-        let set = arm.Text("set")!
-        where !arm.Text("label")!.Names(set)
-        from sentence in Formats[^1].Sentences
-        where sentence.Names(set) && !sentence.Says("--set")
-        select new CheckedStatement("JSON", "label", sentence, Holds: false);
-
-    private DataSample SampleOf(string set, string condition, CsvRow[] runs)
-    {
-        string label = Result.Items("arms").Where(arm => Same(arm.Text("set"), set)).Select(arm => arm.Text("label")!)
-            .FirstOrDefault(set);
-        IEnumerable<JsonElement> stalls = Result.Items("health")
-            .Where(one => (one.Text("set"), one.At("condition")?.GetString() ?? "calm") == (set, condition))
-            .SelectMany(one => one.Items("stalls"));
-        return new DataSample(
-            set, [.. label.Split('+').Select(part => part.Split('=')[^1])], condition, runs, [.. stalls]);
+            Group = column.Text("group")!,
+            IsText = isTimeline,
+            IsLabel = column.Is("isText") && !isTimeline,
+        });
+        return new KeyTable(table.Text("caption")!, [.. labels], [.. columns], table.Texts("notes"))
+        {
+            Corner = table.Text("corner")!,
+            Sentences = table.Texts("sentences"),
+        };
     }
 }

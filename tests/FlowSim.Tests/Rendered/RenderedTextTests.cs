@@ -1,71 +1,57 @@
 namespace FlowSim.Tests.Generated;
 
-/// <summary>What the terminal, Markdown, HTML and JSON say about a generated study is what its data files hold.
-/// </summary>
-/// <remarks>FLOWSIM_RENDERED in the environment selects other seeds: <c>7</c> or <c>24..239</c>.</remarks>
+/// <summary>The five rules of an answer's layout hold for generated studies of every kind.</summary>
+/// <remarks>FLOWSIM_RENDERED in the environment selects other seeds: <c>7</c> or <c>34..101</c>.</remarks>
 [Long]
 public sealed class RenderedTextTests
 {
-    internal static IEnumerable<int> AllSeeds => Usual.Union(Seeds);
+    internal static IEnumerable<int> AllSeeds => AnyStudy.Usual.Union(Seeds);
 
-    private static IEnumerable<int> Usual => Enumerable.Range(0, AnyStudy.Kinds);
+    private static IEnumerable<int> Seeds => Choices.Numbers("FLOWSIM_RENDERED")
+        ?? Sizes.Of(AnyStudy.Usual, full: Enumerable.Range(0, 2 * AnyStudy.Kinds));
 
-    private static IEnumerable<int> Seeds => Choices.Numbers("FLOWSIM_RENDERED") ?? Usual;
-
+    /// <summary>One case checks all rules, so that no test waits while another simulates its study.</summary>
     [TestCaseSource(nameof(Seeds))]
-    public void Every_printed_stall_estimate_and_count_is_the_measured_one(int seed)
+    public void An_answer_keeps_the_five_rules(int seed)
     {
-        string failures;
+        string failure;
         try
         {
-            failures = string.Join('\n', Read(seed).Where(one => !one.Holds).Distinct()
-                .Select(one => $"Wrong {one.Kind} in {one.Format}: {one.Text}"));
+            RenderedStudy study = SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
+            string[] broken = [.. Enum.GetValues<LayoutRule>()
+                .SelectMany(rule => rule.Violations(study), (rule, violation) => $"{rule}: {violation}")];
+            if (broken is []) return;
+            failure = string.Join('\n', [.. broken, study.Terminal]);
         }
         catch (Exception crash)
         {
-            failures = crash.ToString();
+            failure = crash.ToString();
         }
 
-        if (failures.Length > 0) Assert.Fail($"{failures}\nSeed {Choices.Text(seed)}: {AnyStudy.Of(seed)}");
-    }
-
-    /// <summary>After a change of wording, the readers might find nothing to compare.</summary>
-    [Test]
-    public void The_usual_seeds_have_every_kind_of_statement_in_every_format()
-    {
-        string[] kinds =
-        [
-            PrintedStalls.Start, PrintedStalls.Length, PrintedStalls.Cause, PrintedCounts.Count,
-            PrintedEstimates.Estimate,
-        ];
-        string[] tables = ["terminal", "Markdown", "HTML"];
-        (string, string)[] expected =
-        [
-            .. tables.Append("JSON").SelectMany(_ => kinds, (format, kind) => (format, kind)),
-            .. tables.Select(format => (format, PrintedEstimates.Interval)),
-            .. tables.Select(format => (format, PrintedEstimates.Difference)), ("terminal", PrintedCounts.HaltedRow),
-        ];
-        Assert.That(expected.Except(Usual.SelectMany(Read).Select(one => (one.Format, one.Kind))), Is.Empty);
+        Assert.Fail($"{failure}\nSeed {Choices.Text(seed)}: {AnyStudy.Of(seed)}");
     }
 
     [Test]
-    public void An_estimate_or_a_count_does_not_hold_for_the_other_set()
+    public void The_usual_seeds_have_every_kind_of_study_and_of_table()
     {
-        RenderedStudy search = Study(7), upgrade = Study(4);
-        string estimate = search.Formats.SelectMany(shown => shown.Sentences)
-            .First(one => one.Says("of tuned-1: .* vs .* with alpha"));
-        string swapped = TextSearch.Pattern("tuned-1|alpha")
-            .Replace(estimate, set => set.Value is "alpha" ? "tuned-1" : "alpha");
-        Assert.That(new PrintedEstimates(search).InSentence("", swapped).Where(one => !one.Holds).Select(one =>
-            one.Kind),
-            Is.EqualTo((string[])[PrintedEstimates.Estimate, PrintedEstimates.Difference, PrintedEstimates.Estimate]));
+        SimulatedStudy[] all = [.. AnyStudy.Usual.Select(AnyStudy.Of).Select(SimulatedStudy.Of)];
+        Assert.That(Enum.GetValues<AnswerSubject>().Except(all.Select(one => one.Subject)), Is.Empty);
+        Assert.That(all.Select(one => one.Result.Text("kind")),
+            Is.SupersetOf(Enum.GetValues<FlowSim.Analysis.Result.StudyKind>().Select(kind => Strings.NameOf(kind))));
 
-        string count = upgrade.Formats[^1].Sentences.First(one => one.Says("unplanned height"))
-            .Replace("rolling", "hcu", StringComparison.Ordinal);
-        Assert.That(new PrintedCounts(upgrade).InSentence("", count).Single().Holds, Is.False);
+        (string Name, Func<RenderedStudy, bool> IsIn)[] features =
+        [
+            ("one run", study => study.HasTimeline),
+            ("committees", study => study.Data.Result.At("committees") is not null),
+            ("halt risk", study => study.Data.Result.At("haltRisk") is not null),
+            ("load", study => study.Figures.Any(cell => cell.Heading.Says("load recovery"))),
+            ("an error", study => study.Parts.Errors.Count > 0),
+            ("no problem", study => study.Data.Result.Items("findings") is []),
+            ("worst conditions", study => ProblemCounts.ShowsWorstConditions(study.Parts.Problems!)),
+            ("swapped problems", study => ProblemCounts.IsSwapped(study.Parts.Problems!)),
+            ("problems by mechanism", study => study is { Data.IsOfOrderings: true, Parts.Problems.Rows.Count: > 0 }),
+        ];
+        Assert.That(
+            features.Where(one => !all.Any(study => one.IsIn(study.Rendered))).Select(one => one.Name), Is.Empty);
     }
-
-    private static CheckedStatement[] Read(int seed) => Study(seed).Statements;
-
-    private static RenderedStudy Study(int seed) => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
 }

@@ -1,0 +1,226 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Exporting;
+using static FlowSim.Tests.Generated.TextSearch;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>What the data files have for a printed figure.</summary>
+/// <param name="Numbers">In the order of printing. A figure may leave out the last ones, such as its interval.</param>
+internal sealed record Datum(params double?[] Numbers)
+{
+    /// <summary>The qualifiers, in the words of estimates.csv; null if the source has none.</summary>
+    public string? Qualifiers { get; init; }
+
+    public static Datum Of(CsvRow row) =>
+        new(row.FindNumber("value"), row.FindNumber("low"), row.FindNumber("high")) { Qualifiers = row["qualifiers"] };
+
+    public static Datum Of(JsonElement? estimate, int scale = 1) =>
+        new([.. new[] { "value", "low", "high" }.Select(part => scale * estimate?.Number(part))])
+        {
+            Qualifiers = estimate?.Word("censoring") switch
+            {
+                "at-least" => "lower-bound",
+                "at-most" => "upper-bound",
+                _ => "",
+            },
+        };
+
+    /// <summary>The same after the counts of its rate.</summary>
+    public Datum After(double? events, double? total) => this with { Numbers = [events, total, .. Numbers] };
+
+    public bool IsIn(string text) => PrintedNumber.In(text) is var printed && printed.Length <= Numbers.Length
+        && printed.Zip(Numbers).All(pair => pair.First.Is(pair.Second));
+}
+
+/// <summary>Finds the data of a table's cell by its caption, row and heading, as a reader would.</summary>
+internal sealed class CellData(StudyData data)
+{
+    /// <summary>The headings and row labels that name a metric in other words than its catalogue does.</summary>
+    private static readonly (string Words, string Metric)[] Aliases =
+    [
+        ("^diverged$|^execution nodes: distinct nodes|of all nodes$", "diverged-execution-share"),
+        ("^verification nodes: distinct nodes", "diverged-verification-share"),
+        ("^diverged execution nodes per upgrade", "diverged-per-upgrade"),
+        ("^exposed starts", "exposed-starts"), ("^risk per exposed start", "diverged-per-exposed-start"),
+        ("^runs: any divergence|of any role diverged", "diverged-run"), ("^runs: halted", "halted"),
+        ("^runs: incorrect seal", "incorrect-seal"), ("^runs: epoch fallback", "fallback-run"),
+        ("^paused$", WindowMetrics.Paused.Name), ("^operator$", WindowMetrics.Actions.Name),
+        (@"^median finality( over| \(|,|$)", "wait-to-finality-p50"),
+        (@"^p99 finality( over| \(|,|$)", "wait-to-finality-p99"),
+    ];
+
+    private readonly JsonElement result = data.Result;
+
+    /// <summary>Whether a cell has only a part of its set's value.</summary>
+    public static bool IsKindOfStart(ShownCell cell) =>
+        cell.Row.Says("(^|: |^ +)(upgrades|restarts|rejoins|restores|joins|joiners|outdated nodes|other starts)$");
+
+    /// <summary>The ways to print a cell of Results; none if the data do not have it.</summary>
+    public IEnumerable<Datum> OfResults(ShownCell cell)
+    {
+        if (result.At("map") is not null) return OfMap(cell);
+        if (cell.Caption.Says("^total risk")) return OfTotalRisk(cell);
+        if (result.At("rareCause") is not null) return OfRareCause(cell);
+        if (result.At("sensitivity") is not null) return OfSensitivity(cell);
+        if (result.At("robustness") is not null) return OfRobustness(cell);
+        if (data.IsOfOrderings) return OfOrderings(cell);
+        if (cell.Caption.Says("criterion")) return OfScores(cell);
+        if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
+        if (cell.Caption.Says("^impact of the release")) return OfImpact(cell);
+        if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
+        if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
+        if (IsKindOfStart(cell)) return OfKindOfStart(cell);
+        return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(one => $"{one}").FirstOrDefault(""));
+    }
+
+    public IEnumerable<Datum> OfMetric(ShownCell cell, string metric)
+    {
+        if (cell.Heading is "vs base case")
+        {
+            return Own(result.Items("estimates"), cell).Where(one => Same(one.Text("metric"), metric))
+                .Select(one => Datum.Of(one.At("versusBaseCase.difference") ?? one.At("versusBaseCase")));
+        }
+
+        if (cell.Heading.Says("paired|^vs "))
+        {
+            return Own(data.Contrasts, cell with { Heading = "" }).Where(one => Same(one.Text("metric"), metric))
+                .Select(one => Datum.Of(one.At("difference")));
+        }
+
+        if (cell.Heading.Says("^absolute")) return OfAbsolute(cell, metric);
+        return SamplesOf(cell).SelectMany(sample => data.EstimatesOf(metric, sample)).SelectMany(Forms);
+
+        static Datum[] Forms(CsvRow row) =>
+            [Datum.Of(row), Datum.Of(row).After(row.FindNumber("events"), row.FindNumber("total"))];
+    }
+
+    /// <summary>The metric that a cell's heading, row or caption names; null for none.</summary>
+    public string? MetricOf(ShownCell cell) => Named(cell.Heading) ?? Named(cell.Row)
+        ?? data.Metrics.FirstOrDefault(one =>
+            cell.Caption.Says($"^{Regex.Escape(one.Called)}([:,]| by | in the | over )"))?.Name;
+
+    public DataSample[] SamplesOf(ShownCell cell) => data.NamedBy(cell.Row, cell.Heading, cell.Caption, "base case");
+
+    private string? Named(string words) => Array.Find(Aliases, alias => words.Says(alias.Words)).Metric
+        ?? data.Metrics.Where(one => Same(words, one.Name) || (words.Names(one.Called)
+                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.Called)}($|[:,‡]| [(\[]| over | in a )")))
+            .MaxBy(one => one.Called.Length)?.Name;
+
+    /// <summary>Those parts of result.json that are about a cell's set and condition.</summary>
+    private IEnumerable<JsonElement> Own(JsonElement[] all, ShownCell cell)
+    {
+        HashSet<DataScope> scopes = [.. SamplesOf(cell).Select(sample => sample.Scope)];
+        return all.Where(one => scopes.Contains(data.ScopeOf(one)));
+    }
+
+    private IEnumerable<Datum> OfMap(ShownCell cell) =>
+        from one in result.Items("map.cells")
+        where (one.Text("x"), one.Text("y")) == (cell.Heading, cell.Row)
+        select new Datum(one.Number("met.events"), one.Number("met.total"), one.Number("met.share.low"),
+            one.Number("met.share.high"));
+
+    private IEnumerable<Datum> OfScores(ShownCell cell) =>
+        from one in result.Items("scoreboard")
+        where (one.Text("strategy"), one.Text("criterion")) == (cell.Heading, cell.Row)
+        select new Datum(one.Number("met"), one.Number("seeds"));
+
+    private IEnumerable<Datum> OfRareCause(ShownCell cell) =>
+        from one in Own(result.Items("rareCause.risks"), cell)
+        let outcome = one.Text("outcome")!
+        where cell.Row.Says(outcome is "attributed-divergence" ? "^from the" : outcome.Replace('-', ' '))
+        let scale = (int)PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value
+        select Datum.Of(one.At("risk"), scale).After(one.Number("events"), one.Number("runs"));
+
+    private IEnumerable<Datum> OfTotalRisk(ShownCell cell) =>
+        from one in result.Items("rareCause.totals")
+        where one.Text("stratum") is "total" && Same(one.Text("set"), SamplesOf(cell)[0].Set)
+            && cell.Heading.Says(one.Text("outcome")!.Replace('-', ' '))
+        select cell.Text.Says("^below") ? new Datum(one.Number("risk.high")) : Datum.Of(one.At("risk"));
+
+    /// <summary>No file has the median of absolute values. The ends of its interval are two of those values.</summary>
+    private IEnumerable<Datum> OfAbsolute(ShownCell cell, string metric)
+    {
+        double[] sizes = [.. SamplesOf(cell)[0].Runs.Select(run => run.FindNumber(metric)).OfType<double>()
+            .Select(Math.Abs).Order()];
+        double median = (sizes[sizes.Length / 2] + sizes[(sizes.Length - 1) / 2]) / 2;
+        return sizes.Select((low, rank) => new Datum(median, low, sizes[^(rank + 1)]));
+    }
+
+    private IEnumerable<Datum> OfSensitivity(ShownCell cell) =>
+        from answer in result.Items("sensitivity.answers").Take(1)
+        from one in answer.Items("variants").Append(answer.GetProperty("assumed"))
+        where Same(one.Text("name"), cell.Row)
+        select Datum.Of(one.At(cell.Heading.Says("shift") ? "shift" : "estimate"));
+
+    private IEnumerable<Datum> OfRobustness(ShownCell cell)
+    {
+        JsonElement[] cases = result.Items("robustness.cases");
+        if (cell.Heading is "cases lost")
+        {
+            return [new Datum(
+                cases.Count(one => one.Items("losses").Any(loss => Same(loss.Word("set"), cell.Row))), cases.Length)];
+        }
+
+        Datum[] all = [.. data.NamedBy(cell.Row, cell.Heading)
+            .SelectMany(sample => data.EstimatesOf(MetricOf(cell)!, sample)).Select(Datum.Of)];
+        return all.OrderByDescending(one => one.Numbers[0]).Take(1);
+    }
+
+    private IEnumerable<Datum> OfOrderings(ShownCell cell) =>
+        from one in result.Items("limitations.mechanisms")
+        where cell.Heading.Names(one.Text("name")!)
+        let all = one.Items("orderings")
+        let outcome = cell.Row.Says("unsafe") ? "diverges" : "stuck"
+        select cell.Row.Says("paused") ? new Datum(one.Number("executionPausedSeconds"))
+            : new Datum(all.Count(ordering => Same(ordering.Text("outcome"), outcome)), all.Length);
+
+    private IEnumerable<Datum> OfHaltRisk(ShownCell cell)
+    {
+        JsonElement arm = Own(result.Items("haltRisk.arms"), cell).Single();
+        if (PrintedNumber.In(cell.Heading) is not [var share])
+            return [new Datum(arm.Number("criticalChunks"), arm.Number("mostCriticalChunks"))];
+        return arm.Items("byShare").Where(one => share.Is(one.Number("share"))).Select(one => Datum.Of(one.At("risk")));
+    }
+
+    private IEnumerable<Datum> OfImpact(ShownCell cell) =>
+        from arm in Own(result.Items("divergenceRates.arms"), cell)
+        from one in arm.Items("impact.measures")
+        where cell.Row.Says(one.Text("name")!.Replace('-', ' '))
+        select Datum.Of(one.At(cell.Heading.Split(' ')[^1]));
+
+    private IEnumerable<Datum> OfKindOfStart(ShownCell cell)
+    {
+        JsonElement exposure = result.Items("divergenceRates.arms").Single().GetProperty("exposure");
+        JsonElement[] kinds = exposure.Items("kinds");
+        double? runs = exposure.Number("divergedPerUpgrade.runs");
+        double? listed = kinds.Sum(kind => kind.Number("divergedNodes")) / runs;
+        if (cell.Row is "other starts") return [new Datum(exposure.Number("divergedPerUpgrade.value") - listed)];
+        return kinds.Where(kind => cell.Row.Says(kind.Text("kind")!)).Select(kind => cell.Heading.Split(' ')[0] switch
+        {
+            "diverged" => new Datum(kind.Number("divergedNodes") / runs),
+            "exposed" => new Datum(kind.Number("risk.total") / runs),
+            _ => new Datum(kind.Number("risk.share.value"), kind.Number("risk.events"), kind.Number("risk.total")),
+        });
+    }
+
+    private IEnumerable<Datum> OfRules(ShownCell cell) =>
+        from one in Own(result.Items("ruleRollouts"), cell)
+        from outcome in (string[])["Dispute", "Divergence", "Stall", "Halt"]
+        where cell.Heading.Says(outcome[..4])
+        select new Datum(one.Number($"runsWith{outcome}"), one.Number("runs"));
+
+    /// <summary>Such a cell has the range of the runs, or its upper end.</summary>
+    private IEnumerable<Datum> OfLiveness(ShownCell cell)
+    {
+        string column = cell.Heading switch
+        {
+            "late nodes" => "late-nodes",
+            "finalization" => "finalization-stall",
+            _ => "late-consensus-weight",
+        };
+        double?[] values = [.. SamplesOf(cell).Single().Runs.Select(run => run.FindNumber(column))];
+        int affected = values.Count(value => value > 0);
+        return [new Datum(values.Min(), values.Max()), new Datum(values.Max(), affected, values.Length)];
+    }
+}

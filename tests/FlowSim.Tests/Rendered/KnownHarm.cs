@@ -1,0 +1,32 @@
+namespace FlowSim.Tests.Generated;
+
+/// <summary>A finding that tells of harm in some runs.</summary>
+/// <param name="Words">A pattern for the words that tell it.</param>
+/// <param name="Columns">The columns of all-runs.csv that mark those runs.</param>
+internal sealed record KnownHarm(string Code, string Words, params string[] Columns)
+{
+    /// <summary>The gravest first.</summary>
+    public static readonly KnownHarm[] All =
+    [
+        new("fork", "forked", "symptom-fork"),
+        new("incorrect-seal", "incorrect result was sealed", "symptom-incorrect-seal", "incorrect-seal"),
+        new("halt", "halted|stalled (beyond|until the end(?!,))", "symptom-halt", "halted", "recovered-outages"),
+        new("outage", "(finalization|execution|sealing) (stall|lost its quorum)",
+            "symptom-finalization-stall", "symptom-execution-stall", "symptom-sealing-stall"),
+        new("collection-outage", "collection stalled", "symptom-collection-stall"),
+        new("epoch-fallback", @"epoch fallback|\bEFM", "symptom-epoch-fallback", "fallback-run"),
+        new(RunFindings.UnapprovedSeals, "sealed unverified", "symptom-unverified-seals"),
+        new("unsealed-transactions", "transactions were", "symptom-unsealed-transactions"),
+        new("overload", "overloaded"),
+        new("crash-loop", "crash(ed|ing)|exited", "symptom-crash-loop"),
+        new("called-off", "called off", "symptom-called-off"),
+        new("stuck-nodes", "stuck", "symptom-stuck-nodes", "stuck-nodes"),
+        new("nodes-behind", "fell behind", "symptom-nodes-behind"),
+        new("off-schedule", "epoch ran", "symptom-off-schedule"),
+        new("divergence", "diverged?(?! uncounted)"),
+        new("not-activated", "did not complete"),
+        new("wrong-rules", "wrong rules"),
+    ];
+
+    public static KnownHarm? Of(string code) => Array.Find(All, one => TextSearch.Same(one.Code, code));
+}

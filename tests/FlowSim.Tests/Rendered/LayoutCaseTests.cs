@@ -1,0 +1,197 @@
+using FlowSim.Tests.Divergence;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>Small studies whose answers could easily hide or miscount a problem.</summary>
+[Long]
+public sealed class LayoutCaseTests
+{
+    private const string Consensus = "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }";
+    private const string Network = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
+    private const string Pipeline = "nodes: { consensus: 4, collection: 2, execution: 3, verification: 6, access: 1 }";
+    private const string Epoch = "epoch: { views: 10000, target-view-time: 800ms }";
+    private const string Idle = "pipeline: { workload: { rate: 0 } }";
+
+    private const string Rejoin =
+        "rollout: { waves: 1, over: 1m }, restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }";
+
+    /// <summary>Every set stalls. Only rolling halts, and only under hcu does the rejoining node diverge.</summary>
+    private static readonly Lazy<Answered> Rejoins = new(() => Run(Network, Idle, "seeds: 1..3",
+        "decides: [diverged-per-rejoin, diverged-per-node-upgrade]",
+        "upgrade-study: { strategies: [hcu, protocol-version, rolling], "
+            + $"change: {{ chunks-affected: 5% }}, {Rejoin} }}",
+        "faults: [{ pause: { role: consensus, count: 2 }, during: 280s..345s }]"));
+
+    [Test]
+    public void A_halt_hides_no_other_problem_and_its_lower_bound_is_explained()
+    {
+        Answered answer = Run(Network, "seeds: 1..2", "upgrade-study: { strategies: [protocol-version, rolling], "
+            + "change: { chunks-affected: 100% }, rollout: { waves: [50%, rest], over: 1m } }");
+        AnswerParts parts = answer.Parts;
+
+        Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
+            Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
+                .Union(["halt", "unsealed-transactions", "divergence"], StringComparer.Ordinal)));
+        Assert.That(parts.Results!.Columns[0].Cells[1].Text, Does.StartWith("≥"));
+        Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
+        Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
+    }
+
+    [Test]
+    public void Runs_are_counted_for_each_set_and_never_summed()
+    {
+        Answered answer = Run(Consensus, Epoch, "seeds: 1..2", "duration: { views: 300 }",
+            "decides: [wait-to-finality-p50]",
+            "sweep: { cruise-ctl-max-view-duration: [400ms, 450ms, 500ms, 550ms, 600ms, 620ms, 910ms] }");
+
+        Assert.That(Cells(answer, "[off-schedule]"), Is.EqualTo(Enumerable.Repeat("2", 6)));
+        Assert.That(TextSearch.Pattern(@"of (?<m>\d+) runs").Matches(answer.Text).Select(count => count.Whole("m")),
+            Is.Not.Empty.And.All.EqualTo(2));
+    }
+
+    [Test]
+    public void Both_sets_list_their_crash_loops_beside_another_symptom()
+    {
+        Assert.That(Cells(Rejoins.Value, "[outage]"), Is.EqualTo((string[])["3", "3", "3"]));
+        Assert.That(Cells(Rejoins.Value, "[crash-loop]"), Is.EqualTo((string[])["3", "0", "2"]));
+    }
+
+    [Test]
+    public void A_halting_set_does_not_lead_on_a_tie_break()
+    {
+        Answered answer = Rejoins.Value;
+
+        Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
+        Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
+        Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|is ahead)"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go.*cannot tell"));
+    }
+
+    [Test]
+    public void The_sets_standings_do_not_split_a_table_of_three_rows()
+    {
+        using StringWriter output = new();
+        new KeyTableWriter(Rejoins.Value.Table, 80).Write(output);
+
+        Assert.That(Rejoins.Value.Table.Columns, Has.Count.EqualTo(2));
+        Assert.That(output.ToString().Split('\n'), Has.One.StartsWith("  rolling"));
+    }
+
+    [Test]
+    public void A_trade_off_is_told_once()
+    {
+        Answered answer = Run(Consensus, "epoch: { views: 60, target-view-time: 800ms }", "duration: { epochs: 1 }",
+            "warmup-views: 5", "seeds: 1..10", "decides: [wait-to-finality-p50, epoch-end-error]",
+            "sets: [{ name: steady }, { name: fast, cruise-ctl-enabled: false }]");
+
+        Assert.That(answer.Result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.TradeOff));
+        foreach (MetricDefinition metric in answer.Result.PrimaryMetrics.Select(MetricCatalogue.Named))
+            Assert.That(TextSearch.Pattern(metric.Called).Count(string.Concat(answer.Parts.Answer)), Is.EqualTo(1));
+    }
+
+    [Test]
+    public void A_rare_bug_does_not_dilute_the_risk_of_a_rejoin()
+    {
+        Answered answer = Run(Network, Idle, "seeds: 1..2", $"upgrade-study: {{ strategies: [hcu], {Rejoin}, "
+            + "change: { chunks-affected: 5%, bug: { when: cold, memory: 1, chunks-affected: 100%, share: 2%, "
+            + "effect: random-result, of: { role: execution } } } }");
+
+        Assert.That(Cells(answer, "[divergence]"), Is.EqualTo((string[])["2"]));
+        Assert.That(answer.Table.Columns.Select(column => column.Heading), Has.None.EqualTo(ExposureTable.RiskHeading));
+    }
+
+    [Test]
+    public void Beside_the_time_to_seal_finality_is_the_clients_median()
+    {
+        Answered answer = Run(Pipeline, Epoch, "seeds: [1]", "duration: 90s", "decides: [tx-seal-p50]",
+            "sets: [{ name: shipped }, { name: quick, flags: --hotstuff-proposal-duration=100ms }]");
+        KeyColumn finality = answer.Table.Columns.Single(column => column.Heading.Names("finality"));
+        double?[] measured = [.. answer.Result.Samples.Select(sample => sample.Runs.Single()["tx-finality-p50"])];
+
+        Assert.That(finality.Cells.Select(cell => cell.Figure!.Value), Is.EqualTo(measured));
+        Assert.That(measured[1], Is.LessThan(measured[0]!.Value));
+    }
+
+    [Test]
+    public void One_run_tells_a_loss_of_under_20_percent_of_its_transactions()
+    {
+        Answered answer = Run(Pipeline, "seeds: [1]", "pipeline: { workload: { rate: 2 } }", "faults:",
+            "  - { crash: { role: collection, count: 2 }, during: 60s..90s }",
+            "  - { crash: { role: collection, count: 2 }, during: 250s..280s }",
+            "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% }, "
+            + "rollout: { roles: [verification] } }");
+        double? lost = answer.Result.Findings.Single(one => one.Code is "unsealed-transactions").Evidence.Value;
+
+        Assert.That(lost, Is.InRange(0.1, 0.2));
+        Assert.That(PrintedNumber.In(Label(answer, "[unsealed-transactions]"))[0].Is(lost));
+        Assert.That(PrintedNumber.In(answer.Parts.Answer[0]).Any(number => number.Is(lost)));
+    }
+
+    [Test]
+    public void Results_and_details_have_all_twelve_sets()
+    {
+        Answered answer = Run(Consensus, Epoch, "seeds: [1]", "duration: 30s", "warmup-views: 5",
+            "decides: [wait-to-finality-p50]", "sweep: { target-view-time: "
+            + Choices.List([.. Enumerable.Range(70, 12).Select(tens => $"{Choices.Text(tens)}0ms")]) + " }");
+
+        Assert.That(answer.Table.Rows, Has.Count.EqualTo(12));
+        Assert.That(Details(answer).Tables[0].Rows.Select(row => row[0]), Is.EquivalentTo(answer.Result.Sets));
+    }
+
+    [Test]
+    public void A_cause_is_not_extended_to_a_set_that_lacks_it()
+    {
+        const string Cause = "builder-max-collection-size";
+        Answered answer = Run(Pipeline, Epoch, "seeds: [1]", "duration: 200s",
+            "pipeline: { workload: { rate: 2, steps: [{ rate: 60, during: 20s..80s }] } }", "sets:",
+            "  - { name: small-pool, pipeline: { switches: { tx-limit: 10 } } }",
+            $"  - {{ name: small-collections, pipeline: {{ switches: {{ tx-limit: 50, {Cause}: 10 }} }} }}");
+
+        Assert.That(Cells(answer, "[unsealed-transactions]"), Is.EqualTo((string[])["1", "1"]));
+        Assert.That(Cells(answer, Cause), Is.EqualTo((string[])["0", "1"]));
+        Assert.That(Details(answer).Findings.Where(line => line.Names("small-pool")),
+            Is.Not.Empty.And.None.Contains(Cause));
+    }
+
+    [Test]
+    public void Nodes_are_not_summed_over_seeds_and_a_stages_load_is_not_the_clients()
+    {
+        Answered answer = Run(Pipeline, Epoch, "seeds: 1..2", "duration: 300s", "decides: [sealing-lag-max]",
+            "processing: { execute-transaction: 870ms }", "pipeline: { workload: { rate: 3 } }");
+
+        Assert.That(PrintedNumber.In(Label(answer, "[nodes-behind]"))[0].Value, Is.EqualTo(3));
+        Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
+        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
+    }
+
+    [Test]
+    public void Diverged_nodes_are_those_of_one_run() => Assert.That(
+        Details(Rejoins.Value).Findings.Single(line => line.Names("[divergence]") && line.Names("hcu")),
+        Does.Contain("3 of 3 runs").And.Contain("(1 execution node"));
+
+    [Test]
+    public void The_answer_rounds_a_median_lag_as_its_table_does()
+    {
+        Answered answer = Run(Pipeline, Epoch, "seeds: 2..3", "duration: 60s",
+            "pipeline: { workload: { rate: 2, steps: [{ rate: 20, during: 20s..30s }] } }");
+        KeyCell lag = answer.Table.Columns.Single(column => column.Heading.Names("sealing lag")).Cells[0];
+
+        Assert.That(lag.Figure!.Value % 1, Is.EqualTo(0.5));
+        Assert.That(answer.Parts.Answer, Has.Some.Contains($"{lag.Text} blocks"));
+    }
+
+    private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));
+
+    private static AnswerDetails Details(Answered answer) => ResultText.Of(answer.Result, new AnswerContext()).Appendix;
+
+    private static string Label(Answered answer, string words) =>
+        answer.Parts.Problems!.Rows.Single(row => row.Label.Names(words)).Label;
+
+    /// <summary>The cells of the first row of Problems that has some words.</summary>
+    private static string[] Cells(Answered answer, string words)
+    {
+        KeyTable problems = answer.Parts.Problems!;
+        int row = problems.Rows.Index().First(one => one.Item.Label.Names(words)).Index;
+        return [.. problems.Columns.Select(column => column.Cells[row].Text)];
+    }
+}

@@ -1,0 +1,161 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Generated.TextSearch;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>Every code in result.json has exactly one row in Problems, whose cells count its runs and causes.</summary>
+internal sealed class ProblemCounts(RenderedStudy study)
+{
+    private const string Cause = "cause: ", Crashes = " after crashes", Part = "of these, ";
+
+    private readonly StudyData data = study.Data;
+    private readonly KeyTable table = Upright(study.Parts.Problems!);
+
+    public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => CodeIn(column.Heading) is not "");
+
+    public static bool ShowsWorstConditions(KeyTable table) => table.Caption.Says("worst condition");
+
+    /// <summary>The code at the end of a row; empty for none.</summary>
+    public static string CodeIn(string label) => Pattern(@"\[([a-z-]+)\]$").Match(label).Groups[1].Value;
+
+    /// <summary>Problems with a row for each finding, and with the cells that a single run leaves out.</summary>
+    public static KeyTable Upright(KeyTable table)
+    {
+        if (table is { Columns: [], Rows: [_, ..] })
+            return table with { Columns = [new KeyColumn("", [.. table.Rows.Select(_ => new KeyCell("1/1"))])] };
+        return !IsSwapped(table) ? table : table with
+        {
+            Rows = [.. table.Columns.Select(column => new KeyRow(Pattern($"^{Part}").Replace(column.Heading, ""))
+                { IsPart = column.Heading.Says($"^{Part}") })],
+            Columns = [.. table.Rows.Select((row, i) =>
+                new KeyColumn(row.Label, [.. table.Columns.Select(column => column.Cells[i])]) { Group = row.Group })],
+        };
+    }
+
+    /// <summary>The runs that have a code. It is a range only if no file tells how its kinds overlap.</summary>
+    public static (int Least, int Most) RunsOf(StudyData data, DataSample sample, string code)
+    {
+        int[] kinds = [.. sample.Findings[code].Select(RunsIn).DefaultIfEmpty()];
+        if (kinds is [var only]) return (only, only);
+        int most = Math.Min(kinds.Sum(), sample.Runs.Length);
+        if (KnownHarm.Of(code) is not { Columns: [_, ..] columns })
+            return (data.IsOfOrderings ? most : kinds.Max(), most);
+        int marked = Math.Min(most, sample.RunsWith(columns));
+        return (marked, marked);
+    }
+
+    /// <summary>The words for a cause in result.json.</summary>
+    public static CauseRow CauseOf(JsonElement one) =>
+        Enum.GetValues<StallCause>().FirstOrDefault(cause => Same(Strings.NameOf(cause), one.Word("cause"))).Row();
+
+    public IEnumerable<string> Violations() =>
+    [
+        .. Codes(), .. data.Samples.SelectMany(InAllRuns),
+        .. table.Rows.Index().Where(row => !row.Item.IsPart).SelectMany(row => Finding(row.Index)),
+    ];
+
+    private static int RunsIn(JsonElement finding) => (int)(finding.Number("evidence.runs") ?? 0);
+
+    /// <summary>A run may have a stall or a drift that a graver finding covers, so those need not be counted.</summary>
+    private static IEnumerable<string> InAllRuns(DataSample sample) =>
+        from harm in KnownHarm.All
+        where harm.Columns is [_, ..] && sample.Findings.Contains(harm.Code)
+        let kinds = sample.Findings[harm.Code].Select(RunsIn)
+        let marked = sample.RunsWith(harm.Columns)
+        where kinds.Max() > marked || (kinds.Sum() < marked && harm.Code is not ("outage" or "off-schedule"))
+        select $"all-runs.csv has {harm.Code} in other runs than result.json: {sample.Scope}";
+
+    private IEnumerable<string> Codes()
+    {
+        JsonElement[] findings = data.Result.Items("findings");
+        string[] shown = [.. table.Rows.Where(row => !row.IsPart).Select(row => row.Label).Concat(table.Sentences)
+            .Select(CodeIn).Order(StringComparer.Ordinal)];
+        SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
+        if (!shown.SequenceEqual(found, StringComparer.Ordinal))
+            yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
+        foreach (string sentence in table.Sentences.Where(one => KnownHarm.Of(CodeIn(one))?.Columns is [_, ..]))
+            yield return $"no cells for: {sentence}";
+        foreach (string code in findings.Where(one => one.Text("status") is not "ok").Select(one => one.Text("code")!))
+        {
+            if (!table.Notes.Any(note => note.Says("fails") && note.Names(code)))
+                yield return $"no note says that {code} fails the scenario";
+        }
+    }
+
+    private IEnumerable<string> Finding(int row)
+    {
+        string code = CodeIn(table.Rows[row].Label);
+        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(one => one.IsPart).Count())];
+        HashSet<DataSample> unshown = [.. data.Samples.Where(sample => sample.Findings.Contains(code))];
+        List<string> violations = [.. Size(table.Rows[row].Label, [.. unshown.SelectMany(one => one.Findings[code])])];
+        if (KnownHarm.Of(code) is { } harm && !table.Rows[row].Label.Split('[')[0].Says(harm.Words))
+            violations.Add($"the words do not tell the code: {table.Rows[row].Label}");
+        foreach (KeyColumn column in table.Columns)
+        {
+            DataSample[] named = data.NamedBy(column.Group, column.Heading, table.Caption);
+            unshown.ExceptWith(named);
+            if (named.Length > 1 && !ShowsWorstConditions(table)) violations.Add($"'{column.Heading}' is ambiguous");
+            DataSample worst = named.MaxBy(sample => RunsOf(data, sample, code).Least)!;
+            violations.AddRange(Cells(column, row, parts, worst).Select(text => $"{text} in {worst.Scope}"));
+        }
+
+        return violations.Concat(unshown.Select(sample => $"no column for {code} in {sample.Scope}"));
+    }
+
+    private IEnumerable<string> Cells(KeyColumn column, int row, int[] parts, DataSample sample)
+    {
+        string code = CodeIn(table.Rows[row].Label);
+        JsonElement[] findings = [.. sample.Findings[code]];
+        (int runs, int total) = Read(row);
+        (int least, int most) = RunsOf(data, sample, code);
+        if (runs < least || runs > most) yield return $"wrong count {column.Cells[row].Text} of {code}";
+        double? expected = data.IsOfOrderings ? sample.Runs.Length : findings.Max(one => one.Number("evidence.ofRuns"));
+        if (total != (expected ?? total)) yield return $"wrong total of {code}";
+
+        ILookup<bool, int> isCause = parts.ToLookup(part => table.Rows[part].Label.Says($"^{Cause}"));
+        foreach (int part in isCause[false].Where(part => !IsKind(table.Rows[part].Label, Read(part).Runs, findings)))
+            yield return $"wrong count of '{table.Rows[part].Label}'";
+
+        // result.json does not tell whether a cause followed crashes.
+        var causes = findings.SelectMany(one => one.Items("causes")).ToLookup(
+            one => Pattern("^cause ").Replace(CauseOf(one).Name, ""), one => (int)one.Number("runs")!,
+            StringComparer.Ordinal);
+        foreach (int part in isCause[true])
+        {
+            string name = table.Rows[part].Label[Cause.Length..];
+            int[] own = [.. causes[Pattern(Crashes).Replace(name, "")].DefaultIfEmpty()];
+            if (Read(part).Runs > Math.Min(own.Sum(), runs) || (Read(part).Runs < own.Max() && !name.Says(Crashes)))
+                yield return $"wrong count of the cause '{name}'";
+        }
+
+        int mostFrequent = causes.SelectMany(cause => cause).DefaultIfEmpty().Max();
+        if (code.Says("halt|outage") && isCause[true].Sum(part => Read(part).Runs) < mostFrequent)
+            yield return $"{code} lacks its most frequent cause";
+
+        (int Runs, int Total) Read(int at)
+        {
+            Match cell = Pattern(@"^≥?(?<n>\d+)(/| runs out of )(?<m>\d+)")
+                .Match($"{column.Cells[at].Text} {table.Caption}");
+            return (cell.Whole("n"), cell.Whole("m"));
+        }
+    }
+
+    /// <summary>A kind of stall is one stage's. Other kinds have the runs of some of their findings.</summary>
+    private static bool IsKind(string label, int runs, JsonElement[] findings)
+    {
+        Match stall = Pattern("^(finalization|execution|sealing) stalled( until the end,)? for").Match(label);
+        if (!stall.Success) return runs <= findings.Sum(RunsIn);
+        string stage = stall.Groups[1].Value + (stall.Groups[2].Success ? "-to-the-end" : "");
+        return runs == findings.Where(one => Same(one.Word("evidence.cause"), stage)).Sum(RunsIn);
+    }
+
+    /// <summary>The length or share in a row's label is the largest one of its findings.</summary>
+    private static IEnumerable<string> Size(string label, JsonElement[] findings)
+    {
+        PrintedNumber[] numbers = PrintedNumber.In(label.Split('(')[0]);
+        if (!CodeIn(label).Says("outage|unsealed|off-schedule") || numbers is not [.., var size]) return [];
+        bool isLargest = size.Is(findings.Max(one => Math.Abs(one.Number("evidence.value") ?? 0)));
+        return isLargest ? [] : [$"wrong size: {label}"];
+    }
+}

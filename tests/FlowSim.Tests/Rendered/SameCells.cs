@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Generated.TextSearch;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The terminal at every width, Markdown and the report's first tab have the same parts and cells.</summary>
+/// <remarks>Each format is reduced to a list of texts: one for each part, and one for each column of its table.
+/// </remarks>
+internal static class SameCells
+{
+    private static readonly int[] Widths = [60, 80, 120];
+
+    public static IEnumerable<string> Violations(RenderedStudy study)
+    {
+        string answer = string.Join("\n\n", TerminalParts(study.Terminal));
+        List<string> violations =
+        [
+            .. Differences("the terminal", study.Parts, OfTerminal(answer, study.Parts)),
+            .. Differences("Markdown", study.Parts, OfMarkdown(study.Markdown)),
+            .. Widths.SelectMany(width => AtWidth(study.Parts, width)),
+        ];
+        if (!FromQuestion(study.Details).StartsWith($"{answer}\n\nDetails\n", StringComparison.Ordinal))
+            violations.Add("--details does not begin with the default answer");
+        return violations;
+    }
+
+    /// <summary>A text without what differs by layout: white space, and the colons after labels.</summary>
+    public static string Bare(string text) => string.Concat(text.Where(one => !char.IsWhiteSpace(one) && one != ':'));
+
+    private static IEnumerable<string> AtWidth(AnswerParts parts, int width)
+    {
+        using StringWriter output = new();
+        new AnswerWriter(output, width).Write(parts);
+        string text = output.ToString(), format = $"a terminal of {Choices.Text(width)} columns";
+        return Differences(format, parts, OfTerminal(text, parts)).Concat(text.Split("\nNext\n")[0].Split('\n')
+            .Where(line => line.Length > width).Select(line => $"too wide for {format}: {line}"));
+    }
+
+    private static IEnumerable<string> Differences(string format, AnswerParts parts, IEnumerable<string> read) =>
+        read.Select(Bare).Append("its end").Zip(OfPage(parts).Select(Bare).Append("its end"))
+            .Where(pair => !pair.First.Equals(pair.Second, StringComparison.Ordinal)).Take(1)
+            .Select(pair => $"{format} has {pair.First} where the report has {pair.Second}");
+
+    private static IEnumerable<string> OfPage(AnswerParts parts) =>
+    [
+        parts.Question + string.Concat(parts.Errors), .. Part("Answer", parts.Answer),
+        .. OfPage("Results", parts.Results), .. OfPage("Problems", parts.Problems),
+        .. Part("Assumptions", [.. parts.Assumptions.Select(row => row.Label + row.Text)]),
+        .. Part("Next", [.. parts.Next.Select(row => WithoutPaths($"{row.Label} {row.Text}"))]),
+    ];
+
+    private static string[] Part(string name, IReadOnlyList<string> lines) =>
+        lines is [] ? [] : [name + string.Concat(lines)];
+
+    private static string[] OfPage(string name, KeyTable? table)
+    {
+        if (table is null) return [];
+        string prose = table.Heading(name) + string.Concat(table.Sentences.Concat(table.Notes));
+        if (table.Rows is []) return [prose];
+        return
+        [
+            prose,
+            string.Join('|', [table.Corner, .. table.Rows.Select(row => (row.IsPart ? "…" : row.Group) + row.Label)]),
+            .. table.Columns.Select(column =>
+                string.Join('|', [column.Group + column.Heading, .. column.Cells.Select(cell => cell.Text)])),
+        ];
+    }
+
+    /// <summary>Only the terminal's commands have the paths of this machine.</summary>
+    private static string WithoutPaths(string commands) =>
+        Pattern(@"(?<=flowsim \w+ ).*?(?= --scenario)| --out .*?(?= --|\n|$)").Replace(commands, "");
+
+    private static IEnumerable<string> OfMarkdown(string file)
+    {
+        foreach (string part in file.Split("\n## Details")[0].Split("\n## "))
+        {
+            ILookup<bool, string> isRow = part.Split('\n').ToLookup(line => line.StartsWith('|'));
+            string prose = Regex.Replace(string.Join('\n', isRow[false]), @"(?m)^- |\*\*|\\(.)", "$1");
+            yield return part.Says("^Next") ? WithoutPaths(prose) : prose;
+            string[][] rows = [.. isRow[true].Where((_, i) => i != 1).Select(line => line.Split('|')[1..^1])];
+            foreach (int column in Enumerable.Range(0, rows.FirstOrDefault([]).Length))
+                yield return string.Join('|', rows.Select(row => row[column]));
+        }
+    }
+
+    private static string FromQuestion(string output) => output[Pattern(@"(?m)^tiny: .*\?$").Match(output).Index..];
+
+    /// <summary>The parts of an answer, without the closing lines.</summary>
+    private static IEnumerable<string> TerminalParts(string output) =>
+        Pattern(@"\n\n(?=\S)").Split(
+            Pattern(@"\n(?=\d+ runs? simulated|Results: |Report: )").Split(FromQuestion(output))[0].TrimEnd());
+
+    private static IEnumerable<string> OfTerminal(string output, AnswerParts page) => TerminalParts(output)
+        .SelectMany(part => Pattern(@"^\w+").Match(part).Value switch
+        {
+            "Results" when page.Results is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Results"),
+            "Problems" when page.Problems is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Problems"),
+            "Next" => [WithoutPaths(part)],
+            _ => [part],
+        });
+}
