@@ -23,11 +23,11 @@ internal static class DrawbackSummary
     }
 
     public static Prose Sentences(ScenarioResult result, Drawback[] all) => Prose.Join(" ",
-        from one in all
-        orderby one.Kind, !one.IsOffSchedule, !one.IsSerious
-        group one.Contrast.Set by Phrase(result, one) into same
-        group same.Key by Strings.Capped(same.Distinct(StringComparer.Ordinal), "and") into sets
-        select Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}: {Prose.Join("; ", sets)}."));
+        all.OrderBy(one => (one.Kind, !one.IsOffSchedule, !one.IsSerious))
+            .GroupBy(one => Phrase(result, one), one => one.Contrast.Set)
+            .GroupBy(same => Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same => same.Key,
+                StringComparer.Ordinal)
+            .Select(sets => Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}: {Prose.Join("; ", sets)}.")));
 
     private static bool IsShown(Drawback one) =>
         one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse or DrawbackKind.MoreBlocks

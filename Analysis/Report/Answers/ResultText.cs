@@ -1,5 +1,5 @@
+
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -9,13 +9,13 @@ namespace FlowSim.Analysis.Report;
 public static class ResultText
 {
     /// <summary>Builds a result's summary.</summary>
-    /// <param name="isShort">Whether to truncate long lists of failures and sets.</param>
+    /// <param name="isShort">Whether a failure names only the first few sets that have it.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Statement statement =
-            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled, isShort), isShort);
+            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled), isShort);
         SetDescriptions sets = new(result);
         return statement with
         {
@@ -57,11 +57,12 @@ public static class ResultText
     }
 
     /// <summary>One line for the summary of a file: the kinds of failure, then the report's conclusion.</summary>
-    public static string Summary(ScenarioResult result) =>
-        string.Concat(Triage.Of(result).Labels.Select(label => $"{label.Text}; "))
-        + (result is { Divergence: { } divergence, Subject: AnswerSubject.Risk, Arms.Count: 0 }
-            ? ByArm(divergence)
-            : Of(result).Conclusion);
+    public static string Summary(ScenarioResult result)
+    {
+        Statement statement = Of(result);
+        return string.Concat(ProblemRows.InOrder(statement.Diagnostics).Select(one => $"{one.Code}; "))
+            + statement.Conclusion;
+    }
 
     /// <summary>
     /// A scenario's sort key, lowest first: failures, halts, divergence, wrong software version without divergence, the

@@ -10,13 +10,13 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The same with a mark on each set that flow-go lacks. A conclusion names sets by these, as
     /// it may be quoted alone.</param>
-    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked)
     {
         if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return [InputStatement.Of(result)];
         if (result.Runs == 0) return [new(Topic.Study) { Conclusion = "No run has a result." }];
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
-        Claims study = Study(result, marked, isShort);
+        Claims study = Study(result, marked);
         if (study.Has(ClaimRank.Drawback)) study = study with { Outline = DrawbackSummary.Of(result) };
         return
         [
@@ -43,9 +43,9 @@ internal static class TopicCatalogue
 
     private static bool IsOfArms(ScenarioResult result) => result.Arms.Count > 0 && result.Subject.IsOfUpgrade();
 
-    private static Claims Study(ScenarioResult result, ScenarioResult marked, bool isShort)
+    private static Claims Study(ScenarioResult result, ScenarioResult marked)
     {
-        if (IsOfArms(result)) return new ArmText(result).Of(marked, isShort);
+        if (IsOfArms(result)) return new ArmText(result).Of(marked);
 
         // Without a primary metric, such a scenario asks nothing of the other metrics.
         if (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0)
@@ -53,10 +53,10 @@ internal static class TopicCatalogue
         return result.Subject switch
         {
             AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!),
-            AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!, isShort),
+            AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!),
             AnswerSubject.Map => MapText.Of(result),
             AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),
-            AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked, isShort),
+            AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked),
             AnswerSubject.Robustness => RobustnessStatement.Of(result, marked),
             _ => OfSets(result, marked),
         };

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -23,14 +22,9 @@ internal enum Concern
     Other,
 }
 
-/// <summary>A finding's label in a file's overview.</summary>
-/// <param name="Text">For instance <c>halts in 2 of 10 runs</c>.</param>
-internal sealed record TriageLabel(string Text, Concern Severity);
-
-/// <summary>A scenario's rank and labels in its file's overview, in the terminal and the HTML report.</summary>
+/// <summary>A scenario's rank in its file's overview, in the terminal and the HTML report.</summary>
 /// <param name="Findings">The scenario's concerns, most severe first.</param>
-/// <param name="Labels">The findings' labels, most severe first.</param>
-internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<TriageLabel> Labels)
+internal sealed record Triage(IReadOnlyList<Concern> Findings)
 {
     /// <summary>The ascending sort key for scenarios: by failure, by gravest symptom, then by other concerns.</summary>
     public int Rank => (Findings.Contains(Concern.Failure) ? -1 << 16 : 0) - (Gravity << 8)
@@ -51,28 +45,16 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
     /// <param name="leading">The sets that the conclusion speaks well of, or else all.</param>
     public static Triage Of(ScenarioResult result, IReadOnlyList<Diagnostic> diagnostics, IEnumerable<string> leading)
     {
-        ScenarioResult labelled = new ArmLabels(result).Labelled();
-        IGrouping<SymptomKind, ScopedSymptom>[] symptoms = [.. SymptomLabel
-            .Primary(labelled.Sets.SelectMany(set => labelled.SymptomsOf(set)))
-            .GroupBy(one => one.Symptom.Kind).OrderBy(kind => kind.Key)];
+        SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
+            .Select(one => one.Symptom.Kind).Order()];
         Diagnostic[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
-        HashSet<string> told =
-            [.. result.Samples.SelectMany(one => one.Symptoms, (_, one) => Symptoms.CodeOf(one.Kind))];
-        IEnumerable<TriageLabel> labels = symptoms
-            .Select(kind => new TriageLabel(SymptomLabel.InFull(kind) + Extent(labelled,
-                [.. kind.Select(one => new Occurrence(one.Scope, new(one.Symptom.Each.Count, one.Symptom.OfRuns)))]),
-                Concern.Halt))
-            .Concat(from one in found
-                    where !told.Contains(one.Code)
-                    let extent = one.Concern > Concern.Divergence ? "" : Extent(result, one.Occurrences)
-                    select new TriageLabel(one.Code.Replace('-', ' ') + extent, ConcernOf(one)));
         bool isOfCells = result.Kind is StudyKind.Map or StudyKind.Grid;
         bool studiesDivergence = isOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
-        return new Triage([.. findings], [.. labels.OrderBy(label => label.Severity)])
+        return new Triage([.. findings])
         {
-            Gravity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest.Key : 0,
+            Gravity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest : 0,
             IsUnexpected = findings.Contains(Concern.Failure)
                 || (findings.Contains(Concern.Divergence) && !studiesDivergence)
                 || (!isOfCells && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsStray)),
@@ -84,22 +66,4 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
     /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
     private static bool IsStray(ScopedSymptom one) => one.Scope.Condition is null
         && one.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
-
-    /// <summary>
-    /// Where a finding occurred. It has run counts only for a single occurrence, as pooled sets or stratified seeds
-    /// would mislead.
-    /// </summary>
-    private static string Extent(ScenarioResult result, IReadOnlyList<Occurrence> all)
-    {
-        if (result.RareCause is not null) return "";
-        if (all is [var only]) return $" {FindingText.Runs(result, only)}";
-        string[] sets = [.. all.Select(one => FindingText.NameOf(result, one)).OfType<string>()
-            .Distinct(StringComparer.Ordinal)];
-        return sets.Length switch
-        {
-            0 => "",
-            1 or 2 => $" with {Strings.Joined(sets, "and")}",
-            _ => Invariant($" with {sets.Length} of {result.Sets.Count} sets"),
-        };
-    }
 }

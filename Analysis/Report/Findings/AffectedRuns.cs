@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -52,12 +51,11 @@ internal static class AffectedRuns
     /// <summary>The runs that have each cause, the most frequent first.</summary>
     public static (string Name, RunKey[] Runs)[] ByCause(string code, IEnumerable<Occurrence> all) =>
     [
-        .. from found in all.SelectMany(one => Obstacles(code, one))
-           let name = found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name
-           group found.Run by name into same
-           let runs = same.Distinct().ToArray()
-           orderby runs.Length descending, same.Key is Unknown
-           select (same.Key, runs),
+        .. all.SelectMany(one => Obstacles(code, one))
+            .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
+                found => found.Run, StringComparer.Ordinal)
+            .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
+            .OrderBy(cause => (-cause.Runs.Length, cause.Name is Unknown)),
     ];
 
     /// <summary>Lines with the command that explains each warning.</summary>
@@ -81,10 +79,6 @@ internal static class AffectedRuns
             left.RemoveAll(one => one.Runs.Contains(shown));
         }
     }
-
-    /// <summary>The command that tells a run's story, for a report that may be read on any machine.</summary>
-    public static string Command(string file, RunKey run) => $"flowsim explain {file} --scenario "
-        + Invariant($"{Quote.Argument(run.Scenario)} --set {Quote.Argument(run.Set)} --seed {run.Seed}");
 
     private static bool Is(string code, Harm harm) => code.Equals(harm.Code, StringComparison.Ordinal);
 

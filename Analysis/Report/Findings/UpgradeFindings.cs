@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 

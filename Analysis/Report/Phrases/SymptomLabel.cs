@@ -20,13 +20,6 @@ internal static class SymptomLabel
     public static string InFull(SymptomKind kind) =>
         kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(kind);
 
-    /// <summary>The same for some samples of one kind.</summary>
-    public static string InFull(IEnumerable<ScopedSymptom> same)
-    {
-        SharedSymptom[] all = [.. same.Select(one => one.Symptom)];
-        return all[0].Kind is SymptomKind.EpochFallback ? InFull(all[0].Kind) : SymptomText.Noun(all);
-    }
-
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
     public static IEnumerable<ScopedSymptom> Behind(ScenarioResult result, string metric, string set, string condition)
     {

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The wording of symptoms, for sentences and table cells.</summary>
 internal static class SymptomText
 {
-    public const string Heading = "symptoms", None = "none", NotStored = "not stored";
+    public const string None = "none", NotStored = "not stored";
 
     /// <summary>A symptom's name in cells and lists.</summary>
     public static string Noun(SymptomKind kind) => kind switch

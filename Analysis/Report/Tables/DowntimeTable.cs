@@ -9,9 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Each arm's expected downtime, weighted by condition probabilities, and the outages behind it.</summary>
 internal static class DowntimeTable
 {
-    /// <summary>Builds the table.</summary>
-    /// <param name="isExplained">Whether a table follows whose notes explain outages and downtime.</param>
-    public static SummaryTable Of(ScenarioResult result, bool isExplained)
+    public static SummaryTable Of(ScenarioResult result)
     {
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
@@ -56,7 +54,6 @@ internal static class DowntimeTable
             [
                 .. result.Sets.Any(set => ArmTable.IsLowerBound(result.Find(metric, set)))
                     ? [DivergenceTable.Censored] : (string[])[],
-                .. isExplained ? [] : RecoveryText.Legend(result.Divergence?.Arms ?? []),
             ]);
     }
 

@@ -2,11 +2,9 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.DivergenceTable;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -49,7 +47,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             + (overall.Concat(values).Any(HasInterval) ? " (95% CI)" : ""),
         set => descriptions.Of(set) ?? Meaning(set), overall, values);
 
-    private static bool HasInterval(KeyColumn column) => column.Cells.Any(cell => cell.Text.Contains('('));
+    private static bool HasInterval(KeyColumn column) =>
+        column.Cells.Any(cell => cell.Text.Contains('(', StringComparison.Ordinal));
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null

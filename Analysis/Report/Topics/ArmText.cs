@@ -35,9 +35,9 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>What the study says about its arms.</summary>
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
-    public Claims Of(ScenarioResult marked, bool isShort)
+    public Claims Of(ScenarioResult marked)
     {
-        Claims evidence = result.Decision is null ? EvidenceOfOne(isShort) : Evidence(isShort);
+        Claims evidence = result.Decision is null ? EvidenceOfOne() : Evidence();
         if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence) with { Praised = result.Sets };
 
@@ -71,18 +71,18 @@ internal sealed class ArmText(ScenarioResult result)
         return claims with { Minor = [.. ties, .. LimitText.Exclusions(result, decision.Ranking)] };
     }
 
-    private Claims EvidenceOfOne(bool isShort)
+    private Claims EvidenceOfOne()
     {
         Claims rates = DivergenceAnswer.Evidence(divergence);
         return rates with
         {
-            Tables = result.Conditions.Count > 1 ? [.. Tables(isShort, isExplained: false)] : rates.Tables,
+            Tables = result.Conditions.Count > 1 ? [.. Tables(isExplained: false)] : rates.Tables,
             Notes = downtime.Notes(),
         };
     }
 
     /// <summary>The tables, drawbacks and caveats, which hold with or without a verdict.</summary>
-    private Claims Evidence(bool isShort)
+    private Claims Evidence()
     {
         SummaryTable[] cases = IsOfStrategies ? [DivergenceTable.Of(divergence)] : [];
         Drawback[] told = [.. result.Drawbacks.Where(IsTold).Distinct()];
@@ -92,9 +92,9 @@ internal sealed class ArmText(ScenarioResult result)
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Caveats = DivergenceAnswer.Gaps(divergence),
             Key = Sweep?.Key(),
-            Tables = [.. Sweep?.Tables() ?? Tables(isShort, isExplained: cases.Length > 0), .. cases],
+            Tables = [.. Sweep?.Tables() ?? Tables(isExplained: cases.Length > 0), .. cases],
             Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told), .. Drawbacks(divergence)] : [],
-            Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+            Notes = [.. Notes(Sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
     }
 
@@ -137,19 +137,11 @@ internal sealed class ArmText(ScenarioResult result)
         return [.. lines, .. InFlowGo()];
     }
 
-    private IEnumerable<SummaryTable> Tables(bool isShort, bool isExplained)
+    private IEnumerable<SummaryTable> Tables(bool isExplained)
     {
-        if (result.Downtime is not null) yield return DowntimeTable.Of(result, HasRowsByCondition(isShort));
-        if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
+        if (result.Downtime is not null) yield return DowntimeTable.Of(result);
+        yield return ArmTable.Of(result, isExplained);
     }
-
-    /// <summary>
-    /// Whether to show rows per condition. Short output omits them if the table of expected downtime already covers
-    /// every primary metric and condition.
-    /// </summary>
-    private bool HasRowsByCondition(bool isShort) =>
-        !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric))
-        || downtime.LeftOut().Any();
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
@@ -321,9 +313,9 @@ internal sealed class ArmText(ScenarioResult result)
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
-    private IEnumerable<Prose> Notes(SweepText? sweep, bool isShort)
+    private IEnumerable<Prose> Notes(SweepText? sweep)
     {
-        if (sweep is null && HasRowsByCondition(isShort))
+        if (sweep is null)
         {
             yield return "Paused: the longest stall of execution that ended. Operator: image swaps, restarts, "
                 + "restores and repairs by operators. A node that gets the new image too early does not pause. A "

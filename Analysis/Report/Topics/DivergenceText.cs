@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -9,9 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The sentences of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceText
 {
-    /// <summary>The most arms that a one-line summary names.</summary>
-    private const int MostNamed = 4;
-
     /// <summary>The study's size, such as <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
     public static string Size(DivergenceResult result) => Size(result, result.Arms.Count > 1 ? Arms(result) : null);
 
@@ -175,22 +171,10 @@ public static class DivergenceText
         return restores.Length > 0 && restores.All(one => one.Case.BeganAt < result.PlannedActivation);
     }
 
-    /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>
+    /// <summary>One line for the summary of a file: failures, then the conclusion.</summary>
     public static string Summary(DivergenceResult result) =>
         string.Concat(DivergenceAnswer.DiagnosticsOf(result, isShort: true).Select(one => $"{one.Code}; "))
-        + ByArm(result);
-
-    internal static string ByArm(DivergenceResult result)
-    {
-        Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)
-            .Select(arm => Leading(result, arm).Role).Distinct()];
-        if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return Answer(result);
-        return $"diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
-            $"{Qualified(arm)} {Counts(arm.Of(role)!.Nodes)}"));
-
-        static Prose Counts(Frequency nodes) =>
-            Figure.Of(nodes)?.Marked(DivergenceTable.Counts(nodes)) ?? DivergenceTable.Counts(nodes);
-    }
+        + Answer(result);
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
     public static string NameOf<T>(T value)

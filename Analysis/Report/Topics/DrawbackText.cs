@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;

@@ -7,10 +7,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
 internal static class LimitationsText
 {
-    public static Claims Of(ScenarioResult scenario, LimitationsResult result, bool isShort)
+    public static Claims Of(ScenarioResult scenario, LimitationsResult result)
     {
-        MechanismResult current = result.Current;
-        SummaryTable[] lists = isShort ? [Unsafe(current)] :
+        SummaryTable[] lists =
         [
             Table(result, "Unsafe orderings, with the limitation that each counts against",
                 Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
@@ -81,26 +80,6 @@ internal static class LimitationsText
 
         string[] best = [.. Complete(result).Select(one => one.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
-    }
-
-    /// <summary>
-    /// The table of the orders of upgrade events that make a node diverge. It covers one role, to stay short.
-    /// </summary>
-    private static SummaryTable Unsafe(MechanismResult mechanism)
-    {
-        OrderingResult[] all = mechanism.With(OrderingOutcome.Diverges);
-        Role role = all.FirstOrDefault()?.Ordering.Role ?? Role.Execution;
-        return new SummaryTable(
-            $"Unsafe for one {Words(role)} node under {mechanism.Name} (limitations.md lists all)",
-            ["event", "when", "state from", "image", "limitation"],
-            [
-                .. from one in all
-                   let of = one.Ordering
-                   where of.Role == role
-                   select (string[])[Words(of.Event), of.Event == OrderingEvent.None ? "" : Words(of.Time),
-                       of.Event == OrderingEvent.None ? "" : Words(of.State), of.IsImageNew ? "new" : "old",
-                       Invariant($"{one.Limitation}")],
-            ], []);
     }
 
     private static string Listed(string[] words) => Strings.Joined(words, "and");

@@ -20,7 +20,8 @@ internal static class LoadText
             Conclusion = Conclusion(result),
             Qualifiers = [Losses(result)],
             Caveats =
-                [("capacity", "Capacities follow from assumed processing times; put measured ones under 'processing'.")],
+                [("capacity", "Capacities follow from assumed processing times; put measured ones under "
+                    + "'processing'.")],
         };
     }
 

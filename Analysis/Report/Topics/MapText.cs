@@ -17,14 +17,15 @@ internal static class MapText
     public static Claims Of(ScenarioResult result)
     {
         MapResult map = result.Map!;
-        Claims tables = new(Topic.Study) { Tables = [Table(map)], Key = Key(map) };
+        SummaryTable table = Table(map);
+        Claims tables = new(Topic.Study) { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
         return tables with
         {
             Conclusion = Answer(map),
             Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1).Take(MostDetails + 1)
-                .Select((line, i) => i == MostDetails ? "Results has the other cases."
+            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1)
+                .Take(MostDetails + 1).Select((line, i) => i == MostDetails ? "Results has the other cases."
                     : $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
         };
     }
@@ -80,26 +81,14 @@ internal static class MapText
 
     public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
-    /// <summary>The table with shorter cells.</summary>
-    private static SummaryTable Key(MapResult map) => Table(map) with
-    {
-        Title = $"Runs in which {Outcome(map)} (95% CI)",
-        Cells = [.. Rows(map).Select(row => (Prose[])[row.Key, .. row.Select(cell => cell.Met.Share is { } share
-            ? Say($"{Runs(cell)} ({Figure.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})") : "-")])],
-        Notes = Uncounted(map),
-    };
-
-    private static IEnumerable<IGrouping<string, MapCellResult>> Rows(MapResult map) =>
-        map.Cells.GroupBy(cell => cell.Y, StringComparer.Ordinal);
-
-    private static SummaryTable Table(MapResult map) => new(
-        $"Runs in which {Outcome(map)}, rate (95% CI in %)",
+    /// <summary>The runs of each cell that meet the outcome.</summary>
+    private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
         [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct(StringComparer.Ordinal)],
-        [.. Rows(map).Select(row => (Prose[])[row.Key, .. row.Select(Cell)])],
-        [
-            .. map.Cells.Any(cell => cell.Halted > 0) ? ["* The chain halted in some runs of the cell."] : (string[])[],
-            .. Uncounted(map),
-        ]);
+        [.. map.Cells.GroupBy(cell => cell.Y, Cell, StringComparer.Ordinal).Select(row => (Prose[])[row.Key, .. row])],
+        Uncounted(map));
+
+    private static Prose Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
+        : Say($"{Runs(cell)} ({Figure.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
     private static string[] Uncounted(MapResult map) =>
     [
@@ -110,7 +99,4 @@ internal static class MapText
             ? [Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}.")]
             : (string[])[],
     ];
-
-    private static Prose Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
-        : Say($"{Runs(cell)} = {Figure.Of(share, Notation.WholePercent).Compact}") + (cell.Halted > 0 ? "*" : "");
 }

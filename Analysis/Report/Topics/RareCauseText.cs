@@ -179,7 +179,8 @@ public static class RareCauseText
             (RiskOutcome.Halt, "halted"),
         ];
         return new SummaryTable(
-            Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"), ["", .. strategies.Select(strategy => Qualified(result, strategy))],
+            Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"),
+            ["", .. strategies.Select(strategy => Qualified(result, strategy))],
             [
                 .. rows.Select(row => (Prose[])
                     [row.Label, .. strategies.Select(one => Cell(result.Find(one, stratum, row.Outcome)))]),

@@ -13,17 +13,17 @@ internal static class SensitivityStatement
 {
     private const int MostNamed = 3;
 
-    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
         SensitivityResult sensitivity = result.Sensitivity!;
         SensitivityAnswer[] answers = InOrder(sensitivity);
-        bool isSeveral = answers.Length > 1, leads = !InputStatement.Leads(result);
+        bool leads = !InputStatement.Leads(result);
         Claims claims = new(Topic.Study)
         {
             MayLead = leads,
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
-            Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
+            Tables = [.. answers.Select(Table)],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
@@ -36,9 +36,8 @@ internal static class SensitivityStatement
                     : "Shift: the median of the per-seed changes from the assumed model, which need not equal the "
                         + "change of the medians.")
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",
-                .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
+                .. sensitivity.Combined.Select(one =>
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
-                .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
             ],
         };
         if (result.HasUntestedSet) return claims;

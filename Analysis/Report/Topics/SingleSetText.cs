@@ -53,7 +53,8 @@ internal static class SingleSetText
         if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
             return $"As a result, {amounts.Called} cannot be estimated.";
         Prose value = $"{amounts.Subject} {amounts.Text(estimate)}.";
-        return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}") : Digits.Capitalized(value);
+        return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
+            : Digits.Capitalized(value);
     }
 
     private static Prose Value(ScenarioResult result)

@@ -31,7 +31,7 @@ public sealed class RareBreachTests
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
-        Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("limit"));
+        Assert.That(ResultText.Summary(result), Does.StartWith("limit; "));
         Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 

@@ -146,7 +146,7 @@ public sealed class DivergenceOutputTests
         using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text.But(("format: 2\nscenarios:\n", ""))
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
         Assert.That(two.Run().Output.Split("\nSummary\n")[1].Split('\n'), Has.ItemAt(0)
-            .StartsWith("timeouts  missed expectation; ")
+            .StartsWith("timeouts  missed-expectation; ")
             .And.ItemAt(1).StartsWith("tiny      ").And.ItemAt(1).Contains("1.0 of 4 execution nodes"));
     }
 

@@ -40,8 +40,7 @@ public sealed class OverloadTests
         string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
-        Assert.That(summary[0],
-            Does.Match("^slower +unsealed transactions in 1 of 1 run; overload in 1 of 1 run; verifiers stop; After "));
-        Assert.That(summary[1], Does.Match("^grid +overload in 1 of 1 run; No node diverged in 1 run"));
+        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; verifiers-stop; "));
+        Assert.That(summary[1], Does.Match("^grid +overload; "));
     }
 }
