@@ -29,12 +29,12 @@ internal static class ScenarioPremises
         bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyPremises.NoBug));
         List<Premise> rows =
         [
-            .. from one in release.Under("release")
-                   .Concat(FaultPremises.Of(scenario, scenario.Faults).Under("faults")).Concat(usual)
-               let text = mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text
-               group text by one.Label into same
-               orderby Array.IndexOf(Labels, same.Key)
-               select new Premise(same.Key, string.Join(' ', same)),
+            .. release.Under("release").Concat(FaultPremises.Of(scenario, scenario.Faults).Under("faults"))
+                .Concat(usual).GroupBy(one => one.Label,
+                    one => mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text,
+                    StringComparer.Ordinal)
+                .OrderBy(same => Array.IndexOf(Labels, same.Key))
+                .Select(same => new Premise(same.Key, string.Join(' ', same))),
         ];
         if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario.World!, own);
         foreach (Scenario there in conditions) Add(there.World!, string.Join(' ', Changes(scenario, usual, there)));
