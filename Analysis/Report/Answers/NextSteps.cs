@@ -37,6 +37,7 @@ internal static class NextSteps
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
             and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
+            && !(result.Arms.Count > 0 && new ArmText(result).IsBeyondSeeds)
             ? Math.Clamp(needed / 100 * 100 + 100, 200, 500)
             : null;
 }

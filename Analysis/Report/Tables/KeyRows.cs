@@ -71,7 +71,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             .Select(same => $"The limit {same.Key.InPercent} is {(same.Key.IsBroken ? "broken" : "not confirmed")} "
                 + $"with {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
         if (result.Decision?.At(SetPlace.Halts) is [_, ..] halting)
-            notes.Add($"ruled out: some runs of {OverrideText.Named(halting)} halted or forked.");
+            notes.Add($"ruled out: {OverrideText.Named(halting)} had a halt, a fork or a violation.");
         if (result.Decision?.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
             notes.Add($"ruled out: {OverrideText.Named(wrong)} had significantly more incorrect seals than a rival.");
         int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();

@@ -38,7 +38,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
         if (rows.Any(row => row.HasSwitchover)) columns.Add(new("next epoch", NextEpoch));
         return new SummaryTable(Title, [.. columns.Select(column => column.Heading)],
             [.. rows.Select(row => (Prose[])[.. columns.Select(column => column.Cell(row))])], Legend)
-        { Tones = [.. rows.Select(ToneOf)] };
+        { LabelColumns = Labels().Count() };
     }
 
     private SummaryTable ByPhase(string[] phases)
@@ -59,7 +59,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
                 ]),
             ],
             rows.Any(row => row.Fallbacks > 0) ? ["EFM: epoch fallback mode.", .. Legend] : Legend)
-        { Tones = [.. lines.Select(line => line[^1] is { } last ? ToneOf(last) : Tone.Plain)] };
+        { LabelColumns = Labels().Count() - 1 };
     }
 
     private IEnumerable<Column> Labels() => rows.MaxBy(row => row.Labels.Length)!.Labels.Select((label, i) =>
@@ -71,8 +71,6 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
         || Same(row.Level("late") ?? "", Weight(row.Runs).Text))
         ? []
         : [new("late nodes", row => Nodes(row.Runs)), new("their consensus weight", row => Weight(row.Runs))];
-
-    private static Tone ToneOf(LivenessRow row) => row.Troubled > 0 || row.Fails ? Tone.Bad : Tone.Plain;
 
     private static Prose Outcome(LivenessRow row) => row switch
     {

@@ -67,10 +67,16 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
 
     private static KeyTable Swapped(KeyTable table) => table with
     {
-        Rows = [.. table.Columns.Select(column => new KeyRow(column.Heading) { Group = column.Group })],
+        Rows = [.. table.Columns.Select(RowOf)],
         Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
             (row.IsPart ? "of these, " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
     };
+
+    /// <summary>Sets with several factors are grouped by the first, which keeps their labels short.</summary>
+    private static KeyRow RowOf(KeyColumn column) =>
+        column.Group is "" && column.Heading.Split('+') is [var first, _, _, ..]
+            ? new KeyRow(column.Heading[first.Length..]) { Group = first }
+            : new KeyRow(column.Heading) { Group = column.Group };
 
     /// <summary>Of several scopes, a finding and its parts show the one in which the finding is most frequent.
     /// </summary>
@@ -79,13 +85,18 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         .. from finding in rows.GroupBy(row => row.Finding.Code, StringComparer.Ordinal)
            let worst = scopes.MaxBy(scope => finding.First().Counts.GetValueOrDefault(scope)?.Share ?? 0)!
            from row in finding
-           select Cell(row, row.Counts.GetValueOrDefault(worst) ?? new RunCount(0, Totals[worst].Max(), null)),
+           select Cell(row, row.Counts.GetValueOrDefault(worst) ?? new RunCount(0, Judged(row, worst), null)),
     ]);
+
+    /// <summary>The runs that could show a problem. One that violated an invariant has no other result.</summary>
+    private int Judged(ProblemRow row, FindingScope scope) =>
+        row.Finding is { Severity: FindingSeverity.Error } or { Code: "halt" } ? Totals[scope].Max()
+            : result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.Count ?? 0;
 
     private KeyCell Cell(ProblemRow row, RunCount count)
     {
         bool isGrave = count.Runs > 0 && !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
-        string total = Sizes is [_] ? "" : Invariant($"/{count.OfRuns}");
+        string total = Sizes is [var size] && size == count.OfRuns ? "" : Invariant($"/{count.OfRuns}");
         string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs}{total}");
         return new KeyCell(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example };
     }
@@ -124,8 +135,9 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
         if (rows is [] || left is []) return null;
+        HashSet<string?> affected = [.. Sets.Select(set => set.Key), .. result.Cancelled.Select(one => one.Set)];
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!, StringComparer.Ordinal)
-            .ToLookup(set => set.Count() == result.SamplesOf(set.Key).Count(), set => NameOf(set.Key));
+            .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];
         if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];
         if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");

@@ -49,10 +49,9 @@ internal static class ResultsTable
 
     private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)
     {
-        int labels = table.Header.Skip(1).SkipLast(1).TakeWhile(heading => heading is "").Count();
         IEnumerable<KeyColumn> columns = table.Header.Select((heading, column) =>
             new KeyColumn(heading, [.. table.Cells.Select(row => new KeyCell(row[column]))])
-            { IsLabel = column <= labels });
+            { IsLabel = column < table.LabelColumns });
         return new KeyTable(Digits.InLowerCase(table.Title), [.. table.Rows.Select(row => new KeyRow(row[0]))],
             [.. columns.Skip(1)], descriptions.Noted([table])[0].Notes)
         { Corner = table.Header[0] };

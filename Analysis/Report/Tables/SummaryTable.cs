@@ -35,6 +35,9 @@ public sealed record SummaryTable(
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
+    /// <summary>How many columns name a row.</summary>
+    internal int LabelColumns { get; init; } = 1;
+
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>

@@ -16,6 +16,13 @@ internal sealed class ArmText(ScenarioResult result)
 
     private readonly DowntimeText downtime = new(result);
 
+    /// <summary>The rates, with the names that Results and Problems give their sets.</summary>
+    private DivergenceResult ByLabel => divergence with
+    {
+        Arms = [.. divergence.Arms.Select(arm =>
+            arm with { Name = arm.Set.Replace(ArmLabels.NotInFlowGo, "", StringComparison.Ordinal) })],
+    };
+
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
@@ -57,7 +64,7 @@ internal sealed class ArmText(ScenarioResult result)
         claims = claims with
         {
             Conclusion = new ArmText(marked).Conclusion(),
-            Opening = hasOpening ? FrequencyText.Of(divergence) : null,
+            Opening = hasOpening ? FrequencyText.Of(ByLabel) : null,
             Favoured = Favoured(decision),
             Praised = hasOpening ? FrequencyText.Spared(divergence) : Decided is null ? Unharmed : [],
             Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
@@ -117,7 +124,7 @@ internal sealed class ArmText(ScenarioResult result)
             result.Find(MainMetric(result), set, condition)?.Estimate is { Value: 0, Censoring: Bound.None }))];
 
     private Prose Conclusion() =>
-        Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(divergence) : Inconclusive(result.Decision!));
+        Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(ByLabel) : Inconclusive(result.Decision!));
 
     private string[] Favoured(Decision decision)
     {
@@ -235,6 +242,9 @@ internal sealed class ArmText(ScenarioResult result)
                 + $"{Digits.Under(result.Conditions[0], result, metric)}.")
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
+
+    /// <summary>Whether the answer says that more seeds cannot decide.</summary>
+    public bool IsBeyondSeeds => Decided is null && IsCensored(result.Decision!);
 
     /// <summary>Whether halts censor the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);

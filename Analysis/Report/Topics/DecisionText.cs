@@ -220,7 +220,9 @@ internal static class DecisionText
         if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt";
         ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
         bool forks = halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork);
-        return $"No winner: every set {(forks ? "forks" : "halts")} in some runs"
+        string verb = forks ? "forks" : "halts";
+        if (halts.Any(one => one.Kind is ProblemKind.ProtocolViolation)) verb = "halts or violates an invariant";
+        return $"No winner: every set {verb} in some runs"
             + (halts.Select(one => one.Condition).Distinct(StringComparer.Ordinal).ToArray() is [var condition]
                 ? Digits.Under(condition, result)
                 : "");

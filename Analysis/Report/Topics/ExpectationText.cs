@@ -34,10 +34,12 @@ internal static class ExpectationText
     }
 
     /// <summary>The tally, which is a detail if the conclusion is about the expectations.</summary>
-    public static Claims Of(ScenarioResult result) =>
-        result is { Divergence: null, Limits.Count: 0 } && !LoadText.Leads(result) && Answer(result) is not null
-            ? new(Topic.Expectations) { Explanations = [.. Tally(result)] }
-            : new(Topic.Expectations) { Details = [.. Tally(result)] };
+    public static Claims Of(ScenarioResult result) => AreTheQuestion(result)
+        ? new(Topic.Expectations) { Explanations = [.. Tally(result)] }
+        : new(Topic.Expectations) { Details = [.. Tally(result)] };
+
+    public static bool AreTheQuestion(ScenarioResult result) =>
+        result is { Divergence: null, Limits.Count: 0 } && !LoadText.Leads(result) && Answer(result) is not null;
 
     /// <summary>
     /// A sentence on whether the expectations hold; omitted if there are none, or if the report's conclusion already

@@ -8,11 +8,12 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Tells the gravest problem of each set that an Answer speaks well of, and the gravest of all.</summary>
 internal static class GravestProblems
 {
-    private const string Throughout = " under every condition";
-
     /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
     private static readonly string[] OtherHarms =
-        ["divergence", "not-activated", "spork", "outside-window", BeaconKeyFindings.Code];
+    [
+        "violation", "missed-expectation", "divergence", "not-activated", "spork", "outside-window",
+        BeaconKeyFindings.Code,
+    ];
 
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {
@@ -34,6 +35,7 @@ internal static class GravestProblems
             bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
             var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();
             if (told is [] || LivenessText.Tells(result, harm)) continue;
+            if (harm.Code is "missed-expectation" && ExpectationText.AreTheQuestion(result)) continue;
 
             // Rivals that fared alike are named too, or the problem would seem to be the leader's own.
             var places = worst.GroupBy(one => Runs(result, one.Key, counts), one => one.Key)
@@ -61,10 +63,15 @@ internal static class GravestProblems
     {
         RunCount count = counts[scope];
         ScopedRuns[] all = result.RareCause is null ? [.. result.SamplesOf(scope.Set!)] : [];
-        int alike = all.Count(sample => counts.GetValueOrDefault(sample.Scope)?.Runs == count.Runs);
-        string where = FindingText.Where(result, scope);
-        if (alike > 1 && result.Conditions.Count > 1)
-            where = alike == all.Length ? Throughout : $"{where} (and as often under {Count(alike - 1, "other")})";
+        string[] alike = [.. all.Where(sample => counts.GetValueOrDefault(sample.Scope)?.Runs == count.Runs)
+            .Select(sample => FindingText.Where(result, sample.Scope))];
+        string where = alike.Length switch
+        {
+            <= 1 => FindingText.Where(result, scope),
+            _ when alike.Length == all.Length => " under every condition",
+            2 => string.Join(" and", alike),
+            _ => Invariant($" under each of {alike.Length} conditions"),
+        };
         string bound = count.IsLowerBound ? "at least " : "";
         return (Invariant($"{bound}{count.Runs} of {Count(count.OfRuns, "run")}"), where);
     }
@@ -73,9 +80,10 @@ internal static class GravestProblems
         ScenarioResult result, Diagnostic harm, IGrouping<(string Runs, string Where), FindingScope>[] places)
     {
         HashSet<FindingScope> scopes = [.. places.SelectMany(same => same)];
-        HashSet<string?> named = [.. scopes.Select(scope => scope.Set)];
-        Occurrence[] some = [.. harm.Occurrences.Where(one => places.Any(same => same.Key.Where is Throughout)
-            ? named.Contains(one.Scope.Set) : scopes.Contains(result.AsSampled(one.Scope)))];
+        Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
+        HashSet<(string?, int)> named = [.. scopes.Select(scope => (scope.Set, counts[scope].Runs))];
+        Occurrence[] some = [.. harm.Occurrences
+            .Where(one => named.Contains((one.Scope.Set, counts[result.AsSampled(one.Scope)].Runs)))];
         Prose what = ProblemLabels.Of(result, harm, some);
         double? onset = some.Min(one => one.Evidence.FirstSeconds);
         string word = what.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
@@ -83,9 +91,15 @@ internal static class GravestProblems
             return what + (onset is { } at ? Say($"{word} {Notation.ForTime(at).Text(at)}.") : ".");
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
-        IEnumerable<string> counts = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal).Select(where =>
-            string.Join(", and ", where.Select(same => $"in {same.Key.Runs}{With(same)}")) + where.Key);
-        return $"{what} {string.Join("; and ", counts)}.";
+        var conditions = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal);
+        return $"{what}{string.Join("; and", conditions.Select(Under))}.";
+
+        // After several counts, their condition would seem to be only the last one's.
+        string Under(IGrouping<string, IGrouping<(string Runs, string Where), FindingScope>> condition)
+        {
+            string runs = string.Join(", and", condition.Select(same => $" in {same.Key.Runs}{With(same)}"));
+            return condition.Count() > 1 ? condition.Key + runs : runs + condition.Key;
+        }
 
         string With(IEnumerable<FindingScope> same)
         {

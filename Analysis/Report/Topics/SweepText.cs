@@ -189,8 +189,8 @@ internal sealed class SweepText(ScenarioResult result)
                 .. row.Sets.Select(set => Cell(row.Metric, set, row.Condition)),
             ])],
             rows.Any(row => row.Sets.Any(set => Cell(row.Metric, set, row.Condition).Text is DivergenceRows.Zero))
-                ? [DivergenceRows.ZeroNote]
-                : []);
+                ? [DivergenceRows.ZeroNote] : [])
+        { LabelColumns = 1 + Labels("", "").Length };
 
         string Period() => PeriodText.Over(result, shown);
 

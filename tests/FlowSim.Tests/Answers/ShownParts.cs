@@ -51,7 +51,7 @@ internal static class ShownParts
         if (table.Columns is []) return table.Rows.Select(row => (row.Label, "", "1"));
         bool isSwapped = CodeIn(table.Rows[0].Label) is null;
         return table.Rows.SelectMany(row => table.Columns.Zip(row.Cells, (column, cell) => isSwapped
-            ? (column.Heading, $"{row.Group} {row.Label}", cell.Text)
+            ? (column.Heading, row.Label is ['+', ..] ? row.Group + row.Label : $"{row.Group} {row.Label}", cell.Text)
             : (row.Label, $"{column.Group} {column.Heading}", cell.Text)));
     }
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Answers;
 
 namespace FlowSim.Tests.Generated;
 

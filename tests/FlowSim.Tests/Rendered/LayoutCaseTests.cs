@@ -180,6 +180,40 @@ public sealed class LayoutCaseTests
         Assert.That(answer.Parts.Answer, Has.Some.Contains($"{lag.Text} blocks"));
     }
 
+    [Test]
+    public void The_answer_has_the_longest_of_equally_frequent_stalls()
+    {
+        Answered answer = Run(Consensus, Epoch, "seeds: 1..2", "duration: 150s", "conditions: ["
+            + "{ name: mild, faults: [{ crash: { role: consensus, count: 2 }, during: 10s..75s }] }, "
+            + "{ name: severe, faults: [{ crash: { role: consensus, count: 2 }, during: 10s..125s }] }]");
+
+        Assert.That(answer.Parts.Answer[0], Does.Match(@"11\d s").And.Contain("'mild'").And.Contain("'severe'"));
+    }
+
+    [Test]
+    public void A_winner_keeps_its_missed_expectation()
+    {
+        Answered answer = Run(Consensus, Epoch, "seeds: 1..10", "duration: 100s", "decides: [wait-to-finality-p50]",
+            "sets: [{ name: base }, { name: fast, epoch: { target-view-time: 600ms } }]",
+            "expect: [{ metric: wait-to-finality-p50, min: 2.4 }]");
+
+        Assert.That(answer.Result.Decision!.Winners, Is.EqualTo((string[])["fast"]));
+        Assert.That(answer.Result.Claims.Single(claim => claim.Code is "missed-expectation").Sets, Has.Member("fast"));
+    }
+
+    [Test]
+    public void A_set_whose_runs_violate_an_invariant_is_not_called_free_of_problems()
+    {
+        Answered answer = Run(Consensus, Epoch, "seeds: 1..2", "duration: 100s",
+            "sets: [{ name: slow }, { name: fast, epoch: { target-view-time: 600ms } }]",
+            "conditions: [{ name: split, liars: [{ twins: { role: consensus, count: 3 }, twin-region: eu-west-1 }], "
+                + "faults: [{ partition: [{ region: eu-west-1 }, rest], during: 20s..80s }] }]");
+
+        Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["2", "2"]));
+        Assert.That(answer.Parts.Problems!.Notes, Has.None.Contains("fast"));
+        Assert.That(answer.Result.Claims.Select(claim => claim.Code), Has.Member("violation"));
+    }
+
     private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));
 
     private static AnswerDetails Details(Answered answer) => ResultText.Of(answer.Result, new AnswerContext()).Appendix;

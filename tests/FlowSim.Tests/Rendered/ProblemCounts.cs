@@ -28,8 +28,9 @@ internal sealed class ProblemCounts(RenderedStudy study)
         {
             Rows = [.. table.Columns.Select(column => new KeyRow(Pattern($"^{Part}").Replace(column.Heading, ""))
                 { IsPart = column.Heading.Says($"^{Part}") })],
-            Columns = [.. table.Rows.Select((row, i) =>
-                new KeyColumn(row.Label, [.. table.Columns.Select(column => column.Cells[i])]) { Group = row.Group })],
+            Columns = [.. table.Rows.Select(row => row.Label is ['+', ..] ? new(row.Group + row.Label) : row)
+                .Select((row, i) => new KeyColumn(row.Label, [.. table.Columns.Select(column => column.Cells[i])])
+                { Group = row.Group })],
         };
     }
 

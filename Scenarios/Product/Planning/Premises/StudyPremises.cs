@@ -108,7 +108,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     private IEnumerable<string> Rollout()
     {
         if (sets.Time(one => one.Study.Rollout.Staged) is { } staged)
-            yield return $"The new software is on all disks {staged} in advance.";
+            yield return $"The new software is staged on all disks ahead of time, by {staged}.";
         if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak) yield return $"Canaries soak for {soak}.";
         if (sets.Where(one => one.Study.Rollout.Late is not null).Time(one => one.Study.Rollout.Late!.By) is { } late)
             yield return $"Late operators act {late} after the activation or the rollout.";
