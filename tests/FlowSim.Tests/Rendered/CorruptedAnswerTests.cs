@@ -61,7 +61,7 @@ public sealed class CorruptedAnswerTests
     public void A_mark_without_its_legend_fails(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.MarkLegends, Corrupted(seed, from, to), violation);
 
-    [TestCase(Leader, @"Nodes fell behind in .*?\.", "", "praised without its nodes-behind")]
+    [TestCase(Leader, @"Nodes fell behind .*?\.", "", "praised without its nodes-behind")]
     [TestCase(Leader, "runs with beta", "runs with alpha", "wrong count")]
     [TestCase(Leader, "latency by ", "latency by 1", "wrong change")]
     [TestCase(Stall, "latency is ", "latency is 1", "wrong wait-to-finality-p50")]
