@@ -188,7 +188,7 @@ public static class FindingCatalogue
             "Divergence rates omit nodes that diverged outside the [window](../divergence.md#the-window). It is "
             + "reported if only such nodes diverged, or if they exceed 1% of a role's nodes.")
         { Concern = Concern.Divergence },
-        new("wrong-rules", "Nodes ran the wrong rules", Warning, UpgradeFindings.WrongRules,
+        new("wrong-rules", "Nodes ran the wrong rules, but none diverged", Warning, UpgradeFindings.WrongRules,
             text => text.InRuns("Nodes processed blocks with the wrong software version",
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")
@@ -210,7 +210,7 @@ public static class FindingCatalogue
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
         new("few-outages", null, Warning, StudyFindings.FewOutages, text => text.Each(),
             "Fewer than five seeds had one of the scenario's random node `outages`."),
-        new("rule-clamped", null, Note, RuleFindings.Clamped, text => text.Each(),
+        new("rule-clamped", "Your rule was clamped", Note, RuleFindings.Clamped, text => text.Each(),
             "Your own `controller` or `timeout` [rule](../try-your-own-rule.md) (the `cause`) returned times outside "
             + "the set's limits. `value` is their share of its calls, over all nodes and runs."),
         new("missing-runs", null, Note, StudyFindings.MissingRuns, text => text.Each(),

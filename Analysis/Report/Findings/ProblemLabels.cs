@@ -25,7 +25,7 @@ internal static class ProblemLabels
         [.. all.GroupBy(one => code switch
         {
             "halt" => HaltEnding(one),
-            "outage" or "collection-outage" or "off-schedule" => one.Evidence.Cause,
+            "outage" or "collection-outage" or "off-schedule" or "rule-clamped" => one.Evidence.Cause,
             "overload" => one.Overload?.Stage.ToString(),
             "early-end" => UnfinishedFindings.LeadOf(one),
             "plan-deviation" => UpgradeFindings.Deviation(one).What,
@@ -78,6 +78,7 @@ internal static class ProblemLabels
         "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
         "off-schedule" =>
             Say($"the epoch ran at a rate that ends it {Largest(some)} {Stages(some, side => side)}"),
+        "rule-clamped" => Say($"your {Stages(some, rule => rule)} rule was clamped in {Largest(some)} of its calls"),
         "overload" when some.All(one => one.Overload is not null) =>
             OverloadText.Clause(some.Select(one => one.Overload!))
             + (some.Select(one => OverloadText.Capacity(one.Overload!)).Distinct().ToArray() is [var only]
@@ -98,7 +99,7 @@ internal static class ProblemLabels
         return $" stalled {(isOpen ? "until the end, " : "")}for {Figure.Largest(some.Select(one => one.Size!))}";
     }
 
-    /// <summary>A drift is pooled over the runs of its set. Any other share is that of the worst run.</summary>
+    /// <summary>The largest share. That of one run, or the pooled drift of one set, is exact.</summary>
     private static Prose Largest(Occurrence[] some) =>
         (some is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + Digits.Percent(some.Max(one => Math.Abs(one.Evidence.Value!.Value)));

@@ -19,9 +19,14 @@ internal static class ProblemScopes
         return Regrouped(result, all, set => result.SamplesOf(set).Any() ? names[set].FirstOrDefault() : set);
     }
 
-    /// <summary>Splits the occurrences in which a map, grid or study pools its sets.</summary>
-    public static Diagnostic BySet(ScenarioResult result, Diagnostic finding) =>
-        finding with { Occurrences = [.. finding.Occurrences.SelectMany(one => Split(result, one))] };
+    /// <summary>Splits the occurrences in which a map, grid or study pools its sets. The finding on limits names only
+    /// the leading sets, so its row also gets the breaches of the others.</summary>
+    public static Diagnostic BySet(ScenarioResult result, Diagnostic finding) => finding with
+    {
+        Occurrences = finding is { Code: "limit", CountsRuns: true }
+            ? [.. StudyFindings.AllBreaches(result).Select(one => AffectedRuns.Added(finding.Code, one, result))]
+            : [.. finding.Occurrences.SelectMany(one => Split(result, one))],
+    };
 
     private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence whole)
     {

@@ -27,6 +27,8 @@ internal static class RuleFindings
             yield return new Occurrence(sample.Scope,
                 new FindingEvidence(affected, sample.Runs.Count) { Cause = rule, Value = ends.Sum(one => one.Share) })
             {
+                Affected = [.. sample.Runs.Where(run => run.Clamps is { } own && of(own).Raised + of(own).Lowered > 0)
+                    .Select(run => run.Key)],
                 Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + Prose.Join(" and ",
                     ends.Where(one => one.Share > 0).Select(one =>
                         Say($"to the {one.End} {limit} in {Notation.Rate.Text(one.Share)}")))

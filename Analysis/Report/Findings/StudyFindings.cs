@@ -24,20 +24,25 @@ internal static class StudyFindings
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
             .OrderByDescending(limit => (limit.State, (double)limit.Runs / Math.Max(1, limit.OfRuns)))
             .DistinctBy(limit => (limit.Set, limit.Limit))
-            .Select(limit => new Occurrence(
-                new FindingScope(limit.Set,
-                    limit.Condition.Equals(result.Conditions[0], StringComparison.Ordinal) ? null : limit.Condition),
-                (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
-                {
-                    Metric = limit.Metric,
-                    Value = limit.Worst ?? limit.Estimate?.Value,
-                    Cause = NameOf(limit.State),
-                })
-            {
-                Label = $"The limit {limit.InPercent} was "
-                    + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
-                Detail = Text(result, limit),
-            });
+            .Select(limit => Of(result, limit));
+
+    /// <summary>The runs that break a limit, in all sets and under all conditions.</summary>
+    public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
+        result.Limits.Where(limit => limit.Runs > 0).Select(limit => Of(result, limit));
+
+    private static Occurrence Of(ScenarioResult result, LimitResult limit) => new(
+        new FindingScope(limit.Set, Same(limit.Condition, result.Conditions[0]) ? null : limit.Condition),
+        (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
+        {
+            Metric = limit.Metric,
+            Value = limit.Worst ?? limit.Estimate?.Value,
+            Cause = NameOf(limit.State),
+        })
+    {
+        Label = $"The limit {limit.InPercent} was "
+            + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
+        Detail = Text(result, limit),
+    };
 
     public static IEnumerable<Occurrence> LowHeadroom(ScenarioResult result) =>
         from set in result.Tune?.Chosen ?? []

@@ -41,11 +41,14 @@ internal static class SymptomText
             ? UnsealedText.Noun(same.SelectMany(one => one.Runs))
             : Noun(same[0].Kind);
 
-    /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>.</summary>
+    /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>, without the stalls and the drift that are
+    /// part of a halt.</summary>
     public static string Cell(ScopedRuns sample)
     {
         if (sample.Symptoms.Count == 0) return WithoutSymptoms(sample.Runs);
         return string.Join(", ", sample.Symptoms
+            .Where((one, i) => i == 0 || !one.IsConsequence || one.Kind is SymptomKind.CrashLoop
+                or SymptomKind.UnsealedTransactions)
             .Select(one => Invariant($"{Noun(one)} {one.Each.Count}/{one.OfRuns}")));
     }
 

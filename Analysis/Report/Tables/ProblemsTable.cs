@@ -124,6 +124,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
             yield return remark;
+        if (result.Conditions.Count > 1 && findings.Any(one => one.Code is "missed-expectation"))
+            yield return "Expectations are checked only in the base case.";
         if (findings.Where(one => one.Fails).Select(one => one.Code).ToArray() is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
     }
@@ -141,6 +143,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         List<string> names = [.. isClean[true]];
         if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];
         if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
-        return $"{Joined(names, "and")} had none of these.";
+        string among = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
+        return $"{Joined(names, "and")} had none of these{among}.";
     }
 }

@@ -36,6 +36,14 @@ public sealed class RareBreachTests
     }
 
     [Test]
+    public void The_row_of_a_limit_also_counts_a_set_that_it_rules_out()
+    {
+        JudgedStudy judged =
+            Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Runs("b", 20, _ => [(P99, 40)])], P99);
+        Assert.That(SetEvaluation.Of(judged).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
+    }
+
+    [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
         Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
         Does.Contain($"base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));

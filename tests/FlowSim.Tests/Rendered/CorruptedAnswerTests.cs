@@ -88,6 +88,14 @@ public sealed class CorruptedAnswerTests
         AssertBreaks(LayoutRule.SameCells, study with { Details = fault.Replace(study.Details, to) }, "--details");
     }
 
+    [TestCase(Stall, @"(?<=stalled for (up to )?)\d")]
+    [TestCase(Upgrade, @"\d(?= of \d+ runs)")]
+    public void A_wrong_figure_in_the_details_fails(int seed, string digit)
+    {
+        RenderedStudy study = Study(seed) with { Details = Pattern(digit).Replace(Study(seed).Details, "99") };
+        AssertBreaks(LayoutRule.ProblemCounts, study, "wrong in the details");
+    }
+
     private static RenderedStudy Study(int seed) => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
 
     private static void AssertBreaks(LayoutRule rule, RenderedStudy study, string violation) =>

@@ -52,7 +52,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
     public IEnumerable<string> Violations() =>
     [
-        .. Codes(), .. data.Samples.SelectMany(InAllRuns),
+        .. Codes(), .. InDetails(), .. data.Samples.SelectMany(InAllRuns),
         .. table.Rows.Index().Where(row => !row.Item.IsPart).SelectMany(row => Finding(row.Index)),
     ];
 
@@ -66,6 +66,30 @@ internal sealed class ProblemCounts(RenderedStudy study)
         let marked = sample.RunsWith(harm.Columns)
         where kinds.Max() > marked || (kinds.Sum() < marked && harm.Code is not ("outage" or "off-schedule"))
         select $"all-runs.csv has {harm.Code} in other runs than result.json: {sample.Scope}";
+
+    /// <summary>The details' line on a harm has the runs of its sample, and the length of each kind of stall.</summary>
+    private IEnumerable<string> InDetails()
+    {
+        Regex counts = Pattern(@"(?<what>[^;]*?) in (?<runs>\d+) of \d+ runs?(?<where>[^(;]*)");
+        string text = study.Details.Replace("\n  ", " ", StringComparison.Ordinal);
+        foreach (string line in text.Split('\n').Where(one => one.Says("^(Warning|Note): ") && !data.IsOfOrderings))
+        {
+            string code = CodeIn(line);
+            if (KnownHarm.Of(code)?.Columns is not [_, ..]) continue;
+            foreach (Match count in counts.Matches(line))
+            {
+                if (!data.NamedBy(count.Groups["where"].Value).Any(sample => IsTrue(count, code, sample)))
+                    yield return $"wrong in the details: {line}";
+            }
+        }
+    }
+
+    private bool IsTrue(Match count, string code, DataSample sample)
+    {
+        JsonElement[] alike = [.. sample.Findings[code].Where(one => RunsIn(one) == count.Whole("runs"))];
+        if (code is not "outage") return alike is [_, ..] || RunsOf(data, sample, code).Least == count.Whole("runs");
+        return alike.Any(one => PrintedNumber.In(count.Groups["what"].Value)[^1].Is(one.Number("evidence.value")));
+    }
 
     private IEnumerable<string> Codes()
     {

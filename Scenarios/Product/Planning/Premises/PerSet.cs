@@ -41,6 +41,8 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
         bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf, StringComparer.Ordinal).Count();
         bool isShort = given.Length <= MostValues
             && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MostNames);
+        if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MostNames } lacking }, _])
+            return $"{unnamed} (not in {Words.List(lacking)})";
         if (isSwept || !isShort) return isInAll ? unnamed : $"{unnamed} (in some sets)";
         return Analysis.Report.Strings.Joined(given.Select(one =>
             $"{one.Value} (in {(one.Sets.Length > MostNames ? "the other sets" : Words.List(one.Sets))})"), "or");
