@@ -40,7 +40,7 @@ public sealed class OverloadTests
         string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
-        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; verifiers-stop; "));
+        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; nodes-behind; verifiers-stop; "));
         Assert.That(summary[1], Does.Match("^grid +overload; "));
     }
 }

@@ -28,7 +28,8 @@ public sealed class RuleRolloutTests
         Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
         Assert.That(result.PrimaryMetrics, Is.EquivalentTo((string[])["leader-disputes", "halted"]));
         Assert.That(ResultText.Of(result).Tables[0].Rows.Select(row => row.Take(3)),
-            Is.EqualTo((string[][])[["rolling", "2/2", "2/2"], ["protocol-version", "0/2", "0/2"]]));
+            Is.EqualTo((string[][])
+                [["rolling (not in flow-go)", "2/2", "2/2"], ["protocol-version (not in flow-go)", "0/2", "0/2"]]));
         Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
             arm.Cases.Select(one => one.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
         Assert.That(found, Is.EqualTo((Detector[][])[[Detector.LeaderMismatch], []]));

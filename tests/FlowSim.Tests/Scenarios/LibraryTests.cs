@@ -10,8 +10,8 @@ public sealed class LibraryTests
         ["mainnet-halt"] = @"execution\s+fork",
         ["after-the-fix"] = null,
         // The sixth node is offline from 140 to 145 s.
-        ["keys-deleted"] = @"at 14[0-5] s\. Cause: missing beacon keys",
-        ["keys-required"] = "Cause: a lost quorum",
+        ["keys-deleted"] = @"(?s)at 14[0-5] s.*cause: missing beacon keys",
+        ["keys-required"] = "cause: a lost quorum",
         ["reset-in-key-generation"] = null,
         ["reset-for-long"] = null,
         ["reset-and-one-more"] = null,

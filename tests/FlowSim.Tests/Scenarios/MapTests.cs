@@ -91,7 +91,8 @@ public sealed class MapTests
                     "all-runs.csv", "map.csv", "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));
-            Assert.That(output, Does.Match(@"\nbase +2/2 100% \(16-100\) .* 0/2 0% \(0-84\)\*\n"));
+            Assert.That(output, Does.Match(@"base +2/2 \(16-100%\) .* 0/2 \(0-84%\)\n"));
+            Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["base+offline-35: 2", "slow+offline-35: 2"]));
             string table = File.ReadAllText(Path.Combine(tiny.Derived, "map.md"));
             Assert.That(table, Does.Match(@"\| base +\| 0 % +\| 2 of 2 \| 100 % \[16–100 %\] +\| 0 +\| 0 +\|"));
             // Two thirds are needed; nothing ends without them.
