@@ -165,6 +165,7 @@ internal static class ProcessNotices
         Notice.Installed installed => $"has image {ImageOf(installed.Image, directory)} installed for its next start",
         Notice.Ending ending => Of(ending.Cause),
         Notice.Skipped skipped => SkippedText.Of(skipped),
+        Notice.ConfigSet set => LiveText.Of(set),
         Notice.BackedUp => "is backed up",
         Notice.Restored restored => FormattableString.Invariant(
             $"has its database replaced: finalized height goes from {restored.Lost.Value} to {restored.Head.Value}"),

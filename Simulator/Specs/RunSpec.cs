@@ -44,8 +44,12 @@ public sealed record RunSpec
     /// <summary>The parameter sets, by index, that governance can activate for all consensus nodes at a view.</summary>
     public IReadOnlyList<Parameters> AgreedParameters { get; init; } = [];
 
+    /// <summary>The changes that operators make to running nodes. Simultaneous ones apply in this order.</summary>
+    internal IReadOnlyList<LiveChange> LiveChanges { get; init; } = [];
+
     /// <summary>Whether all consensus nodes have the same parameters throughout the run.</summary>
-    public bool HasOneSetting => ImageParameters.Count + AgreedParameters.Count == 0;
+    public bool HasOneSetting =>
+        ImageParameters.Count + AgreedParameters.Count == 0 && !LiveChanges.Any(change => change.ChangesCruiseControl);
 
     /// <summary>All consensus rules that a node may follow in this run, each once.</summary>
     public IEnumerable<ConsensusRules> AllRules =>

@@ -1,0 +1,42 @@
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Describes the live changes of set-config.</summary>
+internal static class LiveText
+{
+    private const string Limiter = "collection-builder-rate-limiter-";
+
+    /// <summary>The name under which flow-go registers a setting.</summary>
+    public static string NameOf(LiveSetting setting) => setting switch
+    {
+        LiveSetting.CruiseEnabled => "cruise-ctl-enabled",
+        LiveSetting.FallbackProposalDuration => "cruise-ctl-fallback-proposal-duration",
+        LiveSetting.MinViewDuration => "cruise-ctl-min-view-duration",
+        LiveSetting.MaxViewDuration => "cruise-ctl-max-view-duration",
+        LiveSetting.MinSealingLag => Limiter + "min-sealing-lag",
+        LiveSetting.MaxSealingLag => Limiter + "max-sealing-lag",
+        LiveSetting.HalvingInterval => Limiter + "halving-interval",
+        LiveSetting.MinCollectionSize => Limiter + "min-collection-size",
+        LiveSetting.RequiredApprovals => "consensus-required-approvals-for-sealing",
+        _ => throw new ArgumentOutOfRangeException(nameof(setting)),
+    };
+
+    /// <summary>A setting and its value, as in <c>cruise-ctl-max-view-duration=700ms</c>.</summary>
+    public static string Of(LiveValue value) => $"{NameOf(value.Setting)}={ValueOf(value)}";
+
+    /// <summary>Formats the notice as a sentence without its subject, the node.</summary>
+    public static string Of(Notice.ConfigSet set) => set.Outcome switch
+    {
+        ConfigOutcome.Applied => $"gets {Of(set.Value)} by set-config",
+        ConfigOutcome.Missed => $"is offline and misses the live change {Of(set.Value)}",
+        ConfigOutcome.Refused => $"refuses {Of(set.Value)}: the minimum sealing lag would exceed the maximum",
+        ConfigOutcome.Undone => $"returns to its flags and loses the live change {Of(set.Value)}",
+        _ => throw new ArgumentOutOfRangeException(nameof(set)),
+    };
+
+    private static string ValueOf(LiveValue value) => value switch
+    {
+        { Setting: LiveSetting.CruiseEnabled } => value.Value == 0 ? "false" : "true",
+        { IsOfCruiseControl: true } => FormattableString.Invariant($"{value.Value / 1e6:0.######}ms"),
+        _ => value.Value.ToString(CultureInfo.InvariantCulture),
+    };
+}
