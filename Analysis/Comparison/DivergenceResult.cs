@@ -30,6 +30,9 @@ public sealed record DivergenceResult(
     /// </summary>
     public TimeCompression? Compression { get; init; }
 
+    /// <summary>The distinct sizes of the arms' networks.</summary>
+    internal IReadOnlyList<NetworkSize> Networks { get; private init; } = [];
+
     /// <summary>Evaluates the runs of a scenario.</summary>
     /// <param name="arms">Each with at least one run that has a <see cref="Measurement.Divergence"/>.</param>
     public static DivergenceResult Of(
@@ -41,7 +44,8 @@ public sealed record DivergenceResult(
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
         return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
             [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
-            needFirstStarts))]);
+            needFirstStarts))])
+        { Networks = [.. arms.Select(arm => NetworkSize.From(arm.Nodes ?? nodes)).Distinct()] };
     }
 }
 

@@ -13,17 +13,17 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
 
     private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
 
-    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
+    /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
 
     /// <summary>The timing inputs by set; null without a plan.</summary>
     internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
 
-    /// <summary>Whether two sets have the same committee, and so the same leaders under a seed.</summary>
+    /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
 
-    private int? SizeOf(string set) =>
-        Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.ConsensusNodes;
+    private NetworkSize? SizeOf(string set) =>
+        Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.Nodes;
 
     /// <summary>A copy of the criteria with median finality latency as the primary metric, if none is named.</summary>
     public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
@@ -38,9 +38,16 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
         metric.Sets[0].Estimate is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
 }
 
-/// <summary>The committee size of a parameter set.</summary>
+/// <summary>The node counts of a parameter set.</summary>
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
-public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings);
+public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
+{
+    /// <summary>The counts of all roles.</summary>
+    internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
+
+    /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
+    internal Role Varied { get; init; } = Role.Consensus;
+}
 
 /// <summary>The verdict on one set versus another, usually the baseline, in one metric.</summary>
 /// <param name="Figure">The set's own estimate.</param>
@@ -61,7 +68,7 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
 
     internal bool IsOfWindow { get; init; }
 
-    /// <summary>Whether the two sets have committees of different sizes, so that there is no difference to test.
+    /// <summary>Whether the two sets have networks of different sizes, so that there is no difference to test.
     /// </summary>
     internal bool IsUnpaired { get; init; }
 
@@ -187,7 +194,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     internal SetOfRuns[] Groups { get; private init; } = [];
 
-    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
+    /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees =>
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
         [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one, StringComparer.Ordinal)];

@@ -1,9 +1,11 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
 /// <summary>
-/// The result of one parameter set in a scenario that varies the committee size. Runs of different sizes are not
+/// The result of one parameter set in a scenario that varies a node count. Runs of different sizes are not
 /// paired, so no size is declared the winner.
 /// </summary>
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
@@ -16,9 +18,19 @@ public sealed record CommitteeResult(
     /// <summary>The scenario's limits as text.</summary>
     internal IReadOnlyList<string> Limits { get; init; } = [];
 
+    /// <inheritdoc cref="CommitteeSize.Nodes"/>
+    [JsonInclude]
+    internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
+
+    /// <inheritdoc cref="CommitteeSize.Varied"/>
+    internal Role Varied { get; init; } = Role.Consensus;
+
+    /// <summary>The count of the <see cref="Varied"/> role.</summary>
+    internal int Size => Nodes.Of(Varied);
+
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
-    /// <summary>Returns one result per set; null unless the sets differ in committee size.</summary>
+    /// <summary>Returns one result per set; null unless the sets differ in a node count.</summary>
     internal static CommitteeResult[]? Of(JudgedStudy judged)
     {
         if (judged.Committees is not [_, ..] committees) return null;
@@ -30,7 +42,7 @@ public sealed record CommitteeResult(
                let exclusion = rule.Exclusion(one.Set)
                select new CommitteeResult(one.Set, one.ConsensusNodes, one.Settings, exclusion,
                    judged.Shortlist is null ? null : exclusion is null)
-               { Limits = limits },
+               { Limits = limits, Nodes = one.Nodes, Varied = one.Varied },
         ];
     }
 }

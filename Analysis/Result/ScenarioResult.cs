@@ -101,8 +101,11 @@ public sealed record ScenarioResult
     [JsonInclude]
     internal IReadOnlyList<ResultClaim> Claims { get; init; } = [];
 
-    /// <summary>The size of the network.</summary>
+    /// <summary>The size of the network; if it varies, that of the first set in the base case.</summary>
     public required int Nodes { get; init; }
+
+    /// <summary>The distinct sizes among all sets and conditions; empty without a plan.</summary>
+    internal IReadOnlyList<NetworkSize> Networks { get; init; } = [];
 
     /// <summary>Distinct seeds that have a result.</summary>
     public required int Seeds { get; init; }
@@ -161,7 +164,7 @@ public sealed record ScenarioResult
     public Decision? Decision { get; init; }
 
     /// <summary>
-    /// Which committee sizes meet the limits; null unless the sizes differ. Replaces <see cref="Decision"/>.
+    /// Which node counts meet the limits; null unless the sizes differ. Replaces <see cref="Decision"/>.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<CommitteeResult>? Committees { get; init; }

@@ -35,7 +35,8 @@ internal static class FilesPage
                 + "If only some levels are numbers, `FACTOR-text` has all of them as written. A factor that is named "
                 + "like another column gets the prefix `factor-`."],
             ["`strategy`, `series`", "In an upgrade study, the strategy, and the set's name without its factors."],
-            ["`ROLE-nodes`, `ROLE-nodes-diverged`", "The nodes of a role, and those that diverged in the window."],
+            ["`ROLE-nodes`, `ROLE-nodes-diverged`", "The nodes of a role, and those that diverged in the window. "
+                + "Without an upgrade, only a count that differs between sets or conditions has a column."],
             ["`ROLE-CASES`, `ROLE-CASES-diverged`, `ROLE-CASES-censored`", "The [cases](../divergence.md#cases) that "
                 + "a rate counts, those that diverged, and those that still might have. `CASES` is "
                 + Strings.Joined(RateMetrics.PerCase.Select(rate => $"`{rate.Column}`"), "or")

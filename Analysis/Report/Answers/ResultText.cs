@@ -1,7 +1,6 @@
 
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -87,13 +86,7 @@ public static class ResultText
 
     private static string Size(ScenarioResult result)
     {
-        string nodes = result switch
-        {
-            { Committees: { } all } => Invariant(
-                $"{all.Min(one => one.ConsensusNodes)} to {all.Max(one => one.ConsensusNodes)} consensus nodes, "),
-            { Nodes: > 0 } => Invariant($"{result.Nodes} nodes, "),
-            _ => "",
-        };
+        string nodes = result.Nodes > 0 ? $"{NetworkText.Size(result)}, " : "";
         string set = result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set";
         return nodes + (result.Sets.Count > 1 ? $"{Count(result.Sets.Count, set)} x " : "")
             + (result.Conditions.Count > 1 ? $"{Count(result.Conditions.Count, "condition")} x " : "")

@@ -140,10 +140,25 @@ internal static class AllRunsCsv
             .. first, .. FactorColumns.Of(rows, row => row.Factors, [.. first.Concat(rest).Select(one => one.Name)]),
             .. rest,
         ];
-        Column<RunRow>[] added = [.. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060)];
+        Column<RunRow>[] added =
+        [
+            .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060),
+            .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name, StringComparer.Ordinal),
+        ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 
         bool IsUsed(Column<RunRow> column) => rows.Any(row => column.Text(row).Length > 0);
+    }
+
+    /// <summary>The count of each role that differs between the runs.</summary>
+    private static IEnumerable<Column<RunRow>> VariedCounts(IReadOnlyList<RunRow> rows)
+    {
+        NetworkSize[] networks = [.. rows.DistinctBy(row => (row.Key.Scenario, row.Key.Set))
+            .Select(CountsOf).OfType<NetworkSize>()];
+        return NetworkSize.VariedIn(networks)
+            .Select(role => new Column<RunRow>($"{NameOf(role)}-nodes", "", row => CountsOf(row)?.Of(role)));
+
+        static NetworkSize? CountsOf(RunRow row) => row.Spec is { } spec ? NetworkSize.From(spec.Nodes) : null;
     }
 
     private static RateCount? Exposed(RunRow row) =>
@@ -152,7 +167,7 @@ internal static class AllRunsCsv
     private static string? Flag(bool? isSo) => isSo switch { true => "1", false => "0", null => null };
 
     /// <summary>The numerators and denominators of the divergence rates, by role.</summary>
-    /// <param name="swept">The factors. A swept committee size already has its column.</param>
+    /// <param name="swept">The factors. A swept node count already has its column.</param>
     private static IEnumerable<Column<RunRow>> Counts(IReadOnlyList<RunRow> rows, HashSet<string> swept)
     {
         RunRow[] counted = [.. rows.Where(row => row.Counted is not null)];

@@ -41,7 +41,7 @@ public static class CompareCsv
         new("margin", "The equivalence margin.", row => row.Set is null ? null : row.Of.Margin),
         new("p-holm", "The p-value of the difference, adjusted for the number of comparisons.",
             row => row.Set?.AdjustedP),
-        new("verdict", "The verdict; `mostly` marks one from fewer than 40 pairs. Sets with committees of different "
+        new("verdict", "The verdict; `mostly` marks one from fewer than 40 pairs. Sets with networks of different "
             + "sizes are `unpaired`.",
             row => row.Set is { } set ? CompareTable.Name(set) : null),
         new("seeds-needed", "If undecided: the seeds in all for 80% power.",

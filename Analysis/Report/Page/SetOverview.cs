@@ -26,7 +26,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
     /// </summary>
-    public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
+    public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.Size))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
     private Contrast? Improvement =>

@@ -7,17 +7,24 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a scenario that varies the committee size: which sizes meet the limits.</summary>
+/// <summary>The summary of a scenario that varies a node count: which sizes meet the limits.</summary>
 internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
 {
-    /// <summary>Groups of sets that differ only in committee size, each in ascending order.</summary>
+    /// <summary>Groups of sets that differ only in that count, each in ascending order.</summary>
     private readonly CommitteeResult[][] lines =
     [
         .. committees.GroupBy(one => one.Settings, StringComparer.Ordinal)
-            .Select(line => line.OrderBy(one => one.ConsensusNodes).ToArray()),
+            .Select(line => line.OrderBy(one => one.Size).ToArray()),
     ];
 
+    /// <summary>What the sizes count, such as <c>verification nodes</c>.</summary>
+    private string Nodes => $"{Strings.NameOf(committees[0].Varied)} nodes";
+
     private bool HasLimits => committees[0].MeetsLimits is not null;
+
+    private string ExampleLimit => committees[0].Varied is Role.Consensus
+        ? "{ metric: epoch-end-error, within: 1s }"
+        : "{ metric: tx-seal-p50, max: 15s }";
 
     /// <summary>The limits in prose: by name if there are one or two, otherwise <c>the limits</c>.</summary>
     private string Limits => committees[0].Limits is { Count: 1 or 2 } few ? Joined(few, "and") : "the limits";
@@ -60,19 +67,20 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 ? [$"Some limits are not confirmed: {LimitText.Advice(result)}."]
                 : (string[])[],
             .. HasLimits ? (string[])[] : ["To see which sizes these settings support, add 'limits', such as "
-                + "{ metric: epoch-end-error, within: 1s }."],
+                + $"{ExampleLimit}."],
         ],
         Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [Table()],
-        Notes = ["Committees of different sizes have different leaders. Their runs are not paired, so no size wins."],
+        Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, so no "
+            + "size wins."],
     };
 
     private static string NameOf(CommitteeResult[] line) =>
         line[0].Settings is "" ? "the scenario's settings" : line[0].Settings;
 
     private static string Sizes(IEnumerable<CommitteeResult> sets, string word) =>
-        Joined(sets.Select(one => one.ConsensusNodes).Distinct().Select(size => Invariant($"{size}")), word);
+        Joined(sets.Select(one => one.Size).Distinct().Select(size => Invariant($"{size}")), word);
 
     private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
         [.. sets.Where(one => one.MeetsLimits is true)];
@@ -90,7 +98,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 SetPlace.Halts => "the chain halts",
                 SetPlace.MissingRuns => "runs are missing",
                 _ => "not confirmed",
-            } + $" with {Sizes(same, "and")}{(i == 0 && met.Length == 0 ? " nodes" : "")}{WhyUnconfirmed(same)}"));
+            } + $" with {Sizes(same, "and")}{(i == 0 && met.Length == 0 ? $" {Nodes}" : "")}{WhyUnconfirmed(same)}"));
         if (met.Length == 0) return $"no size is shown to meet {Limits}: {others}";
 
         string start = limits switch
@@ -99,8 +107,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             2 => $"the limits {Limits} are met",
             _ => "the limits are met",
         };
-        string some = $"{start} with {Sizes(met, "and")} consensus nodes";
-        return others.Length == 0 ? $"{start} at every size: {Sizes(met, "and")} consensus nodes"
+        string some = $"{start} with {Sizes(met, "and")} {Nodes}";
+        return others.Length == 0 ? $"{start} at every size: {Sizes(met, "and")} {Nodes}"
             : $"{some}; {others}";
     }
 
@@ -121,31 +129,39 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         if (Met(committees) is [])
             return $"No size is shown to meet {Limits}, with any of the settings{WhyUnconfirmed(committees)}.";
         IEnumerable<string> each = lines
-            .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size", NameOf,
+            .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} {Nodes}" : "no size", NameOf,
                 StringComparer.Ordinal)
             .Select(same => $"{same.Key} with {Joined(same, "or")}");
-        return $"Committee sizes that meet {Limits}: {string.Join("; ", each)}.";
+        return $"Sizes that meet {Limits}: {string.Join("; ", each)}.";
     }
 
     /// <summary>
-    /// The report's conclusion if the scenario has no limits: the first metric by committee size.
+    /// The report's conclusion if the scenario has no limits: the first metric by size.
     /// </summary>
     private Prose Trend()
     {
         string metric = Metrics[0];
-        (int Size, IntervalEstimate Value)[] points =
+        CommitteeResult[]? line = Array.Find(lines, sets => sets[0].Size != sets[^1].Size);
+        (CommitteeResult Of, IntervalEstimate Value)[] points =
         [
-            .. from one in lines[0]
+            .. from one in line ?? committees
                let estimate = result.Find(metric, one.Set)?.Estimate
                where estimate is not null
-               select (one.ConsensusNodes, estimate),
+               select (one, estimate),
         ];
         if (points.Length == 0) return $"No run measured {metric}; name another metric under 'decides'.";
         Digits amounts = new(metric, points.Select(one => (double?)one.Value.Value));
-        string start = lines.Length > 1 ? $"With {NameOf(lines[0])}, {amounts.Subject}"
+        if (line is null)
+        {
+            // No two sets differ only in the size, so it alone explains no value.
+            return $"{Digits.Capitalized(amounts.Subject)} "
+                + Joined(points.Select(one => Say($"{amounts.Text(one.Value)} with {one.Of.Set}")), "and") + ".";
+        }
+
+        string start = lines.Length > 1 ? $"With {NameOf(line)}, {amounts.Subject}"
             : Digits.Capitalized(amounts.Subject);
         return $"{start} " + Joined(points.Select((one, i) =>
-            Say($"{amounts.Text(one.Value)} at {one.Size}{(i == 0 ? " consensus nodes" : "")}")), "and") + ".";
+            Say($"{amounts.Text(one.Value)} at {one.Of.Size}{(i == 0 ? $" {Nodes}" : "")}")), "and") + ".";
     }
 
     public SummaryTable Table()

@@ -16,7 +16,7 @@ public static class DivergenceText
     {
         int seeds = result.Arms.Max(arm => arm.Runs + arm.ForkedRuns);
         int switchovers = result.Arms.Max(arm => arm.Switchovers);
-        return Invariant($"{result.Nodes} nodes, ") + (arms is null ? "" : $"{arms} x ")
+        return $"{NetworkText.Size(result)}, " + (arms is null ? "" : $"{arms} x ")
             + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "")
             + CompressionText.Size(result);
     }

@@ -28,7 +28,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         return new Claims(Topic.Study)
         {
             Conclusion = Answer(),
-            Size = Invariant($"{first.Nodes} nodes, ")
+            Size = $"{NetworkText.Size(first)}, "
                 + (Strategies.Length == 1 ? ""
                     : Invariant($"{Strategies.Length} {(first.ComparesStrategies ? "strategies" : "arms")}, "))
                 + Count(seeds.Sum(), "seed")

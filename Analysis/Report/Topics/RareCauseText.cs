@@ -60,7 +60,7 @@ public static class RareCauseText
         return new Claims(Topic.Study)
         {
             Conclusion = Answer(result, strategies),
-            Size = Invariant($"{first.Nodes} nodes, ")
+            Size = $"{NetworkText.Size(first)}, "
                 + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "

@@ -14,7 +14,7 @@ internal static class RobustnessStatement
         RobustnessResult robustness = result.Robustness!;
         Claims claims = new(Topic.Study)
         {
-            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
+            Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
             Tables = [.. Tables(robustness)],
         };

@@ -21,7 +21,7 @@ internal static class SensitivityStatement
         Claims claims = new(Topic.Study)
         {
             MayLead = leads,
-            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
+            Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Tables = [.. answers.Select(Table)],
         };

@@ -200,11 +200,14 @@ internal sealed class Tonight(
         DivergenceWindow? window = on.Runs.Any(one => one.Run.Spec.Upgrade is not null)
             ? PlannedWindow.Of([.. plan.Where(planned => planned.Scenario == on.Scenario)])
             : null;
-        string[] counted = window is null ? [] : [CountedWindow.Of(window, on.Scenario).Line];
         foreach ((PlannedRun planned, RunRecord record) in on.Runs)
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
+            {
+                string[] counted = window is null ? [] : [CountedWindow.Of(window, planned.Met).Line];
                 plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
+            }
+
             made[planned.Key] = RunLine.Of(planned, CountedWindow.Measured(planned, record, window), lines);
             missed[planned.Key] = on.Scenario.World is null
                 ? Expected.Missed(planned.Scenario, [record.Measurement])

@@ -1,55 +1,48 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>
-/// Handles parameter sets that override <c>consensus-nodes</c>. Committees of different sizes draw different leaders,
-/// so their runs are not paired.
+/// Handles parameter sets that override a node count. Networks of different sizes draw different leaders, clusters and
+/// assignments of work, so their runs are not paired.
 /// </summary>
 internal static class CommitteeFormat
 {
-    private const string Unpaired = "committees of different sizes have different leaders and are not paired";
+    private const string Unpaired =
+        "networks of different sizes have different leaders or assignments and are not paired";
 
-    private static string Key => SetFormat.ConsensusNodes.Key;
+    public static string NotInStudy(string key) => $"'{key}' cannot vary in an 'upgrade-study', whose arms share one "
+        + $"rollout and are compared seed by seed: {Unpaired}; write one of 'conditions' with 'nodes' for each size";
 
-    public static string NotInStudy => $"'{Key}' cannot vary in an 'upgrade-study', whose arms share one rollout and "
-        + $"are compared seed by seed: {Unpaired}; write a scenario for each size";
+    /// <summary>The scenario's nodes with the counts of a set.</summary>
+    public static WrittenNodes Resized(WrittenNodes nodes, WrittenSet set) =>
+        nodes with { Counts = [.. nodes.Counts.Select(one => (one.Role, CountOf(one.Role, set, nodes)))] };
 
-    /// <summary>The scenario's nodes with the committee size of a set.</summary>
-    public static WrittenNodes Resized(WrittenNodes nodes, WrittenSet set) => nodes with
-    {
-        Counts = [.. nodes.Counts.Select(one => one.Role == Role.Consensus ? (one.Role, SizeOf(set, nodes)) : one)],
-    };
-
-    /// <summary>The committee size of each parameter set; empty if all sizes are equal.</summary>
+    /// <summary>The node counts of each parameter set; empty if they are equal in all.</summary>
     public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
     {
-        if (written.DistinctBy(set => SizeOf(set, nodes)).Count() <= 1) return [];
-        ILookup<string, WrittenSet> alike = written.ToLookup(set => FlowText.Of(Others(set)), StringComparer.Ordinal);
-        return [.. written.Select(set =>
-            new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(alike[FlowText.Of(Others(set))].First())))];
+        NetworkSize[] sizes = [.. written.Select(set => NetworkSize.From(role => CountOf(role, set, nodes)))];
+        CountKey[] varied = [.. NetworkSize.VariedIn(sizes).Select(CountKey.For)];
+        if (varied is []) return [];
+
+        // A sweep's first factor is the axis of its plot.
+        string? first = written[^1].Levels is [var level, ..] ? level.Key.Text : null;
+        CountKey axis = varied.FirstOrDefault(one => one.Key.Equals(first, StringComparison.Ordinal), varied[0]);
+        ILookup<string, WrittenSet> alike = written.ToLookup(LineOf, StringComparer.Ordinal);
+        return [.. written.Zip(sizes, (set, size) =>
+            new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
+            { Nodes = size, Varied = axis.Role })];
+
+        string LineOf(WrittenSet set) => FlowText.Of(Others(set, axis));
     }
 
-    /// <summary>Rejects scenario keys that conflict with a committee size per set.</summary>
+    /// <summary>Rejects scenario keys that conflict with node counts per set.</summary>
     public static void Check(
         WrittenScenario scenario, FileFormat format, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
     {
-        if (scenario.Sets.FirstOrDefault(set => set.ConsensusNodes is not null) is not { ConsensusNodes.At: var at })
-            return;
-        if (format.Number == 1)
-            throw at.Error($"'{Key}' needs 'format: 2', as format 1 gives nodes the same numbers in all sets");
-        if (nodes.List is not null)
-            throw at.Error($"'{Key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
-        if (scenario.Tune is not null)
-            throw at.Error($"'tune' searches with one committee; write its size under 'nodes', and remove '{Key}'");
-        foreach (OtherWorld condition in scenario.Conditions)
-        {
-            YamlNode? own = condition.World.Find(WorldFormat.Nodes.Key);
-            if ((own is YamlMapping counts ? counts.Find(NodesFormat.NameOf(Role.Consensus)) : own) is { } size)
-                throw size.At.Error($"'{Key}' sets the committee size under every condition; remove one of the two");
-        }
-
+        foreach (CountKey count in CountKey.All) Check(scenario, format, nodes, count);
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
@@ -57,27 +50,45 @@ internal static class CommitteeFormat
             throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
     }
 
-    /// <summary>Refuses a command that needs paired runs if the committee sizes differ.</summary>
+    /// <summary>Refuses a command that needs paired runs if the node counts differ.</summary>
     public static void RefuseFor(string command, Scenario scenario)
     {
-        if (scenario.Criteria.Committees.Count > 0)
-            throw new ScenarioException($"scenario {scenario.Name} varies '{Key}'. {command} needs paired verdicts, "
-                + $"but {Unpaired}; use 'flowsim run', or write one size");
+        if (scenario.Criteria.Committees is not [var first, ..]) return;
+        throw new ScenarioException($"scenario {scenario.Name} varies '{CountKey.For(first.Varied).Key}'. {command} "
+            + $"needs paired verdicts, but {Unpaired}; use 'flowsim run', or write one size");
     }
 
-    private static int SizeOf(WrittenSet set, WrittenNodes nodes) => set.ConsensusNodes is { } own
-        ? (int)SetFormat.Size.Read(own)
-        : nodes.Counts.FirstOrDefault(one => one.Role == Role.Consensus).Count;
+    private static void Check(WrittenScenario scenario, FileFormat format, WrittenNodes nodes, CountKey count)
+    {
+        string key = count.Key;
+        if (scenario.Sets.Select(set => set.Counts.Find(key)).OfType<YamlNode>().FirstOrDefault() is not { At: var at })
+            return;
+        if (format.Number == 1)
+            throw at.Error($"'{key}' needs 'format: 2', as format 1 gives nodes the same numbers in all sets");
+        if (nodes.List is not null)
+            throw at.Error($"'{key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
+        if (scenario.Tune is not null)
+            throw at.Error($"'tune' searches with one network; write its size under 'nodes', and remove '{key}'");
+        foreach (YamlMapping keys in scenario.Conditions.Select(condition => condition.World))
+        {
+            if ((keys.Find(WorldFormat.Nodes.Key) as YamlScalar ?? count.UnderNodes(keys)) is { } size)
+                throw size.At.Error($"'{key}' sets this count under every condition; remove one of the two");
+        }
+    }
 
-    /// <summary>A set's overrides other than the committee size.</summary>
-    private static YamlMapping Others(WrittenSet set) => set.Parameters.With(set.Sections.With(Key, null));
+    private static int CountOf(Role role, WrittenSet set, WrittenNodes nodes) => (int)new Values(set.Counts)
+        .Or(CountKey.For(role).Field, nodes.Counts.FirstOrDefault(one => one.Role == role).Count);
+
+    /// <summary>A set's overrides other than one count.</summary>
+    private static YamlMapping Others(WrittenSet set, CountKey axis) =>
+        set.Parameters.With(set.Sections.With(axis.Key, null));
 
     /// <summary>
-    /// A label for a parameter set that ignores its committee size: the set's other sweep values or, outside a sweep,
+    /// A label for a parameter set that ignores one count: the set's other sweep values or, outside a sweep,
     /// its name. Empty if the set overrides nothing but the size.
     /// </summary>
-    private static string SettingsOf(WrittenSet first) => Others(first).Entries.Count == 0 ? ""
+    private static string SettingsOf(WrittenSet first, CountKey axis) => Others(first, axis).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name
-        : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal))
+        : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(axis.Key, StringComparison.Ordinal))
             .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}"));
 }

@@ -13,7 +13,7 @@ internal sealed class InputPath(Field[] chain, bool isBare)
         .. Bare([EpochFormat.Views, EpochFormat.TargetViewTime, EpochFormat.BehindSchedule], WorldFormat.Epoch),
         .. Bare(ProtocolFormat.Single, WorldFormat.Protocol), .. Bare(ParameterFormat.FlagFields),
         .. Bare(ParameterFormat.ConstantSettings.Fields(), ParameterFormat.Constants), .. Below(RulesFormat.Key),
-        .. Bare([SetFormat.ConsensusNodes]), .. Below(StudyFormat.InSet), .. Below(WorldFormat.Pipeline),
+        .. Bare(CountKey.Fields), .. Below(StudyFormat.InSet), .. Below(WorldFormat.Pipeline),
         .. Below(WorldFormat.Processing), .. Below(RoleSettings.Sync),
     ];
 

@@ -7,6 +7,8 @@ internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
+    private static string Counts => Analysis.Report.Strings.Joined(CountKey.All.Select(one => $"'{one.Key}'"), "or");
+
     /// <summary>
     /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.
     /// </summary>
@@ -27,8 +29,11 @@ internal static class KeyHints
     public static string? InSweep(string key)
     {
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
-        if (key is "execution-nodes" || key.Split('.')[0] is "nodes" or "network")
-            return "all sets share the nodes and the network, apart from 'consensus-nodes'; write a scenario for each";
+        if (CountKey.MeantBy(key) is { } count) return OfCount(count, key);
+        if (key is "nodes") return $"name the count of a role: {Counts}";
+        if (key.Split('.')[0] is "nodes" or "network")
+            return "all sets share the nodes and the network, apart from counts such as 'consensus-nodes'; write one "
+                + "of 'conditions' for each value";
         if (key.Split('.')[0] is "outages" or "faults" or "liars") return OfTroubles(key.Split('.')[0]);
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);
@@ -43,6 +48,10 @@ internal static class KeyHints
         if (meant.Length > 0) return DidYouMean(meant);
         return key.Length < 200 && key.Contains('.', StringComparison.Ordinal) ? OfPath(key.Split('.')) : null;
     }
+
+    /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
+    private static string OfCount(CountKey count, string key) => DidYouMean([.. InputPath.All.Where(input =>
+        input.Field == count.Field || input.Field.Key.Equals(key, StringComparison.Ordinal))]);
 
     /// <summary>Why a sweep cannot vary a key of the scenario; null for any other word, and for a section with inputs.
     /// </summary>
@@ -99,10 +108,12 @@ internal static class KeyHints
         _ => null,
     };
 
-    /// <summary>Hints for <c>nodes</c> or <c>parameters</c> in a set.</summary>
+    /// <summary>Hints for node counts or <c>parameters</c> in a set.</summary>
     public static string? InSet(YamlEntry entry)
     {
-        if (entry.Key.Text is "nodes") return "a set can vary only the committee size, as in 'consensus-nodes: 50'";
+        if (entry.Key.Text is "nodes") return $"a set gives each count by a key of its own: {Counts}";
+        if (CountKey.MeantBy(entry.Key.Text) is { } count && count.Field.Shape.Takes(entry.Value))
+            return $"did you mean '{count.Key}'?";
         if (entry is not { Key.Text: "parameters", Value: YamlMapping { Entries.Count: > 0 } written }) return null;
         ILookup<bool, YamlEntry> isConstant = written.Entries.ToLookup(one =>
             ParameterFormat.ConstantSettings.Any(setting => Nearest.IsSame(setting.Field.Key, one.Key.Text)));

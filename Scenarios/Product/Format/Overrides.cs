@@ -71,8 +71,7 @@ internal static class Overrides
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>
     private static YamlMapping Shared(YamlMapping keys, YamlMapping set) => keys with
     {
-        Entries = [.. keys.With(SetFormat.ConsensusNodes.Key,
-                (keys.Find(WorldFormat.Nodes.Key) as YamlMapping)?.Find(NodesFormat.NameOf(Role.Consensus)))
+        Entries = [.. CountKey.All.Aggregate(keys, (all, count) => all.With(count.Key, count.UnderNodes(keys)))
             .Entries.Where(entry => set.Find(entry.Key.Text) is not null)],
     };
 

@@ -246,6 +246,10 @@ public sealed record Scenario
     /// its conditions and challenges.</summary>
     internal (DivergenceWindow Own, DivergenceWindow Joint)? StoredWindows { get; init; }
 
+    /// <summary>The nodes of its sets. Sets that share them have one entry.</summary>
+    internal IEnumerable<IReadOnlyList<NodeSpec>> NodeLists =>
+        Sets.Select(set => set.Population?.Nodes ?? Nodes).Distinct();
+
     /// <summary>The scenario with a set's overrides applied.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
@@ -364,7 +368,7 @@ public sealed record ParameterSet(
     /// <summary>This set's pipeline; null for the scenario's.</summary>
     internal WrittenPipeline? Pipeline { get; init; }
 
-    /// <summary>This set's nodes if any set overrides the committee size; otherwise null.</summary>
+    /// <summary>This set's nodes if any set overrides a node count; otherwise null.</summary>
     internal SetPopulation? Population { get; init; }
 
     /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>
@@ -372,4 +376,5 @@ public sealed record ParameterSet(
 }
 
 /// <summary>The nodes of one set, and the network between their regions.</summary>
-internal sealed record SetPopulation(IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network);
+/// <param name="Written">The counts that the set itself gives.</param>
+internal sealed record SetPopulation(IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written);

@@ -96,7 +96,7 @@ internal static class StudyConflicts
             : above switch
             {
                 "" => !IsRefused(scenario, key),
-                "sets" => !IsRefused(scenario, key) && key is not ("epoch" or "consensus-nodes"),
+                "sets" => !IsRefused(scenario, key) && key is not "epoch" && !IsCount(key),
                 "protocol" => !DerivedProtocol.Contains(key, StringComparer.Ordinal),
                 "epoch" => key is "target-view-time",
                 "pipeline" => key is not "behaviours",
@@ -121,7 +121,7 @@ internal static class StudyConflicts
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
         RefuseDerivedProtocol(scenario.Find(SweepFormat.Sweep.Key));
-        RefuseCommittee(scenario.Find(SweepFormat.Sweep.Key));
+        RefuseCounts(scenario.Find(SweepFormat.Sweep.Key));
         Refuse(scenario.Find(SweepFormat.Sweep.Key),
             key => EpochFormat.Section.Fields.Any(field => Nearest.IsSame(field.Key, key)), OneSchedule);
         foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
@@ -188,7 +188,7 @@ internal static class StudyConflicts
         Refuse(set, Derived.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
         Refuse(set, key => key is "epoch", OneSchedule);
-        RefuseCommittee(set);
+        RefuseCounts(set);
         RefuseBehaviours(set);
         RefuseDerivedProtocol(set.Find("protocol"));
         Refuse(set.Find(StudyFormat.InSet.Key), key => OfStudy(key)?.SharedBecause is not null,
@@ -202,8 +202,9 @@ internal static class StudyConflicts
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
             + "share of chunks under 'change'");
 
-    private static void RefuseCommittee(YamlNode? section) =>
-        Refuse(section, key => Nearest.IsSame(SetFormat.ConsensusNodes.Key, key), _ => CommitteeFormat.NotInStudy);
+    private static void RefuseCounts(YamlNode? section) => Refuse(section, IsCount, CommitteeFormat.NotInStudy);
+
+    private static bool IsCount(string key) => CountKey.All.Any(count => Nearest.IsSame(count.Key, key));
 
     private static string OneSchedule(string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "

@@ -37,8 +37,9 @@ public static class SweepFormat
             (rows, node) => SetsOf(
                 [.. rows.Select(row => (row.Item1 with { Text = Parameter.Read(row.Item1) }, row.Item2))], node.At)),
         "One or two parameters with up to 100 values each: { target-view-time: [600ms, 800ms] }. Every combination "
-        + "becomes a set that is named after its values and follows those under 'sets'. 'consensus-nodes' varies the "
-        + "committee size. A key under 'upgrade-study', 'pipeline', 'processing' or 'rules' goes by its path, "
+        + "becomes a set that is named after its values and follows those under 'sets'. 'consensus-nodes', "
+        + "'collection-nodes', 'execution-nodes', 'verification-nodes' and 'access-nodes' vary the node counts. "
+        + "A key under 'upgrade-study', 'pipeline', 'processing' or 'rules' goes by its path, "
         + "such as upgrade-study.recovery.diagnosis. "
         + "In an 'upgrade-study', every set and strategy runs at every combination.");
 
@@ -119,8 +120,8 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>The set's own epoch <c>state</c>; null for the scenario's.</summary>
     internal YamlNode? State { get; init; }
 
-    /// <summary>The set's own committee size; null for the scenario's.</summary>
-    internal YamlNode? ConsensusNodes { get; init; }
+    /// <summary>The set's own node counts, by their <see cref="CountKey"/>.</summary>
+    internal YamlMapping Counts { get; init; } = Yaml.Mapping();
 
     /// <summary>The set's value of each sweep factor; empty outside a sweep.</summary>
     internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
@@ -128,8 +129,7 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
         (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State),
-        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes),
-        ("flags", RoleFlags));
+        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study)).With(Counts).With("flags", RoleFlags);
 
     /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
     internal WrittenSet With(YamlMapping sections) => this with
@@ -139,7 +139,7 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
         Processing = sections.Find(WorldFormat.Processing.Key),
         Pipeline = sections.Find(WorldFormat.Pipeline.Key),
         Study = sections.Find(StudyFormat.InSet.Key),
-        ConsensusNodes = sections.Find(SetFormat.ConsensusNodes.Key),
+        Counts = CountKey.AllIn(sections),
     };
 }
 
@@ -158,16 +158,9 @@ public static class SetFormat
     private static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
         "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.");
 
-    internal static readonly ScalarShape<long> Size = Scalars.Whole(1, 10_000);
-
-    internal static readonly Field<long> ConsensusNodes = new("consensus-nodes", Applies.Always, Size,
-        "Overrides the number of consensus nodes. Sets of different sizes are not paired, so the answer says which "
-        + "meet the 'limits', and names no winner.")
-    { Label = "Consensus nodes" };
-
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, Description, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, ConsensusNodes], Build)
+            WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, .. CountKey.Fields], Build)
     {
         KeyAdvice = KeyHints.InSet,
     };
@@ -201,7 +194,8 @@ public static class SetFormat
             Notes = [.. Flags.Notes(parameters)],
             RoleFlags = Flags.Remaining(parameters),
             State = at.Node(State),
-            ConsensusNodes = at.Or(ConsensusNodes, 0) > 0 ? at.Node(ConsensusNodes) : null,
+            Counts = Yaml.Mapping([.. CountKey.All.Where(one => at.Or(one.Field, -1) >= 0)
+                .Select(one => (one.Key, (object?)at.Node(one.Field)))]),
             Pipeline = at.Layer(WorldFormat.Pipeline),
             Upgrade = at.Layer(Upgrade),
             Study = at.Layer(StudyFormat.InSet),

@@ -225,16 +225,17 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         {
             IReadOnlyList<NodeSpec> all =
                 Population.Of(CommitteeFormat.Resized(who, set), list, network, matrix, files);
-            return new SetPopulation(all, network.Over(Regions(all)));
+            return new SetPopulation(all, network.Over(Regions(all)), set.Counts);
         }
 
-        (IReadOnlyList<NodeSpec> nodes, NetworkSpec links) = PopulationOf(text.Sets[0]);
+        (IReadOnlyList<NodeSpec> nodes, NetworkSpec links, _) = PopulationOf(text.Sets[0]);
         ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
         IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world, PopulationOf);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
         // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
         WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
-        WrittenPipeline? pipeline = world.PipelineFor(nodes, isNeeded: protocol is not null || grid is not null);
+        WrittenPipeline? pipeline = world.PipelineFor(nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
+            isNeeded: protocol is not null || grid is not null);
         var scenario = new Scenario
         {
             Name = OtherWorlds.NameIn(text.NameAt.Text, otherwise),
@@ -356,7 +357,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     private static IReadOnlyList<ParameterSet> CellsOf(
         WrittenScenario text, ScenarioGrid? grid, WorldLayers world, Func<WrittenSet, SetPopulation> populationOf)
     {
-        bool isResized = text.Sets.Any(set => set.ConsensusNodes is not null);
+        bool isResized = text.Sets.Any(set => set.Counts.Entries.Count > 0);
         List<ParameterSet> sets = [.. SetsOf(text, world).Zip(text.Sets,
             (set, written) => isResized ? set with { Population = populationOf(written) } : set)];
         return text.Map is { } map ? new ScenarioMap(map).Cells(sets)

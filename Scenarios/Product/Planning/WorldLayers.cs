@@ -30,7 +30,7 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
     /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
     /// unless <c>isNeeded</c> is set or the scenario has a <c>pipeline</c> key.
     /// </summary>
-    public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
+    public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded) =>
         !isNeeded && nodes.All(node => node.Role == Role.Consensus)
         && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
             .All(layer => layer.Find(WorldFormat.Pipeline.Key) is null)

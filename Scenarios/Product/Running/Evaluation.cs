@@ -60,6 +60,7 @@ internal static class Evaluation
             Levels = frame.Levels,
             FaultPeriods = frame.FaultPeriods,
             Nodes = frame.Nodes,
+            Networks = frame.Networks,
             SeedsWithOutage = frame.SeedsWithOutage,
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
@@ -178,6 +179,7 @@ internal static class Evaluation
                 : PageReport.LevelsOf(on)).SelectMany(one => one.Levels, (one, level) => (one.Set, level))],
             Kind = kind,
             Nodes = scenario.Nodes.Count,
+            Networks = [.. worlds.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
             Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),
             SeedsWithOutage = scenario is not { Outages: not null, Strata: null } ? null : on.Runs
                 .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)

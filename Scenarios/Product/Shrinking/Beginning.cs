@@ -89,7 +89,7 @@ public static class Beginning
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
-                : "swept")).With(set.Sections.With("epoch", null).With(SetFormat.ConsensusNodes.Key, null))
+                : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
         .With(set.Parameters);
 
     /// <summary>The expectations that apply to the parameter set, under any of its names.</summary>

@@ -75,8 +75,8 @@ public sealed class CommitteeSizeTests
                 sweep: { consensus-nodes: [4, 7], target-view-time: [600ms, 800ms] }
                 limits: [ { metric: mean-view-time, max: 0.7 } ]
             """).Scenarios.Single();
-        Assert.That(result.Answer, Is.EqualTo("Committee sizes that meet mean-view-time ≤ 0.7 s: 4 and 7 nodes with "
-            + "target-view-time=600ms; no size with target-view-time=800ms."));
+        Assert.That(result.Answer, Is.EqualTo("Sizes that meet mean-view-time ≤ 0.7 s: 4 and 7 consensus nodes "
+            + "with target-view-time=600ms; no size with target-view-time=800ms."));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
     }
@@ -100,7 +100,7 @@ public sealed class CommitteeSizeTests
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], criteria),
         };
         Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Is.EqualTo(
-            $"No size is shown to meet {P50} ≤ 1 s: not confirmed with 4 and 7 nodes (too few seeds)."));
+            $"No size is shown to meet {P50} ≤ 1 s: not confirmed with 4 and 7 consensus nodes (too few seeds)."));
     }
 
     [Test]
@@ -135,5 +135,5 @@ public sealed class CommitteeSizeTests
                 seeds: [1]
                 upgrade-study: { strategies: [hcu] }
                 {{key}}
-            """), Throws.TypeOf<ScenarioException>().With.Message.Contain("different leaders and are not paired"));
+            """), Throws.TypeOf<ScenarioException>().With.Message.Contain("or assignments and are not paired"));
 }

@@ -88,7 +88,7 @@ public sealed class PipelineFormatTests
         "s.yaml:9:7: the pipeline needs 3 verification nodes or more, as each chunk is assigned to that many; there "
         + "are 2")]
     [TestCase("access: 1", "access: 0",
-        "s.yaml:9:7: the pipeline needs 1 access nodes or more, as clients connect to one; there are 0")]
+        "s.yaml:9:7: the pipeline needs 1 access node or more, as clients connect to one; there are 0")]
     [TestCase("arrivals: bursts, ", "", "s.yaml:10:37: 'burst' requires 'arrivals: bursts'")]
     [TestCase("fork-rule: pre-fix", "fork-rule: prefixed",
         "s.yaml:15:20: 'prefixed' is not a fork rule; allowed: post-fix, pre-fix (did you mean 'pre-fix'?)")]

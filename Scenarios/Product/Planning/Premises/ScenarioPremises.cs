@@ -96,7 +96,7 @@ internal static class ScenarioPremises
     {
         string? count = sets.Number(set => (set.Population?.Nodes ?? scenario.Nodes).Count, all => Invariant($"{all}"));
         string nodes = count is "1" ? "node" : "nodes";
-        if (scenario.Nodes.All(node => node.Role is Role.Consensus))
+        if (scenario.NodeLists.All(all => all.All(node => node.Role is Role.Consensus)))
             return $"The network has {count} consensus {nodes}, and no other role.";
         bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
         return $"The network has {count} {nodes}{(hasPipeline ? "" : ", but only consensus is simulated")}.";

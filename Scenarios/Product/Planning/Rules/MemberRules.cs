@@ -23,13 +23,16 @@ internal static class MemberRules
     /// <summary>The pipeline must have enough nodes of each role.</summary>
     public static void TooFewNodes(Scenario scenario)
     {
-        foreach (WrittenPipeline pipeline in scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
-            .OfType<WrittenPipeline>().Distinct())
+        foreach ((WrittenPipeline? pipeline, SetPopulation? own) in scenario.Sets
+            .Select(set => (set.Pipeline ?? scenario.Pipeline, set.Population)).Distinct())
         {
-            bool isOfProfile = !string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal);
-            RefuseTooFew(pipeline.Spec, isOfProfile ? scenario.NodesAt : pipeline.At,
-                isOfProfile ? $"profile {scenario.Profile} has transactions, so it" : "the pipeline", scenario.Nodes,
-                isOfProfile ? $"; add nodes, or use 'profile: {Plain}', whose blocks are empty" : "");
+            if (pipeline is null || Shortage(pipeline.Spec, own?.Nodes ?? scenario.Nodes) is not var (role, need))
+                continue;
+            if (own?.Written.Find(CountKey.For(role).Key) is { } count) throw count.At.Error($"the pipeline {need}");
+            if (string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal))
+                throw pipeline.At.Error($"the pipeline {need}");
+            throw scenario.NodesAt.Error($"profile {scenario.Profile} has transactions, so it {need}; add nodes, or "
+                + $"use 'profile: {Plain}', whose blocks are empty");
         }
     }
 
@@ -40,8 +43,8 @@ internal static class MemberRules
         foreach (int epoch in Changes(protocol))
         {
             NodeSpec[] members = [.. world.Nodes.Where(node => node.FirstEpoch <= epoch && epoch <= node.LastEpoch)];
-            RefuseTooFew(world.Scenario.Pipeline!.Spec, protocol.At, FormattableString.Invariant($"epoch {epoch}"),
-                members);
+            if (Shortage(world.Scenario.Pipeline!.Spec, members) is var (_, need))
+                throw protocol.At.Error(FormattableString.Invariant($"epoch {epoch} {need}"));
         }
     }
 
@@ -68,17 +71,18 @@ internal static class MemberRules
         (Role.Consensus, 1, "blocks need a proposer"),
     ];
 
-    private static void RefuseTooFew(
-        PipelineSpec spec, Place at, string who, IReadOnlyList<NodeSpec> nodes, string instead = "")
+    /// <summary>The first role that has too few nodes, with the reason; null if all have enough.</summary>
+    private static (Role Role, string Need)? Shortage(PipelineSpec spec, IReadOnlyList<NodeSpec> nodes)
     {
         foreach ((Role role, int least, string why) in Needs(spec))
         {
             int count = nodes.Count(node => node is { Weight: > 0, TwinOf: null } && node.Role == role);
-            if (count < least)
-                throw at.Error(FormattableString.Invariant(
-                    $"{who} needs {least} {NodesFormat.NameOf(role)} nodes or more, as {why}; there are {count}")
-                    + instead);
+            if (count >= least) continue;
+            string needed = Words.Count(least, $"{NodesFormat.NameOf(role)} node");
+            return (role, FormattableString.Invariant($"needs {needed} or more, as {why}; there are {count}"));
         }
+
+        return null;
     }
 
     /// <summary>Round-robin leaders must be consensus nodes, and cannot be combined with a <c>protocol</c> section.

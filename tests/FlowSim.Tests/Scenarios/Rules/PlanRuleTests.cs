@@ -79,7 +79,7 @@ public sealed class PlanRuleTests
         ["FaultRules.Crashes"] = (Fault("crash: { role: access }", "5s..9s }, { crash: { role: access }, during: 9s.."),
             "is already offline from the crash"),
         ["MemberRules.ThinEpochs"] = (AtHeight("{ nodes: [access-002] }, leaves", "{ role: access }, leaves"),
-            "epoch 1 needs 1 access nodes"),
+            "epoch 1 needs 1 access node"),
         ["QuestionRules.Metrics"] = (World("decides: [execution-pause]"), "execution-pause cannot be measured"),
         ["BoundRules.CannotFail"] = (World("expect: [ { metric: tx-unfinished, max: 20 } ]"), "cannot fail"),
         ["FaultRules.UnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",

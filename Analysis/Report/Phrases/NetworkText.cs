@@ -1,0 +1,38 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The size of a study's networks, over all its sets and conditions.</summary>
+internal static class NetworkText
+{
+    /// <summary>If more roles vary, a heading has room only for the total.</summary>
+    private const int MostRoles = 2;
+
+    /// <summary>For instance <c>22 nodes</c> or <c>20 to 36 nodes (3 to 19 verification)</c>.</summary>
+    public static string Size(ScenarioResult result) => Size(result.Nodes, result.Networks);
+
+    /// <inheritdoc cref="Size(ScenarioResult)"/>
+    public static string Size(DivergenceResult result) => Size(result.Nodes, result.Networks);
+
+    private static string Size(int nodes, IReadOnlyList<NetworkSize> networks)
+    {
+        Role[] varied = NetworkSize.VariedIn(networks);
+        if (varied is []) return Count(nodes, "node");
+
+        string total = Range(one => one.Total());
+        if (networks.All(one => one.Consensus == one.Total())) return $"{total} consensus nodes";
+        if (varied.Length > MostRoles) return $"{total} nodes";
+        IEnumerable<string> roles = varied.Select(role => $"{Range(one => one.Of(role))} {NameOf(role)}");
+        return $"{total} nodes ({string.Join(", ", roles)})";
+
+        string Range(Func<NetworkSize, int> count)
+        {
+            (int least, int most) = (networks.Min(count), networks.Max(count));
+            return least == most ? Invariant($"{most}") : Invariant($"{least} to {most}");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The key by which a set or sweep overrides the number of nodes of a role.</summary>
+/// <param name="Guesses">Other words for such a node, in the singular.</param>
+internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
+{
+    public static readonly IReadOnlyList<CountKey> All =
+    [
+        Of(Role.Consensus, "committee", "validator", "replica", "sn"), Of(Role.Collection, "collector", "ln"),
+        Of(Role.Execution, "executor", "en"), Of(Role.Verification, "verifier", "vn"), Of(Role.Access, "an"),
+    ];
+
+    public static readonly IReadOnlyList<Field> Fields = [.. All.Select(one => one.Field)];
+
+    /// <summary>The words that a guess may have beside the role.</summary>
+    private static readonly string[] Fillers = ["node", "nodes", "count", "size", "number", "num", "n", "of"];
+
+    public string Key => Field.Key;
+
+    public static CountKey For(Role role) => All.First(one => one.Role == role);
+
+    /// <summary>The count that a key such as <c>nodes.verification</c> or <c>verifiers</c> means; null for none.
+    /// </summary>
+    public static CountKey? MeantBy(string key)
+    {
+        string[] words = [.. key.Split('.', '-', '_', ' ').Except(Fillers, StringComparer.OrdinalIgnoreCase)];
+        if (words is not [var word]) return null;
+        return All.FirstOrDefault(one => one.Guesses.Append(NodesFormat.NameOf(one.Role))
+            .Any(name => Nearest.IsSame(name, word) || Nearest.IsSame($"{name}s", word)));
+    }
+
+    /// <summary>The counts among the keys of a set.</summary>
+    public static YamlMapping AllIn(YamlMapping keys) => Yaml.Mapping([.. All.Select(one =>
+        (one.Key, (object?)(keys.Find(one.Key) is { SaysNothing: false } count ? count : null)))]);
+
+    /// <summary>The role's count under the <c>nodes</c> of a scenario or variant; null for none.</summary>
+    public YamlNode? UnderNodes(YamlMapping keys) =>
+        (keys.Find(WorldFormat.Nodes.Key) as YamlMapping)?.Find(NodesFormat.NameOf(Role));
+
+    private static CountKey Of(Role role, params string[] guesses)
+    {
+        string name = NodesFormat.NameOf(role);
+        Field<long> field = new($"{name}-nodes", Applies.Always, Scalars.Whole(role is Role.Consensus ? 1 : 0, 10_000),
+            $"Overrides the number of {name} nodes. Sets of different sizes are not paired, so the answer says which "
+            + "meet the 'limits', and names no winner.")
+        { Label = $"{Digits.Capitalized(name)} nodes" };
+        return new CountKey(role, field, guesses);
+    }
+}
