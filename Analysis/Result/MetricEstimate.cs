@@ -96,6 +96,9 @@ public sealed record MetricEstimate(
     /// <summary>The mean, if outliers move it more than the equivalence margin from the median.</summary>
     public double? SkewedMean { get; init; }
 
+    /// <summary>Whether <see cref="SkewedMean"/> is only a bound.</summary>
+    internal Bound MeanCensoring { get; private init; }
+
     /// <summary>The worst run's value; null if the metric has no preferred direction.</summary>
     public double? Worst { get; init; }
 
@@ -118,6 +121,7 @@ public sealed record MetricEstimate(
         new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
         {
             SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
+            MeanCensoring = figure.MeanBeside?.Bound ?? Bound.None,
             Compared = IntervalEstimate.Of(figure.Absolute, metric),
             Worst = figure.Worst?.Value,
             RunsWithAny = figure.Any is { } any

@@ -54,6 +54,33 @@ internal static class FilesPage
             + "other rate that has a divergence. "
             + "The factors follow `set`, as in `all-runs.csv`.",
             [.. EstimatesCsv.First, .. EstimatesCsv.Last]);
+        page.Line("Every other estimate in an answer's Results follows under a name of its own:");
+        page.Table(["metric", "meaning"],
+        [
+            ["`METRIC:absolute`", "The median absolute value, by which sets are compared if the ideal is 0, as in "
+                + "`epoch-end-error:absolute`."],
+            ["`METRIC:vs-baseline`", "The paired difference from the first set, of absolute values if the ideal is 0."],
+            ["`METRIC:mean`", "The mean, where outliers move it away from the median."],
+            ["`METRIC:runs-with-any`", "The share of runs with a value above 0."],
+            ["`METRIC:min`, `METRIC:max`", "With late operators or a phase, the smallest and largest value of a run."],
+            ["`schedule-drift:pooled`", "The drift of all runs together, if they are off schedule."],
+            ["`METRIC:KIND`", "Exposure and risk by kind of start, such as `restore`, and for `other` starts."],
+            ["`MEASURE:before`, `:peak`, `:after`, `:change`", "The values of `rollout-impact.csv`."],
+            ["`METRIC:at-SHARE`, `critical-chunks:cap`", "The halt risk and downtime by share of changed chunks, and "
+                + "the most critical chunks that their intervals allow a run."],
+            ["`rule-rollout:OUTCOME`", "The runs with a `dispute`, `divergence`, `stall` or `halt`."],
+            ["`diverged-execution-share:from-schedule`", "The estimate without runs. `:INPUT=VALUE` follows for a "
+                + "varied input."],
+            ["`METRIC:within-limits`", "The runs of a map's cell that meet its limits."],
+            ["`criterion:NAME`", "The seeds that meet a grid's criterion. `set` is the strategy."],
+            ["`METRIC:as-assumed`, `METRIC:VARIANT`, `METRIC:VARIANT:shift`", "The values and paired shifts of "
+                + "`sensitivity`. With several sets, they follow `METRIC:vs-baseline`."],
+            ["`METRIC:worst-case`, `METRIC:worst-case:halted`, `cases-lost`", "The results of `robustness`."],
+            ["`orderings:unsafe`, `orderings:stuck`, `METRIC:as-planned`", "The shares of all orderings, and the "
+                + "pause of execution. `set` is the mechanism."],
+            ["`risk:OUTCOME:STRATUM`", "The only rows with a [rare cause](../rare-causes.md). The value is the "
+                + "weighted risk per upgrade, but `events` and `total` count runs without weights."],
+        ]);
         Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
             + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
         Write("runs.csv", "One row per run, of the base case and of each condition with a `chance`.", RunsCsv.First);

@@ -21,18 +21,21 @@ internal static class EstimatesCsv
 
     public static readonly IReadOnlyList<Column<Row>> Last =
     [
-        new("metric", "The [metric](metrics.md), or a symptom as `all-runs.csv` names it.", row => row.Of.Metric),
+        new("metric", "The [metric](metrics.md), a symptom as `all-runs.csv` names it, or a name from the next table.",
+            row => row.Of.Metric),
         new("unit", "Its unit; a `share` is from 0 to 1.", row => row.Of.Unit),
-        new("statistic", "`share`, `mean` or `median`.", row => Strings.NameOf(row.Estimate.Statistic)),
+        new("statistic", "`share`, `mean`, `median`, `min` or `max`.",
+            row => row.Of.Extreme ?? Strings.NameOf(row.Estimate.Statistic)),
         new("runs", "Runs that contribute to the value.", row => row.Estimate.Runs),
         new("value", "The estimate. If it is only a bound, `qualifiers` says so.", row => row.Estimate.Value),
         new("low", "The lower end of its confidence interval; empty if there is none.", row => row.Estimate.Low),
         new("high", "The upper end, with censored cases at their worst. It is 0 for a zero by construction.",
             row => row.Estimate.High),
         new("level", "The confidence level.", row => row.Estimate.Level),
-        new("events", "For a share of cases, nodes or runs, the numerator.", row => row.Count?.Events),
-        new("total", "The denominator.", row => row.Count?.Total),
-        new("censored", "The part of the denominator that might still have had the event.", row => row.Count?.Censored),
+        new("events", "For a share of cases, nodes or runs, the numerator.", row => row.Of.Count?.Events),
+        new("total", "The denominator.", row => row.Of.Count?.Total),
+        new("censored", "The part of the denominator that might still have had the event.",
+            row => row.Of.Count?.Censored),
     ];
 
     /// <param name="runs">The runs behind the result, which have the sets' factors.</param>
@@ -40,25 +43,37 @@ internal static class EstimatesCsv
     {
         var factors = runs.DistinctBy(run => run.Key.Set, StringComparer.Ordinal)
             .ToDictionary(run => run.Key.Set, run => run.Factors, StringComparer.Ordinal);
-        Row[] rows = RowsOf(result);
+        Row[] rows = [.. RowsOf(result).Select(row => new Row(result, row))];
         CsvFormat.WriteQualified(text,
             [.. First, .. FactorColumns.Of(rows, row => factors.GetValueOrDefault(row.Of.Set, []),
                 [.. First.Concat(Last).Select(column => column.Name), "qualifiers"]), .. Last],
             released: null, rows, row => new Estimated(row.Of.Set, row.Of.Condition, row.Estimate.Censoring,
-                row.IsSymptom ? null : MetricCatalogue.Named(row.Of.Metric))
-            { OmitsFactors = true });
+                row.Of.Source)
+            { OmitsFactors = true, IsTimed = row.Of.IsTimed });
     }
 
-    /// <summary>Whether the result estimates anything from a random sample of seeds.</summary>
-    public static bool HasRows(ScenarioResult result) =>
+    public static bool HasRows(ScenarioResult result) => HasMetrics(result) || RowsOf(result).Any();
+
+    /// <summary>Whether the result estimates metrics from a random sample of seeds.</summary>
+    private static bool HasMetrics(ScenarioResult result) =>
         result.RareCause is null && (result.Estimates.Count > 0 || result.Divergence is not null);
+
+    private static IEnumerable<EstimateRow> RowsOf(ScenarioResult result)
+    {
+        StudyEstimateRows study = new(result);
+        if (result.RareCause is { } rare) return study.Weighted(rare);
+
+        EstimateRow[] metrics = HasMetrics(result) ? OfMetrics(result) : [];
+        return metrics.Concat(study.All().Concat(new UpgradeEstimateRows(result).All())
+            .Where(row => row.Estimate is not null).ExceptBy(metrics.Select(row => row.Key), row => row.Key));
+    }
 
     /// <summary>Whether a rate is one of the execution nodes' or the runs', or else has a divergence.</summary>
     private static bool IsWorthRows(ScenarioResult result, MetricDefinition rate) =>
         (RateMetrics.Listed.Contains(rate) && RateMetrics.RoleOfShare(rate.Name) is null)
         || result.Divergence?.Arms.Any(arm => PrintedRates.CountOf(arm, rate.Name)?.Events > 0) is true;
 
-    private static Row[] RowsOf(ScenarioResult result)
+    private static EstimateRow[] OfMetrics(ScenarioResult result)
     {
         ILookup<string, MetricEstimate> named = result.Estimates.ToLookup(one => one.Metric, StringComparer.Ordinal);
         IEnumerable<MetricEstimate?> rates =
@@ -72,10 +87,8 @@ internal static class EstimatesCsv
                let affected = sample.Symptoms.FirstOrDefault(one => one.Kind == kind)?.Each.Count ?? 0
                where result.Conditions.Contains(condition, StringComparer.Ordinal)
                    && (affected > 0 || sample.Runs.All(Symptoms.AreStored))
-               let count = Frequency.OfRuns(sample.Runs.Select((_, i) => i < affected))
-               select new Row(result, new MetricEstimate($"symptom-{Strings.NameOf(kind)}", "share",
-                   sample.Scope.Set!, condition, IntervalEstimate.OfShare(count.Rate)), count)
-               { IsSymptom = true },
+               select EstimateRow.OfShare(sample.Scope.Set!, condition, $"symptom-{Strings.NameOf(kind)}",
+                   EstimateRow.AmongRuns(affected, sample.Runs.Count)),
             .. Rows(Unnamed(ExposureMetrics.All)),
             .. Rows(result.ClientFinality.Where(one => !named.Contains(one.Metric))),
         ];
@@ -87,17 +100,16 @@ internal static class EstimatesCsv
             from set in result.Sets
             select result.Find(metric.Name, set, condition);
 
-        IEnumerable<Row> Rows(IEnumerable<MetricEstimate?> estimates) =>
+        IEnumerable<EstimateRow> Rows(IEnumerable<MetricEstimate?> estimates) =>
             from one in estimates
             where one?.Estimate is not null
             let arm = PrintedRates.ArmOf(result, one.Set, one.Condition)
-            select new Row(result, one, arm is null ? null : PrintedRates.CountOf(arm, one.Metric));
+            let count = arm is null ? null : PrintedRates.CountOf(arm, one.Metric)
+            select EstimateRow.Of(one) with { Count = count is null ? null : RateResult.Of(count) };
     }
 
-    internal sealed record Row(ScenarioResult Result, MetricEstimate Of, Frequency? Count)
+    internal sealed record Row(ScenarioResult Result, EstimateRow Of)
     {
         public IntervalEstimate Estimate => Of.Estimate!;
-
-        public bool IsSymptom { get; init; }
     }
 }

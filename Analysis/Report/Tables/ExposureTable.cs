@@ -96,11 +96,14 @@ internal sealed class ExposureTable(ScenarioResult result)
             };
         }
 
-        int others = arm.Of(Role.Execution)!.Nodes.Events - own.Kinds.Sum(kind => kind.DivergedNodes);
-        yield return new ExposureRow("other starts", PerUpgrade(others));
+        yield return new ExposureRow("other starts", PerUpgrade(OtherNodes(arm)));
 
         KeyCell PerUpgrade(int count) => new(total with { Value = (double)count / arm.Runs });
     }
+
+    /// <summary>The execution nodes that diverged without an exposed start, over all runs.</summary>
+    public static int OtherNodes(DivergenceArm arm) =>
+        arm.Of(Role.Execution)!.Nodes.Events - arm.Exposure!.Kinds.Sum(kind => kind.DivergedNodes);
 
     /// <summary>The table of all arms with their kinds of start.</summary>
     public SummaryTable Whole()

@@ -65,6 +65,26 @@ public sealed class AllRunsTests
     }
 
     [Test]
+    public void The_absolute_error_has_rows_of_its_own_beside_the_signed_one()
+    {
+        const string Error = "epoch-end-error";
+        using Tiny tiny = new(Generated.AnyStudy.FileOf(
+        [
+            "nodes: { consensus: 4 }", "epoch: { views: 60, target-view-time: 800ms }", "duration: { epochs: 1 }",
+            "seeds: 1..3", $"decides: [wait-to-finality-p50, {Error}]",
+            "sets: [{ name: shipped }, { name: early, cruise-ctl-max-view-duration: 500ms }]",
+        ], "testnet-2024"));
+        tiny.Run("--workers", "1");
+        double median = Early(AllRunsCsv.File).Select(run => run.Number(Error)).Order().ElementAt(1);
+        Assert.That(median, Is.Negative);
+        Assert.That((Estimate(Error), Estimate($"{Error}:absolute")), Is.EqualTo((median, -median)));
+
+        IEnumerable<CsvRow> Early(string file) => CsvRow.Read(tiny.Derived, file).Where(row => row.Has("set", "early"));
+
+        double Estimate(string name) => Early(EstimatesCsv.File).Single(row => row.Has("metric", name)).Number("value");
+    }
+
+    [Test]
     public void A_latency_under_a_temporary_fault_names_its_period_in_every_format()
     {
         using Tiny tiny = new(Sweep);

@@ -138,7 +138,7 @@ internal sealed class CellData(StudyData data)
             && cell.Heading.Says(one.Text("outcome")!.Replace('-', ' '))
         select cell.Text.Says("^below") ? new Datum(one.Number("risk.high")) : Datum.Of(one.At("risk"));
 
-    /// <summary>No file has the median of absolute values. The ends of its interval are two of those values.</summary>
+    /// <summary>The median of absolute values, from the runs. The ends of its interval are two of them.</summary>
     private IEnumerable<Datum> OfAbsolute(ShownCell cell, string metric)
     {
         double[] sizes = [.. SamplesOf(cell)[0].Runs.Select(run => run.FindNumber(metric)).OfType<double>()

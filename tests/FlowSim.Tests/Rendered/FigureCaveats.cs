@@ -27,6 +27,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
         .. study.Figures.SelectMany(cell => Value(cell, cells.OfResults(cell)).Concat(Caveats(cell))),
         .. DetailFigures.SelectMany(cell => Value(cell, cells.OfMetric(cell, cells.MetricOf(cell)!))),
         .. new StallFigures(study).Violations(),
+        .. new ExportedEstimates(study).Violations(),
     ];
 
     private static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)

@@ -88,7 +88,8 @@ public sealed class MapTests
             Assert.That(tiny.DerivedFiles().Keys,
                 Is.EqualTo(new[]
                 {
-                    "all-runs.csv", "map.csv", "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
+                    "all-runs.csv", "estimates.csv", "map.csv",
+                    "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));
             Assert.That(output, Does.Match(@"base +2/2 \(16-100%\) .* 0/2 \(0-84%\)\n"));

@@ -1,0 +1,47 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A row of <see cref="EstimatesCsv"/>.</summary>
+/// <param name="Estimate">Null if nothing was measured. Such a row is not written.</param>
+internal sealed record EstimateRow(string Set, string Condition, string Metric, string Unit, IntervalEstimate? Estimate)
+{
+    /// <summary>The metric whose caveats apply; null if the catalogue has none.</summary>
+    public MetricDefinition? Source { get; init; }
+
+    /// <inheritdoc cref="Estimated.IsTimed"/>
+    public bool IsTimed { get; init; }
+
+    /// <summary>The counts behind a share; null for other values.</summary>
+    public RateResult? Count { get; init; }
+
+    /// <summary>Replaces the estimate's statistic if the value is the smallest or largest of the runs.</summary>
+    public string? Extreme { get; init; }
+
+    public (string Set, string Condition, string Metric) Key => (Set, Condition, Metric);
+
+    public static EstimateRow Of(MetricEstimate one) =>
+        Of(one.Set, one.Condition, MetricCatalogue.Named(one.Metric)) with { Unit = one.Unit, Estimate = one.Estimate };
+
+    /// <summary>A metric's row without a value, from which to derive its parts.</summary>
+    public static EstimateRow Of(string set, string condition, MetricDefinition metric) =>
+        new(set, condition, metric.Name, metric.Unit, null) { Source = metric };
+
+    public static EstimateRow OfShare(string set, string condition, string name, RateResult? rate) =>
+        new(set, condition, name, "share", rate?.Share) { Count = rate };
+
+    /// <summary>A share of independent runs, with its interval; null without runs.</summary>
+    public static RateResult? AmongRuns(int events, int runs) =>
+        runs == 0 ? null : RateResult.Of(Frequency.OfRuns(Enumerable.Range(0, runs).Select(run => run < events)));
+
+    /// <summary>Another value of the same metric. Its own name keeps it out of a selection by that metric.</summary>
+    public EstimateRow Part(string name, IntervalEstimate? estimate) =>
+        this with { Metric = $"{Metric}:{name}", Estimate = estimate };
+
+    /// <summary>A <see cref="Part"/> that is a share.</summary>
+    public EstimateRow Share(string name, RateResult? rate) =>
+        Part(name, rate?.Share) with { Unit = "share", Count = rate };
+}

@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.EstimateRow;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The rows of <see cref="EstimatesCsv"/> for comparisons, and for kinds of study with a table of their own.
+/// </summary>
+internal sealed class StudyEstimateRows(ScenarioResult result)
+{
+    private const string VsBaseline = "vs-baseline";
+
+    private string BaseCase => result.Conditions[0];
+
+    public IEnumerable<EstimateRow> All() =>
+    [
+        .. result.Estimates.SelectMany(Beside),
+        .. result.Map?.Cells.Select(cell => RowOf(cell.Set, result.Map.Metric).Share("within-limits", cell.Met)) ?? [],
+        .. result.Scoreboard.Select(score =>
+            OfShare(score.Strategy, BaseCase, $"criterion:{score.Criterion}", AmongRuns(score.Met, score.Seeds))),
+        .. result.Sensitivity?.Answers.SelectMany(Variants) ?? [],
+        .. result.Robustness?.WorstCases.SelectMany(worst => WorstCases(result.Robustness, worst)) ?? [],
+        .. result.Limitations?.Mechanisms.SelectMany(Orderings) ?? [],
+    ];
+
+    /// <summary>The risks per upgrade, each weighted by the probability of its stratum.</summary>
+    public IEnumerable<EstimateRow> Weighted(RareCauseResult rare) =>
+        from risk in rare.Risks.Concat(rare.Totals ?? [])
+        let stratum = risk.LostNodes is { } lost ? Invariant($"lost-from-{lost.Min}") : Strings.NameOf(risk.Stratum)
+        let estimate = rare.IsTruncated ? risk.Risk with { Censoring = Bound.AtLeast } : risk.Risk
+        let rate = new RateResult(risk.Events, risk.Runs, estimate) { Censored = risk.ForkedRuns + risk.UnfinishedRuns }
+        select OfShare(risk.Set, BaseCase, $"risk:{Strings.NameOf(risk.Outcome)}:{stratum}", rate) with
+        {
+            IsTimed = risk.Outcome is RiskOutcome.IncorrectSeal,
+        };
+
+    private EstimateRow RowOf(string set, string metric) => Of(set, BaseCase, MetricCatalogue.Named(metric));
+
+    /// <summary>What Results can print beside a metric's estimate, or instead of it.</summary>
+    private IEnumerable<EstimateRow> Beside(MetricEstimate one)
+    {
+        EstimateRow row = Of(one);
+        if (row.Source!.Criterion.Good is Good.Zero) yield return row.Part("absolute", one.Compared);
+        if (one is { SkewedMean: { } mean, Estimate: { } median })
+            yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
+        yield return row.Share("runs-with-any", one.RunsWithAny);
+        if (result.KeyMetrics.Contains(one.Metric, StringComparer.Ordinal))
+            yield return row.Part(VsBaseline, one.VersusBaseline?.Difference);
+        if (row.Source != ScheduleDrift.Drift) yield break;
+
+        Measurement[] runs = KeyMetricText.RunsOf(result, one.Set, one.Condition);
+        if (ScheduleDrift.Of(runs) is { } drift)
+            yield return row.Part("pooled", new(drift, Statistic.Mean, runs.Length));
+    }
+
+    private IEnumerable<EstimateRow> Variants(SensitivityAnswer answer)
+    {
+        EstimateRow row = RowOf(answer.Set, answer.Metric);
+        if (answer.Reference is not null) row = row.Part(VsBaseline, null);
+        yield return row.Part("as-assumed", answer.Assumed.Estimate);
+        foreach (VariantEffect variant in answer.Variants)
+        {
+            yield return row.Part(variant.Name, variant.Estimate);
+            yield return row.Part($"{variant.Name}:shift", variant.Shift);
+        }
+    }
+
+    private IEnumerable<EstimateRow> WorstCases(RobustnessResult robustness, WorstCase worst)
+    {
+        string condition = robustness.Cases.First(one => Strings.Same(one.Name, worst.Case)).Condition;
+        EstimateRow row = RowOf(worst.Set, worst.Metric) with { Condition = condition };
+        yield return row.Part("worst-case", worst.Estimate);
+        yield return row.Share("worst-case:halted", AmongRuns(worst.HaltedRuns, worst.Runs));
+        yield return Tally(worst.Set, "cases-lost", robustness.LossesOf(worst.Set).Count(), robustness.Cases.Count);
+    }
+
+    private IEnumerable<EstimateRow> Orderings(MechanismResult one)
+    {
+        int all = one.Orderings.Count;
+        yield return Tally(one.Name, "orderings:unsafe", one.With(OrderingOutcome.Diverges).Length, all);
+        yield return Tally(one.Name, "orderings:stuck", one.With(OrderingOutcome.Stuck).Length, all);
+        if (one.ExecutionPausedSeconds is { } paused)
+            yield return RowOf(one.Name, WindowMetrics.Paused.Name).Part("as-planned", new(paused, Statistic.Mean, 1));
+    }
+
+    /// <summary>A share of cases that were all tried. They are no random sample, so it has no interval.</summary>
+    private EstimateRow Tally(string set, string name, int events, int total) => OfShare(set, BaseCase, name,
+        total == 0 ? null : new(events, total, new((double)events / total, Statistic.Share, result.Seeds)));
+}

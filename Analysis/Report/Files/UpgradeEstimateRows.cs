@@ -1,0 +1,125 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.EstimateRow;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The rows of <see cref="EstimatesCsv"/> for the tables that an upgrade can have as its Results.</summary>
+internal sealed class UpgradeEstimateRows(ScenarioResult result)
+{
+    private string BaseCase => result.Conditions[0];
+
+    public IEnumerable<EstimateRow> All() =>
+    [
+        .. result.Conditions.SelectMany(condition => result.Sets.SelectMany(set => OfArm(set, condition))),
+        .. result.Samples.SelectMany(Liveness),
+        .. result.HaltRisk?.Estimated.SelectMany(HaltRisks) ?? [],
+        .. result.RuleRollouts?.SelectMany(Outcomes) ?? [],
+        .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
+    ];
+
+    private IEnumerable<EstimateRow> OfArm(string set, string condition)
+    {
+        if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return [];
+        Role role = result.Divergence!.MainRole;
+        RateResult? nodes = arm.Of(role) is { } main ? RateResult.Of(main.Nodes) : null;
+        return
+        [
+            OfShare(set, condition, $"diverged-{Strings.NameOf(role)}-share", role is Role.Execution ? null : nodes),
+            .. KindsOfStart(arm, condition),
+            .. ImpactResult.Of(arm.Impact)?.Measures.SelectMany(measure => Impact(set, condition, measure)) ?? [],
+        ];
+    }
+
+    private static IEnumerable<EstimateRow> KindsOfStart(DivergenceArm arm, string condition)
+    {
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
+        {
+            string name = Strings.NameOf(kind);
+            yield return PerUpgrade(ExposureMetrics.Diverged, name, nodes);
+            if (own.IsSplit) yield return PerUpgrade(ExposureMetrics.Starts, name, starts);
+            yield return Of(arm.Set, condition, ExposureMetrics.Risk.Metric).Share(name, RateResult.Of(risk));
+        }
+
+        yield return PerUpgrade(ExposureMetrics.Diverged, "other", ExposureTable.OtherNodes(arm));
+
+        EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
+            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = own.Diverged.Bound });
+    }
+
+    private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
+    {
+        EstimateRow row = new(set, condition, measure.Name, measure.Unit, null) { IsTimed = true };
+        return
+        [
+            row.Part("before", measure.Before), row.Part("peak", measure.Peak), row.Part("after", measure.After),
+            row.Part("change", measure.Change),
+        ];
+    }
+
+    private IEnumerable<EstimateRow> Liveness(ScopedRuns sample)
+    {
+        Measurement[] runs = [.. sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null)];
+        if (runs is []) yield break;
+        LivenessRow seen = new(sample.Scope.Set!, runs, []);
+        Figure longest = Figure.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
+        yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Bound);
+        yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);
+        if (seen.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, seen.Missed);
+        foreach (MetricDefinition late in (MetricDefinition[])[WindowMetrics.LateNodes, WindowMetrics.LateWeight])
+        {
+            double[] values = [.. runs.Select(run => run[late.Name]).OfType<double>()];
+            if (values is []) continue;
+            yield return Extreme(late, "min", values.Min());
+            yield return Extreme(late, "max", values.Max());
+        }
+
+        EstimateRow RowOf(MetricDefinition metric) => Of(seen.Set, sample.Scope.Condition ?? BaseCase, metric);
+
+        EstimateRow WithAny(MetricDefinition metric, int affected) =>
+            RowOf(metric).Share("runs-with-any", AmongRuns(affected, runs.Length));
+
+        EstimateRow Extreme(MetricDefinition metric, string end, double value, Bound bound = Bound.None) =>
+            RowOf(metric).Part(end, new(value, default, runs.Length) { Censoring = bound }) with { Extreme = end };
+    }
+
+    private static IEnumerable<EstimateRow> HaltRisks(ArmHaltRisk arm)
+    {
+        EstimateRow chunks = Of(arm.Set, arm.Condition, CriticalChunks.Count);
+        IntervalEstimate mean = new(arm.CriticalChunks!.Value, Statistic.Mean, arm.Halts.Total);
+        yield return chunks.Part("mean", mean);
+        yield return chunks.Part("cap", mean with { Value = arm.MostCriticalChunks!.Value }) with { Extreme = "max" };
+        foreach (ShareRisk at in arm.ByShare)
+        {
+            string share = Invariant($"at-{100 * at.Share:0.##}%");
+            yield return Of(arm.Set, arm.Condition, WindowMetrics.HaltRisk).Part(share, at.Risk);
+            yield return Of(arm.Set, arm.Condition, WindowMetrics.Downtime).Part(share, at.DowntimeSeconds);
+        }
+    }
+
+    private IEnumerable<EstimateRow> Outcomes(RuleRollout one)
+    {
+        (string Name, int Runs)[] outcomes =
+        [
+            ("dispute", one.RunsWithDispute), ("divergence", one.RunsWithDivergence), ("stall", one.RunsWithStall),
+            ("halt", one.RunsWithHalt),
+        ];
+        return outcomes.Select(outcome =>
+            OfShare(one.Set, BaseCase, $"rule-rollout:{outcome.Name}", AmongRuns(outcome.Runs, one.Runs)));
+    }
+
+    private IEnumerable<EstimateRow> FromSchedule(ScheduleEstimate one)
+    {
+        EstimateRow row = new(
+            one.Set, BaseCase, $"{WindowMetrics.Diverged.Name}:from-schedule", "share", WithoutRuns(one.Share));
+        return one.Inputs.SelectMany(input => input.Levels,
+            (input, level) => row.Part($"{input.Name}={level.Name}", WithoutRuns(level.Share))).Prepend(row);
+
+        static IntervalEstimate WithoutRuns(double share) => new(share, Statistic.Share, Runs: 0);
+    }
+}
