@@ -36,9 +36,6 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 /// <param name="Change">After minus before, paired by run.</param>
 public sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change)
 {
-    /// <summary>The seconds over which <see cref="Peak"/> is a mean.</summary>
-    internal const int PeakSeconds = 30;
-
     /// <summary>The highest mean between the two periods, when nodes restart; null unless transactions are timed.
     /// </summary>
     internal Estimate? Peak { get; init; }
@@ -59,7 +56,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// </summary>
     public const string BlockInterval = "block-interval";
 
-    /// <summary>The mean times from a transaction's submission, measured if an image has switches or flags.</summary>
+    /// <summary>The mean times from a transaction's submission.</summary>
     internal const string TransactionFinality = "tx-time-to-finality", TransactionSeal = "tx-time-to-seal";
 
     /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
@@ -93,8 +90,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         Measurement[] all = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];
         if (all.Length == 0) return null;
         SimTime middle = periods.AfterFrom + (periods.AfterUntil - periods.AfterFrom).Times(1, 2);
-        Func<Measurement, Sums> Between(SimTime from, SimTime until) => run => Sums.Of(run, from, until);
-        Func<Measurement, Sums> before = Between(periods.BeforeFrom, periods.BeforeUntil),
+        Func<Measurement, PeriodSums> Between(SimTime from, SimTime until) => run => Sums(run, from, until);
+        Func<Measurement, PeriodSums> before = Between(periods.BeforeFrom, periods.BeforeUntil),
             after = Between(periods.AfterFrom, periods.AfterUntil),
             early = Between(periods.AfterFrom, middle), late = Between(middle, periods.AfterUntil);
 
@@ -110,8 +107,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             : trend < 0 ? Bound.AtMost : Bound.None;
         MeasureImpact?[] measures =
         [
-            OfTransactions(TransactionFinality, bin => bin.Finalized, _ => Bound.None),
-            OfTransactions(TransactionSeal, bin => bin.Sealed, OfSealing),
+            OfTransactions(ChangeMeasure.TransactionFinality, _ => Bound.None),
+            OfTransactions(ChangeMeasure.TransactionSeal, OfSealing),
             Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, Bound.None))]),
             Compared(SealingLag, "blocks",
                 [.. sealing.Select(run => (before(run).Lag, after(run).Lag, OfSealing(run)))]),
@@ -128,13 +125,12 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             GrowingRuns = trends.Count(one => one >= LeastTrend),
         };
 
-        MeasureImpact? OfTransactions(
-            string name, Func<TransactionBin, LatencySum> reached, Func<Measurement, Bound> bound)
+        MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, Bound> bound)
         {
             MeasureImpact? compared =
-                Compared(name, "s", [.. live.SelectMany(run => Latencies(run, periods, reached, bound(run)))]);
+                Compared(NameOf(measure), "s", [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
             if (compared is null) return null;
-            double[] peaks = [.. live.Select(run => Peak(run, periods, reached)).OfType<double>()];
+            double[] peaks = [.. live.Select(run => Peak(run, periods, measure)).OfType<double>()];
             return compared with { Peak = Median.Of(peaks, "s") };
         }
     }
@@ -142,42 +138,34 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     public MeasureImpact? Of(string name) =>
         Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
 
+    internal static string NameOf(ChangeMeasure measure) => measure switch
+    {
+        ChangeMeasure.TransactionFinality => TransactionFinality,
+        ChangeMeasure.TransactionSeal => TransactionSeal,
+        ChangeMeasure.BlockFinality => Finality,
+        ChangeMeasure.SealingLag => SealingLag,
+        ChangeMeasure.BlockInterval => BlockInterval,
+        _ => throw new ArgumentOutOfRangeException(nameof(measure)),
+    };
+
+    private static PeriodSums Sums(Measurement run, SimTime from, SimTime until) =>
+        new(run.Divergence!.Performance!, PeriodSums.IndexOf(from), PeriodSums.IndexOf(until));
+
     /// <summary>The mean latency of the transactions that reached a status in each period; empty without any.</summary>
     private static (double Before, double After, Bound Bound)[] Latencies(
-        Measurement run, ImpactPeriods periods, Func<TransactionBin, LatencySum> reached, Bound bound)
+        Measurement run, ImpactPeriods periods, ChangeMeasure measure, Bound bound)
     {
-        TransactionBin[] Between(SimTime from, SimTime until) => [.. run.Divergence!.Performance!
-            .Take(Sums.IndexOf(from)..Sums.IndexOf(until)).Select(bin => bin.Transactions)];
-        int Count(TransactionBin[] bins) => bins.Sum(bin => reached(bin).Count);
-        double Mean(TransactionBin[] bins) => bins.Sum(bin => reached(bin).Microseconds) / 1e6 / Count(bins);
-
-        TransactionBin[] before = Between(periods.BeforeFrom, periods.BeforeUntil);
-        TransactionBin[] after = Between(periods.AfterFrom, periods.AfterUntil);
-        int submitted = after.Sum(bin => bin.Submitted), missing = submitted - Count(after);
-        if (Count(before) == 0 || submitted == 0) return [];
-        if (Count(after) == 0)
-        {
-            double waitedBins = after.Select((bin, i) => (double)bin.Submitted * (after.Length - 1 - i)).Sum();
-            return [(Mean(before), waitedBins / submitted * PerformanceBin.Width.TotalSeconds, Bound.AtLeast)];
-        }
-
-        // The mean omits transactions that queue up or are lost. By chance, the counts differ by those in flight
-        // at either end of the period: two Poisson numbers, of whose difference three standard deviations are allowed.
-        double inFlight = submitted * Mean(before) / (periods.AfterUntil - periods.AfterFrom).TotalSeconds;
-        double byChance = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
-        return [(Mean(before), Mean(after), missing > byChance ? Bound.AtLeast : bound)];
+        if (Sums(run, periods.BeforeFrom, periods.BeforeUntil).Mean(measure) is not { } before) return [];
+        if (Sums(run, periods.AfterFrom, periods.AfterUntil).TransactionTime(measure, before) is not { } after)
+            return [];
+        return [(before, after.Value, after.Bound is Bound.None ? bound : after.Bound)];
     }
 
     /// <summary>A run's <see cref="MeasureImpact.Peak"/>; null if no transaction reached the status then.</summary>
-    private static double? Peak(Measurement run, ImpactPeriods periods, Func<TransactionBin, LatencySum> reached)
-    {
-        int width = Sums.IndexOf(SimTime.FromSeconds(MeasureImpact.PeakSeconds));
-        Range between = Sums.IndexOf(periods.BeforeUntil)..Sums.IndexOf(periods.AfterFrom);
-        LatencySum[] bins = [.. run.Divergence!.Performance!.Take(between).Select(bin => reached(bin.Transactions))];
-        return Enumerable.Range(0, Math.Max(1, bins.Length - width + 1))
-            .Select(first => bins.Skip(first).Take(width).ToArray()).Where(some => some.Any(bin => bin.Count > 0))
-            .Max(some => (double?)some.Sum(bin => bin.Microseconds) / 1e6 / some.Sum(bin => bin.Count));
-    }
+    private static double? Peak(Measurement run, ImpactPeriods periods, ChangeMeasure measure) => PeriodSums.Sliding(
+            run.Divergence!.Performance!, PeriodSums.IndexOf(periods.BeforeUntil),
+            PeriodSums.IndexOf(periods.AfterFrom))
+        .Max(sums => sums.Mean(measure));
 
     private static MeasureImpact? Compared(
         string name, string unit, (double Before, double After, Bound Bound)[] runs) =>
@@ -194,34 +182,5 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         if (Median.Of(runs, "") is not { } median || Math.Abs(median.Value) < LeastTrend) return null;
         (double low, double high) = median.HasInterval ? (median.Low, median.High) : (runs.Min(), runs.Max());
         return low > 0 || high < 0 ? median.Value : null;
-    }
-
-    /// <summary>The sums over a period's bins.</summary>
-    /// <param name="Spanned">The number of timed blocks whose predecessor's time is known.</param>
-    /// <param name="Span">The total block interval of those blocks, in seconds.</param>
-    private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights, long Spanned,
-        double Span)
-    {
-        public double Seconds => Microseconds / 1e6 / Timed;
-
-        public double Lag => (double)Heights / Finalized;
-
-        public double Interval => Span / Spanned;
-
-        public static Sums Of(Measurement run, SimTime from, SimTime until)
-        {
-            PerformanceBin[] bins = [.. run.Divergence!.Performance!.Take(IndexOf(from)..IndexOf(until))];
-            PerformanceBin[] timed =
-            [
-                .. run.Divergence.Performance!.Take(IndexOf(from)).Where(bin => bin.Timed > 0).TakeLast(1),
-                .. bins.Where(bin => bin.Timed > 0),
-            ];
-            return new Sums(bins.Sum(bin => (long)bin.Timed), bins.Sum(bin => bin.FinalityMicroseconds),
-                bins.Sum(bin => (long)bin.Finalized), bins.Sum(bin => bin.SealingLag),
-                timed.Skip(1).Sum(bin => (long)bin.Timed),
-                timed.Length == 0 ? 0 : (timed[^1].LastTimed - timed[0].LastTimed).TotalSeconds);
-        }
-
-        public static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
     }
 }

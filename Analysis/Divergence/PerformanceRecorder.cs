@@ -13,8 +13,13 @@ internal sealed class PerformanceRecorder(RunSpec run)
     private readonly Dictionary<BlockId, Pending> pending = [];
     private readonly List<PerformanceBin> bins = [];
 
-    /// <summary>When each open transaction was first submitted; null if transactions are not timed.</summary>
-    private readonly Dictionary<TransactionId, SimTime>? submitted = run.HasImageSwitches ? [] : null;
+    /// <summary>When each open transaction was first submitted.</summary>
+    private readonly Dictionary<TransactionId, SimTime> submitted = [];
+
+    /// <summary>The consensus nodes of a run whose blocks do not name them.</summary>
+    private readonly NodeId[] participants = [.. Enumerable.Range(0, run.Nodes.Count)
+        .Where(node => run.Nodes[node] is { IsParticipant: true, TwinOf: null }).Select(node => new NodeId(node))];
+
     private Height final;
     private bool hasBegun = run.Pipeline is null;
 
@@ -24,31 +29,37 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public void On(in TraceEvent entry)
     {
-        if (submitted is not null) TimeTransaction(submitted, entry.Notice, entry.At);
-        if (entry.Notice is Notice.Published { Block: var published })
-            pending.TryAdd(published.Id, new Pending(entry.At, published.Height));
-        if (entry.Notice is not Notice.Finalized { Block: var block }) return;
-        if (block.Height > final) FirstFinalized(block, entry.At);
-        if (run.Nodes[entry.Node.Index].Role == Role.Consensus && pending.TryGetValue(block.Id, out Pending? open))
-            Count(entry.Node, block, open, entry.At);
+        switch (entry.Notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                if (block.Height > final) FirstFinalized(block, entry.At);
+                if (pending.TryGetValue(block.Id, out Pending? open)) Count(entry.Node, block, open, entry.At);
+                break;
+            case Notice.Published { Block: var published }:
+                pending.TryAdd(published.Id, new Pending(entry.At, published.Height));
+                break;
+            case Notice.Submitted or Notice.Unanswered or Notice.StatusChanged:
+                TimeTransaction(entry.Notice, entry.At);
+                break;
+        }
     }
 
-    private void TimeTransaction(Dictionary<TransactionId, SimTime> open, Notice notice, SimTime at)
+    private void TimeTransaction(Notice notice, SimTime at)
     {
-        if (notice is not (Notice.Submitted or Notice.Unanswered or Notice.StatusChanged)) return;
         int index = IndexOf(at);
         TransactionBin bin = bins[index].Transactions;
         switch (notice)
         {
-            case Notice.Submitted sent when open.TryAdd(sent.Transaction.Id, at):
-            case Notice.Unanswered { Call: { IsScript: false } call } when open.TryAdd(new TransactionId(call.Id), at):
+            case Notice.Submitted sent when submitted.TryAdd(sent.Transaction.Id, at):
+            case Notice.Unanswered { Call: { IsScript: false } call }
+                when submitted.TryAdd(new TransactionId(call.Id), at):
                 bin = bin with { Submitted = bin.Submitted + 1 };
                 break;
-            case Notice.StatusChanged(var id, var status, _) when open.TryGetValue(id, out SimTime from):
+            case Notice.StatusChanged(var id, var status, _) when submitted.TryGetValue(id, out SimTime from):
                 if (status is TransactionStatus.Finalized) bin = bin with { Finalized = bin.Finalized.Plus(at - from) };
                 if (status is TransactionStatus.Sealed) bin = bin with { Sealed = bin.Sealed.Plus(at - from) };
                 if (status is TransactionStatus.Sealed or TransactionStatus.Expired or TransactionStatus.Refused)
-                    open.Remove(id);
+                    submitted.Remove(id);
                 break;
         }
 
@@ -70,11 +81,19 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     private void Count(NodeId node, Block block, Pending open, SimTime at)
     {
-        open.Missing ??= [.. block.State?.Active(Role.Consensus).Select(member => member.Index)
-            ?? Enumerable.Range(0, run.Nodes.Count)
-                .Where(one => run.Nodes[one] is { IsParticipant: true, TwinOf: null })];
-        if (open.Total == 0) open.Total = open.Missing.Sum(member => (long)run.Nodes[member].Weight);
-        if (open.Missing.Remove(node.Index)) open.Weight += (long)run.Nodes[node.Index].Weight;
+        if (run.Nodes[node.Index].Role != Role.Consensus) return;
+        if (open.Missing is null)
+        {
+            open.Missing = new bool[run.Nodes.Count];
+            foreach (NodeId member in block.State?.Active(Role.Consensus) ?? participants)
+            {
+                open.Missing[member.Index] = true;
+                open.Total += (long)run.Nodes[member.Index].Weight;
+            }
+        }
+
+        if (open.Missing[node.Index]) open.Weight += (long)run.Nodes[node.Index].Weight;
+        open.Missing[node.Index] = false;
         if (2 * open.Weight <= open.Total) return;
         pending.Remove(block.Id);
         if (hasBegun) Add(at, new PerformanceBin(1, (at - open.Published).Nanoseconds / 1_000, 0, 0, at));
@@ -106,7 +125,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
         public Height Height => height;
 
         /// <summary>The consensus nodes that have not finalized the block; null until one has.</summary>
-        public HashSet<int>? Missing { get; set; }
+        public bool[]? Missing { get; set; }
 
         public long Total { get; set; }
 

@@ -12,7 +12,6 @@ public readonly record struct PerformanceBin(
     /// <summary>The bin width; the first bin begins with the run.</summary>
     public static readonly SimDuration Width = SimDuration.FromSeconds(5);
 
-    /// <summary>The transactions; recorded only if an image has switches or flags.</summary>
     internal TransactionBin Transactions { get; init; }
 }
 
@@ -22,5 +21,10 @@ internal readonly record struct TransactionBin(int Submitted, LatencySum Finaliz
 /// <summary>Some transactions, and their summed time since submission.</summary>
 internal readonly record struct LatencySum(int Count, long Microseconds)
 {
+    /// <summary>The mean in seconds; null without transactions.</summary>
+    public double? Mean => Count == 0 ? null : Microseconds / 1e6 / Count;
+
+    public LatencySum Plus(LatencySum more) => new(Count + more.Count, Microseconds + more.Microseconds);
+
     public LatencySum Plus(SimDuration latency) => new(Count + 1, Microseconds + latency.Nanoseconds / 1_000);
 }

@@ -102,6 +102,8 @@ public sealed class ConsensusObserver : IMeter
 
     internal Saturation Saturation => drift.Saturation;
 
+    internal IReadOnlyList<SimTime> ParameterTimes => drift.ParameterTimes;
+
     /// <inheritdoc cref="HaltWatch.IsGivenUp"/>
     public bool IsGivenUp => halt.IsGivenUp;
 
@@ -139,6 +141,7 @@ public sealed class ConsensusObserver : IMeter
             case Notice.Published published:
                 Published(published, entry.At);
                 controller.Published(node, published.Block.View);
+                drift.Heard(node, published, entry.At);
                 break;
             case Notice.Bootstrapped joined:
                 epochEnds.Joined(node, joined.Head);
@@ -154,8 +157,9 @@ public sealed class ConsensusObserver : IMeter
                 fork.Heard(node, entry.Notice, entry.At);
                 controller.Heard(node, entry.Notice);
                 break;
-            case Notice.Runs or Notice.ParametersAgreed:
+            case Notice.Runs or Notice.ParametersAgreed or Notice.ConfigSet:
                 controller.Heard(node, entry.Notice);
+                drift.Heard(node, entry.Notice, entry.At);
                 break;
         }
     }

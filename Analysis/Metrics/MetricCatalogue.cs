@@ -93,7 +93,8 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         this.key = key;
         MeterKind[] kinds =
         [
-            .. MetricCatalogue.Meters.Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind])
+            .. MetricCatalogue.Meters
+                .Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind, ChangeObserver.Kind])
                 .Where(kind => kind.Needs?.IsMet(spec) ?? true),
         ];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
@@ -160,6 +161,8 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
+        ChangeObserver? change = meters.OfType<ChangeObserver>().SingleOrDefault();
+        run = run with { Change = change?.Course(run, consensus.ParameterTimes, end) };
         return health.Added(run, end, result, meters);
     }
 }

@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <para>A short epoch's end cannot tell: it is also late after a disturbance that a real epoch would make up. Instead,
 /// this measures the views in which the controller is saturated, and so can do no more. If those at the lower limit
 /// still take longer than the target, a long epoch ends late too. The upper limit is symmetric.</para>
-/// <para>Views during a temporary fault or a restart are left out, unless they are the normal state.</para>
+/// <para>Views during a temporary fault or a restart are left out, unless they are the normal state. So are all
+/// views before the last change of parameters.</para>
 /// </remarks>
 internal sealed class ScheduleDrift
 {
@@ -22,7 +23,9 @@ internal sealed class ScheduleDrift
         "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
         + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
         + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
-        + "50% with three or more faults in turn. It is not measured if under 100 views leave a loss undecided.",
+        + "50% with three or more faults in turn. It is not measured if under 100 views leave a loss undecided. "
+        + "Only views after the last change of consensus parameters count. Unless they show a drift, it then takes 100 "
+        + "undisturbed views, apart from any catching up, and the controller must not be losing time at the end.",
         Absolute(Good.Zero, 0.01, MarginReasons.OnePercent), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = "schedule drift" };
 
@@ -50,6 +53,8 @@ internal sealed class ScheduleDrift
     /// <summary>The views since the last change that can be judged, and since each later one.</summary>
     private readonly List<Period> periods = [new()];
 
+    private readonly ParameterChanges parameters;
+
     private ViewSlot previous;
     private int push;
     private int settling;
@@ -59,6 +64,7 @@ internal sealed class ScheduleDrift
     public ScheduleDrift(ObservedCommittee committee, RunSpec spec)
     {
         this.committee = committee;
+        parameters = new ParameterChanges(spec);
         stoppedAt = new double?[committee.Population];
         ILookup<bool, Window> isLasting = spec.NodeFaults
             .Where(fault => fault.Nodes.Members.ToArray().Any(committee.Contains))
@@ -72,6 +78,14 @@ internal sealed class ScheduleDrift
     }
 
     public Saturation Saturation => new(Counted.Late.Total, Counted.Early.Total);
+
+    /// <summary>When the parameters of consensus nodes changed.</summary>
+    public IReadOnlyList<SimTime> ParameterTimes => parameters.Times;
+
+    /// <summary>Whether the views suffice to say that there is no drift.</summary>
+    private bool IsDecided => parameters.Times.Count == 0
+        ? periods[0].Views >= JudgedViews || !Counted.Late.IsLosing
+        : Counted.IsSettled;
 
     private Sides Counted => periods
         .Select(period => disturbedSeconds >= normalShare * seconds ? period.All : period.Undisturbed)
@@ -94,6 +108,9 @@ internal sealed class ScheduleDrift
     {
         if (notice is Notice.Ending { Cause: StopCause.Plan or StopCause.Crash or StopCause.Outage })
             stoppedAt[node] ??= at.TotalSeconds;
+        if (!parameters.Heard(node, notice, at)) return;
+        periods.Clear();
+        periods.Add(new Period());
     }
 
     public void Entered(int node, SimTime at)
@@ -120,7 +137,7 @@ internal sealed class ScheduleDrift
     public void Report(MetricSheet sheet)
     {
         double drift = Counted.Drift;
-        if (drift != 0 || periods[0].Views >= JudgedViews || !Counted.Late.IsLosing) sheet.Put(Drift, drift);
+        if (drift != 0 || IsDecided) sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
 
@@ -137,12 +154,13 @@ internal sealed class ScheduleDrift
     /// <summary>Adds the time between two finalized blocks.</summary>
     private void Add(double from, double until, ulong views)
     {
-        if (Array.Exists(changes, at => from <= at && at < until)) periods.Add(new Period());
         disturbances.RemoveAll(one => one.Until <= from);
         bool isDisturbed = disturbances.Exists(one => one.From < until) || Array.Exists(stoppedAt, at => at < until);
         seconds += until - from;
         disturbedSeconds += isDisturbed ? until - from : 0;
         settling = isDisturbed ? SettlingBlocks : Math.Max(0, settling - 1);
+        if (parameters.Times is [.., var changed] && from < changed.TotalSeconds) return;
+        if (Array.Exists(changes, at => from <= at && at < until)) periods.Add(new Period());
         double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
             .Timing.TargetViewTimeSeconds;
         foreach (Period period in periods)
@@ -158,6 +176,7 @@ internal sealed class ScheduleDrift
         {
             // A disabled controller observes nothing, and corrects in neither direction.
             bool isDisabled = previous.Observations == 0;
+            sides.Views += views;
             sides.Late.Add(isDisabled || push > 0, views, target, until - from);
             sides.Early.Add(isDisabled || push < 0, views, target, until - from);
         }
@@ -175,6 +194,13 @@ internal sealed class ScheduleDrift
     private sealed class Sides
     {
         public double Drift => Late.Drift ?? Early.Drift ?? 0;
+
+        public ulong Views { get; set; }
+
+        /// <summary>Whether the controller has held the schedule for long enough. While it catches up at one limit,
+        /// nothing shows whether the other limit lets it stay on schedule.</summary>
+        public bool IsSettled =>
+            Views >= JudgedViews + Math.Max(Late.CatchingUp, Early.CatchingUp) && !Late.IsSlipping && !Early.IsSlipping;
 
         public Side Late { get; } = new(1);
 
@@ -203,12 +229,19 @@ internal sealed class ScheduleDrift
         /// <summary>Whether the controller is still saturated, and has lost time in that state.</summary>
         public bool IsLosing => consecutive > 0 && lost > Recovery.BandSeconds;
 
+        /// <summary>Whether the controller has been saturated for a batch of views, and has lost any time.</summary>
+        public bool IsSlipping => IsLosing || (consecutive >= BatchViews && lost > 0);
+
+        /// <summary>The most views in a row that were saturated; 0 if they are fewer than a batch.</summary>
+        public ulong CatchingUp { get; private set; }
+
         public SaturatedViews Total => new((long)Math.Round(1e3 * planned), (long)Math.Round(1e3 * sign * lost));
 
         public void Add(bool isSaturated, ulong views, double target, double actual)
         {
             consecutive = isSaturated ? consecutive + views : 0;
             if (!isSaturated) return;
+            if (consecutive >= BatchViews) CatchingUp = Math.Max(CatchingUp, consecutive);
             double loss = sign * (actual - target);
             batch = batch.Views < BatchViews ? (batch.Views + views, batch.Loss + loss) : (views, loss);
             (planned, lost, largestLoss) = (planned + target, lost + loss, Math.Max(largestLoss, batch.Loss));

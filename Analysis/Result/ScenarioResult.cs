@@ -289,6 +289,10 @@ public sealed record ScenarioResult
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<SampleBudget>? LatencyBudgets => SampleBudget.All(this) is [_, ..] all ? all : null;
 
+    /// <summary>The latency around an upgrade or a live change, by condition and set; null without one.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<ChangeLatency>? ChangeLatencies => ChangeLatency.All(this) is [_, ..] all ? all : null;
+
     /// <summary>The risk of an exposed start by its time behind; null without such starts.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<RiskCurveSummary>? RiskCurves =>

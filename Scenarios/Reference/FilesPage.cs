@@ -107,8 +107,8 @@ internal static class FilesPage
         Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
             + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
         Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
-        Write("rollout-impact.csv", "Finalization time and sealing lag before and after the rollout of an image with "
-            + "its own `processing`, `start-up`, `switches` or `flags`.", ImpactCsv.Columns);
+        Write(ImpactCsv.File, "The [latency before, during and after](../rollouts.md#latency-around-a-change) an "
+            + "upgrade or a live change.", ImpactCsv.Columns);
         Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
             + "with the wrong rules or diverged. See the [classes](metrics.md#classes-of-starts).",
             DivergenceCsv.Columns);

@@ -104,7 +104,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         };
         // Each of these has a tab, unless the overview shows it already.
         Panel?[] others = [rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
-        own = own.WithRisk(result).WithLag(result);
+        own = ChangeChart.AddedTo(own.WithRisk(result), result).WithLag(result);
         own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
         own = own.WithHaltRisk(result);
         return own with { Charts = [.. own.Charts.Select(Qualified)], More = [.. own.More.Select(Qualified)] };

@@ -10,6 +10,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The data of one chart in the HTML report. Its type selects the script that draws it.</summary>
 [JsonDerivedType(typeof(Budget))]
 [JsonDerivedType(typeof(ChanceSliders))]
+[JsonDerivedType(typeof(ChangeChart))]
 [JsonDerivedType(typeof(Controller))]
 [JsonDerivedType(typeof(Costs))]
 [JsonDerivedType(typeof(Curves))]

@@ -44,7 +44,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     /// <param name="overall">The values that hold under all conditions.</param>
     public KeyTable Table(string caption, Func<string, string?> describe, KeyColumn[] overall, KeyColumn[] values)
     {
-        values = [.. values.Where(HasText)];
+        PhaseColumns phases = new(result);
+        values = [.. values.Concat(phases.Of(this)).Where(HasText)];
         bool isGrouped = result.Conditions.Count > 1 && values.Length > 1 && overall is [];
         (string Set, string Condition)[] rows = isGrouped ? All : All[..Shown.Length];
         KeyColumn[] columns =
@@ -58,7 +59,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo)
                 + (!isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Aside(Standing(row.Set)) : ""))
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
-        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], Notes(describe))
+        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], [.. Notes(describe), .. phases.Notes])
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
     }
 
@@ -82,7 +83,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     private static bool HasText(KeyColumn column) => column.Cells.Any(cell => cell.Text.Length > 0);
 
     private IEnumerable<KeyColumn> ByCondition(KeyColumn column) => BugTable.Headings(result)
-        .Zip(column.Cells.Chunk(Shown.Length), (name, cells) => new KeyColumn(name, cells) { Group = column.Heading });
+        .Zip(column.Cells.Chunk(Shown.Length), (name, cells) =>
+            new KeyColumn(name, cells) { Group = $"{column.Group} {column.Heading}".TrimStart() });
 
     private KeyCell Level(string set, int factor) => new(result.LevelsOf(set).ElementAtOrDefault(factor)?.Text ?? "");
 

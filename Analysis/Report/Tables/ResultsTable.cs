@@ -28,23 +28,25 @@ internal static class ResultsTable
             _ => Of(statement.Tables[0], descriptions),
         };
         if (statement.Context.Story is not { } story) return values;
-        return Timeline(story, HasOwnMetric(result) ? values.Columns : []);
+        IEnumerable<KeyColumn> metrics = HasOwnMetric(result) ? values.Columns.Where(one => one.Group is "") : [];
+        return Timeline(story, metrics, new PhaseColumns(result));
     }
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary, StringComparer.Ordinal).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values)
+    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, PhaseColumns phases)
     {
         (string Time, string Text)[] events =
         [
             .. story.Timeline(),
             .. values.Select(column => ("in all", $"{Digits.Capitalized(column.Heading)}: {column.Cells[0].Text}")),
+            .. phases.Sentence is { } latency ? [("in all", latency)] : ((string, string)[])[],
         ];
         return new KeyTable("one run", [.. events.Select(one => new KeyRow(one.Time))],
             [new KeyColumn("", [.. events.Select(one => new KeyCell(one.Text))]) { IsText = true }],
-            story.TimeNote is { } note ? [note] : []);
+            [.. phases.Notes.Prepend(story.TimeNote).OfType<string>()]);
     }
 
     private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)

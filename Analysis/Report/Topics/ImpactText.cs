@@ -1,5 +1,5 @@
-using System.IO;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -24,7 +24,7 @@ internal static class ImpactText
         DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         bool isNamed = result.Arms.Count > 1;
         Prose[] summary = [.. Summary(measured, isNamed)];
-        SummaryTable? table = measured.Length == 0 ? null : Table(measured, isNamed, result.Compression);
+        SummaryTable? table = measured.Length == 0 ? null : Table(scenario, measured, isNamed);
         return new Claims(Topic.Impact)
         {
             MayLead = scenario.Subject is AnswerSubject.Impact,
@@ -60,14 +60,14 @@ internal static class ImpactText
         yield return $"After the rollout{(isNamed ? $" under {DivergenceText.Qualified(shown)}" : "")}, "
             + Prose.Join(", and ", shown.Impact!.Measures
             .Where(one => one.Name is not RolloutImpact.BlockInterval).Take(2)
-            .Select(one => Say($"{Label(one)} is {FigureOf(one.After, one).Cell} {one.After.Unit} vs "
-                + $"{FigureOf(one.Before, one).Cell} before"))) + ".";
+            .Select(one => Say($"{Label(one)} is {FigureOf(one.After, one.Name).Cell} {one.After.Unit} vs "
+                + $"{FigureOf(one.Before, one.Name).Cell} before"))) + ".";
         DivergenceArm worst = arms.MaxBy(arm => arm.Impact!.Of(RolloutImpact.TransactionSeal)?.Peak?.Value ?? 0)!;
         if (worst.Impact!.Measures.Where(one => one.Peak is not null).ToArray() is [_, ..] peaks)
         {
-            yield return Invariant($"In the worst {MeasureImpact.PeakSeconds} s of the rollout")
+            yield return Invariant($"In the worst {PeriodSums.PeakSeconds} s of the rollout")
                 + $"{Under(worst, isNamed)}, " + Prose.Join(", and ",
-                    peaks.Select(one => Say($"{Label(one)} is {FigureOf(one.Peak!, one).Wide} s")))
+                    peaks.Select(one => Say($"{Label(one)} is {FigureOf(one.Peak!, one.Name).Wide} s")))
                 + ", as medians over runs.";
         }
 
@@ -78,8 +78,10 @@ internal static class ImpactText
             + "Extend divergence-window to see it settle.";
     }
 
-    private static SummaryTable Table(DivergenceArm[] arms, bool isNamed, TimeCompression? compression)
+    private static SummaryTable Table(ScenarioResult scenario, DivergenceArm[] arms, bool isNamed)
     {
+        TimeCompression? compression = scenario.Divergence!.Compression;
+        ChangeLatency[] samples = ChangeLatency.All(scenario);
         Estimate[] all = [.. arms.SelectMany(arm => arm.Impact!.Measures).Select(one => one.Before)];
         ImpactPeriods periods = arms[0].Impact!.Periods;
         List<string> notes =
@@ -88,9 +90,8 @@ internal static class ImpactText
                 + $"s of simulated time, after is {DivergenceText.Seconds(periods.AfterFrom)} to "
                 + $"{DivergenceText.Seconds(periods.AfterUntil)} s.",
         ];
-        bool hasSwitches = arms.Any(arm => arm.Impact!.Of(RolloutImpact.TransactionFinality) is not null);
         notes.Add("The restarts also shift these values. Compare a small change with that of an unchanged release, "
-            + (hasSwitches ? "'switches: {}'." : "'processing: { validate: 1x }'."));
+            + "'switches: {}'.");
         if (compression is not null && arms.Any(arm => arm.Impact!.LagTrend is not null))
         {
             notes.Add("Time is compressed. While sealing does not keep up, the real lag grows up to "
@@ -106,7 +107,7 @@ internal static class ImpactText
         return new SummaryTable(
             "Impact of the release, median over runs"
                 + (all.Any(one => one.HasInterval) ? Invariant($" [{Median.Confidence * 100:0}% CI]") : ""),
-            ["", "before", "after", ResultTables.Change],
+            ["", "before", "during", "after", ResultTables.Change],
             [
                 .. from name in Order
                    from arm in arms
@@ -115,9 +116,18 @@ internal static class ImpactText
                    select (Prose[])
                    [
                        $"{Label(one)} [{one.Before.Unit}]" + (isNamed ? PlainTable.GroupMark + arm.Name : ""),
-                       Cell(one.Before, one), Cell(one.After, one), Cell(one.Change, one, isDifference: true),
+                       Cell(one.Before, name), During(arm, name), Cell(one.After, name),
+                       Cell(one.Change, name, isDifference: true),
                    ],
             ], notes);
+
+        Prose During(DivergenceArm arm, string name)
+        {
+            Estimate? median = samples.Where(sample => (sample.Key.Scenario, sample.Set) == (arm.Scenario, arm.Set))
+                .SelectMany(sample => sample.Measures).FirstOrDefault(one => Strings.Same(one.Name, name))
+                ?.Medians.During;
+            return median is null ? ChangeLatencyText.Unmeasured : Cell(median, name);
+        }
     }
 
     private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
@@ -139,62 +149,26 @@ internal static class ImpactText
             : null;
     }
 
-    private static Prose Cell(Estimate estimate, MeasureImpact of, bool isDifference = false) =>
-        (FigureOf(estimate, of) with { IsDifference = isDifference }).Cell
-        + (estimate.HasInterval ? Say($" [{FigureOf(estimate, of).Ends(between: ", ") ?? "unknown"}]") : "");
+    public static Prose Cell(Estimate estimate, string measure, bool isDifference = false) =>
+        (FigureOf(estimate, measure) with { IsDifference = isDifference }).Cell
+        + (estimate.HasInterval ? Say($" [{FigureOf(estimate, measure).Ends(between: ", ") ?? "unknown"}]") : "");
 
-    private static Figure FigureOf(Estimate estimate, MeasureImpact of) =>
-        Figure.Of(estimate, Notation.WithDecimals(Decimals(of), ""));
+    private static Figure FigureOf(Estimate estimate, string measure) =>
+        Figure.Of(estimate, Notation.WithDecimals(Decimals(measure), ""));
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
-    public static string Label(MeasureImpact one) => one.Name switch
+    public static string Label(MeasureImpact one) => Label(one.Name);
+
+    public static string Label(string measure) => measure switch
     {
         RolloutImpact.Finality => "block finalization time",
         RolloutImpact.TransactionFinality => "mean time to finality",
         RolloutImpact.TransactionSeal => "mean time to seal",
-        _ => one.Name.Replace('-', ' '),
+        _ => measure.Replace('-', ' '),
     };
 
-    public static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.SealingLag ? 1 : 3;
-}
+    public static int Decimals(MeasureImpact one) => Decimals(one.Name);
 
-/// <summary><c>rollout-impact.csv</c>: finalization time and sealing lag before and after a rollout.</summary>
-public static class ImpactCsv
-{
-    public static readonly IReadOnlyList<Column<ImpactRow>> Columns =
-    [
-        new("scenario", "The scenario.", row => row.Arm.Scenario),
-        new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
-        new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
-        new("measure", "`finalization-time`, `sealing-lag` or `block-interval`. With an image's switches or flags, "
-            + "also the mean `tx-time-to-finality` and `tx-time-to-seal`.", row => row.Measure),
-        new("unit", "Its unit.", row => row.Estimate.Unit),
-        new("period", "`before` or `after` the rollout, or the `change`, paired by run. Transaction times also "
-            + "have the `peak`: their highest mean over 30 s in between.", row => row.Period),
-        new("median", "The median over runs. A lag that was still changing is written as `>=12` or `<=12`.",
-            row => new Bounded(row.Estimate.Value, row.Estimate.Bound)),
-        new("low90", "The lower end of its 90% confidence interval; empty if there is none.",
-            row => Finite(row.Estimate.Low)),
-        new("high90", "The upper end.", row => Finite(row.Estimate.High)),
-        new("runs", "The runs that are compared.", row => row.Estimate.N),
-        new("runs-left-out", "Runs that were halted, or lack one of the periods.",
-            row => row.Arm.Impact!.HaltedRuns + row.Arm.Impact.ShortRuns),
-    ];
-
-    public static bool HasRows(DivergenceResult result) => result.Arms.Any(arm => arm.Impact?.Measures.Count > 0);
-
-    public static void Write(TextWriter text, DivergenceResult result) => CsvFormat.WriteQualified(
-        text, Columns, released: null,
-        result.Arms.SelectMany(arm => (arm.Impact?.Measures ?? []).SelectMany(one => (ImpactRow[])
-        [
-            new(arm, one.Name, "before", one.Before), new(arm, one.Name, "after", one.After),
-            new(arm, one.Name, "change", one.Change),
-            .. one.Peak is { } peak ? [new(arm, one.Name, "peak", peak)] : (ImpactRow[])[],
-        ])), row => new Estimated(row.Arm.Set, row.Arm.Condition, row.Estimate.Bound, Metric: null) { IsTimed = true });
-
-    private static double? Finite(double value) => double.IsFinite(value) ? value : null;
-
-    /// <summary>One estimate of one arm.</summary>
-    public sealed record ImpactRow(DivergenceArm Arm, string Measure, string Period, Estimate Estimate);
+    private static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
 }

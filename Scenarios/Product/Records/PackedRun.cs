@@ -30,6 +30,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Saturated = "saturated_ms";
     private const string Budget = "budget";
     private const string Health = "health";
+    private const string Change = "change";
     private const string Names = "names";
 
     /// <summary>Encodes a record as Brotli-compressed JSON.</summary>
@@ -83,6 +84,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             Saturation = Saturation.Of(Integers(root, Saturated)),
             Budget = LatencyBudget.Of(Integers(root, Budget)),
             Health = HealthJson.Read(root.TryGetProperty(Health, out JsonElement health) ? health : null, ended),
+            Change = ChangeJson.Read(root.TryGetProperty(Change, out JsonElement change) ? change : null),
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -123,6 +125,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             text[Saturated] = new JsonArray([.. views.Numbers.Select(one => (JsonNode)one)]);
         if (run.Budget is { } budget) text[Budget] = new JsonArray([.. budget.Numbers.Select(one => (JsonNode)one)]);
         if (HealthJson.Of(run.Health) is { } health) text[Health] = health;
+        if (ChangeJson.Of(run.Change) is { } change) text[Change] = change;
         if (record.Names.Count > 0)
             text[Names] = new JsonArray(
                 [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);

@@ -42,6 +42,7 @@ internal sealed class RunJson
     public IReadOnlyList<long>? Budget { get; init; }
     public byte[]? Course { get; init; }
     public JsonElement? Health { get; init; }
+    public JsonElement? Change { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -80,6 +81,7 @@ internal sealed class RunJson
             Budget = run.Budget?.Numbers,
             Course = run.Course,
             Health = Element(HealthJson.Of(run.Health)),
+            Change = Element(ChangeJson.Of(run.Change)),
         };
     }
 
@@ -107,6 +109,7 @@ internal sealed class RunJson
             Saturation = Saturation.Of(SaturatedMs),
             Budget = LatencyBudget.Of(Budget),
             Course = Course,
+            Change = ChangeJson.Read(Change),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
         });
 

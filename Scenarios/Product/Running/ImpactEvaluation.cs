@@ -31,7 +31,19 @@ internal static class ImpactEvaluation
 
         return result with
         {
-            Arms = [.. result.Arms.Zip(arms, (arm, of) => arm with { Impact = RolloutImpact.Of(of.Runs, periods) })],
+            Arms = [.. result.Arms.Zip(arms, (arm, of) => arm with { Impact = ImpactOf(of, periods) })],
+        };
+    }
+
+    /// <summary>An arm's impact. Transaction times come first only for a release with switches or flags.</summary>
+    private static RolloutImpact? ImpactOf(ArmRuns arm, ImpactPeriods periods)
+    {
+        var impact = RolloutImpact.Of(arm.Runs, periods);
+        if (impact is null || arm.Plans.Any(plan => plan.HasImageSwitches)) return impact;
+        return impact with
+        {
+            Measures = [.. impact.Measures.OrderBy(one =>
+                one.Name is RolloutImpact.TransactionFinality or RolloutImpact.TransactionSeal)],
         };
     }
 }

@@ -24,7 +24,7 @@ internal static class ReportFiles
     private static readonly string[] Unweighted =
     [
         .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
-        "rollout-impact.csv", DivergenceRatesCsv.GroupsFile, ArmsCsv.File, "sweep.png", "sweep.svg",
+        ImpactCsv.File, DivergenceRatesCsv.GroupsFile, ArmsCsv.File, "sweep.png", "sweep.svg",
     ];
 
     public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } = [Json, Markdown, Csv, Plots];
@@ -122,12 +122,13 @@ internal static class ReportFiles
 
         if (StartsOf(outcome, reports) is not null)
             reports.Text("divergence.csv", text => files.Divergence(text, outcome.Rates.Runs));
+        if (ImpactCsv.HasRows(outcome.Result))
+            reports.Text(ImpactCsv.File, text => ImpactCsv.Write(text, outcome.Result));
+        else reports.Delete(ImpactCsv.File);
         if (outcome.Rates.Result?.Divergence is not { } rates) return;
         reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, rates));
         reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, rates));
         reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, rates));
-        if (ImpactCsv.HasRows(rates)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, rates));
-        else reports.Delete("rollout-impact.csv");
     }
 
     public static void Plots(ScenarioOutcome outcome, ReportFolder reports)

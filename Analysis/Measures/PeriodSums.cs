@@ -1,0 +1,105 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The sums over the bins of a period, and the means that follow from them.</summary>
+internal sealed class PeriodSums
+{
+    /// <summary>The seconds over which a peak is a mean.</summary>
+    public const int PeakSeconds = 30;
+
+    private readonly long microseconds, heights, submitted;
+    private readonly LatencySum finalTransactions, sealedTransactions;
+
+    /// <summary>The summed whole bins from each submission to the end of the period.</summary>
+    private readonly long waitedBins;
+    private readonly SimDuration span;
+
+    /// <param name="from">The index of the first bin.</param>
+    /// <param name="until">The index after the last bin.</param>
+    public PeriodSums(IReadOnlyList<PerformanceBin> bins, int from, int until)
+    {
+        Length = (until - from) * PerformanceBin.Width.TotalSeconds;
+        until = Math.Min(until, bins.Count);
+        for (int index = from; index < until; index++)
+        {
+            PerformanceBin bin = bins[index];
+            Timed += bin.Timed;
+            microseconds += bin.FinalityMicroseconds;
+            Finalized += bin.Finalized;
+            heights += bin.SealingLag;
+            submitted += bin.Transactions.Submitted;
+            waitedBins += (long)bin.Transactions.Submitted * (until - 1 - index);
+            finalTransactions = finalTransactions.Plus(bin.Transactions.Finalized);
+            sealedTransactions = sealedTransactions.Plus(bin.Transactions.Sealed);
+            if (bin.Timed == 0 || LastTimedBefore(bins, index) is not { } earlier) continue;
+            Spanned += bin.Timed;
+            span += bin.LastTimed - earlier;
+        }
+    }
+
+    /// <summary>The period's length in seconds.</summary>
+    public double Length { get; }
+
+    public long Timed { get; }
+
+    public long Finalized { get; }
+
+    /// <summary>The number of timed blocks whose predecessor's time is known.</summary>
+    public long Spanned { get; }
+
+    public double Seconds => microseconds / 1e6 / Timed;
+
+    public double Lag => (double)heights / Finalized;
+
+    public double Interval => span.TotalSeconds / Spanned;
+
+    public static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
+
+    /// <summary>Every period of 30 s between two bins, or the whole if it is shorter.</summary>
+    public static PeriodSums[] Sliding(IReadOnlyList<PerformanceBin> bins, int from, int until)
+    {
+        int width = IndexOf(SimTime.FromSeconds(PeakSeconds));
+        until = Math.Min(until, bins.Count);
+        return [.. Enumerable.Range(from, Math.Max(1, until - from - width + 1))
+            .Select(first => new PeriodSums(bins, first, Math.Min(until, first + width)))];
+    }
+
+    /// <summary>The mean over what completed in the period; null if nothing did.</summary>
+    public double? Mean(ChangeMeasure measure) => measure switch
+    {
+        ChangeMeasure.TransactionFinality => finalTransactions.Mean,
+        ChangeMeasure.TransactionSeal => sealedTransactions.Mean,
+        ChangeMeasure.BlockFinality when Timed > 0 => Seconds,
+        ChangeMeasure.SealingLag when Finalized > 0 => Lag,
+        ChangeMeasure.BlockInterval when Spanned > 0 => Interval,
+        _ => null,
+    };
+
+    /// <summary>A transaction time, which is a lower bound if transactions queue up; null if none was submitted.
+    /// </summary>
+    /// <param name="usual">The mean time of an undisturbed transaction.</param>
+    public Bounded? TransactionTime(ChangeMeasure measure, double usual)
+    {
+        if (submitted == 0) return null;
+        LatencySum reached = measure is ChangeMeasure.TransactionSeal ? sealedTransactions : finalTransactions;
+        if (reached.Mean is not { } mean)
+            return new Bounded((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds, Bound.AtLeast);
+
+        // The mean omits transactions that queue up or are lost. By chance, the counts differ by those in flight
+        // at either end of the period: two Poisson numbers, of whose difference three standard deviations are allowed.
+        double inFlight = submitted * usual / Length;
+        double byChance = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
+        return new Bounded(mean, submitted - reached.Count > byChance ? Bound.AtLeast : Bound.None);
+    }
+
+    private static SimTime? LastTimedBefore(IReadOnlyList<PerformanceBin> bins, int index)
+    {
+        while (--index >= 0)
+        {
+            if (bins[index].Timed > 0) return bins[index].LastTimed;
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,79 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Records when an upgrade or a live change takes its steps, and the latency over the run.</summary>
+internal sealed class ChangeObserver(RunSpec spec) : IMeter
+{
+    public static readonly MeterKind Kind = new([], (spec, _) => new ChangeObserver(spec))
+    {
+        Needs = new("an upgrade or a live change",
+            spec => spec.Upgrade is not null || spec.LiveChanges.Count + spec.AgreedParameters.Count > 0),
+        Frequent = [typeof(Notice.Finalized)],
+    };
+
+    private readonly PerformanceRecorder performance = new(spec);
+    private readonly List<Outage> steps = [];
+    private readonly int?[] images = new int?[spec.Nodes.Count];
+
+    /// <summary>When each offline node was stopped by its operator or for its version.</summary>
+    private readonly SimTime?[] stoppedAt = new SimTime?[spec.Nodes.Count];
+
+    /// <summary>The nodes that have exited for their version. Further exits of a crash loop are no steps.</summary>
+    private readonly HashSet<int> outdated = [];
+
+    public void On(in TraceEvent entry)
+    {
+        performance.On(in entry);
+        int node = entry.Node.Index;
+        switch (entry.Notice)
+        {
+            case Notice.Finalized:
+                break;
+            case Notice.Ending { Cause: StopCause.Plan or StopCause.Outdated } ending:
+                stoppedAt[node] ??= entry.At;
+                if (ending.Cause is StopCause.Outdated && outdated.Add(node)) steps.Add(Instant(entry.At));
+                break;
+            case Notice.Installed installed when stoppedAt[node] is { } since && installed.Image != images[node]:
+                steps.Add(new Outage(since, entry.At));
+                break;
+            case Notice.Runs runs:
+                Started(node, runs.Image, entry.At);
+                break;
+            case Notice.ConfigSet { Outcome: ConfigOutcome.Applied or ConfigOutcome.Undone }
+                when entry.At > SimTime.Zero:
+                steps.Add(Instant(entry.At));
+                break;
+        }
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+    }
+
+    /// <summary>The latency around the steps; null if the run reached none.</summary>
+    /// <param name="parameters">When the parameters of consensus nodes changed.</param>
+    public ChangeCourse? Course(Measurement run, IReadOnlyList<SimTime> parameters, SimTime end)
+    {
+        IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(one => one.PassedAt).OfType<SimTime>();
+        Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];
+        if (all is []) return null;
+        return new ChangeSummary(run, performance.Bins, end).Of(all, parameters is [.., var last] ? last : null);
+    }
+
+    private static Outage Instant(SimTime at) => new(at, at);
+
+    private void Started(int node, int image, SimTime at)
+    {
+        if (images[node] is { } earlier && earlier != image)
+        {
+            steps.Add(new Outage(stoppedAt[node] ?? at, at));
+            outdated.Remove(node);
+        }
+
+        images[node] = image;
+        stoppedAt[node] = null;
+    }
+}

@@ -1,0 +1,121 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Divides the time that a run has into the phases of its change, and measures each.</summary>
+internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBin> bins, SimTime end)
+{
+    /// <summary>Limits of the phases, in seconds.</summary>
+    private const int ShortestBefore = 10, ShortestAfter = 30, Longest = 300;
+
+    /// <summary>The seconds after the last step that still belong to the change.</summary>
+    private const int Settling = 30;
+
+    private const int MostPoints = 240;
+
+    private static readonly int Width = (int)PerformanceBin.Width.TotalSeconds;
+
+    /// <summary>The end of the last whole bin, in seconds.</summary>
+    private readonly int last = Floor(end.TotalSeconds);
+
+    private int PointSeconds => Width * Math.Max(1, (last / Width + MostPoints - 1) / MostPoints);
+
+    public ChangeCourse Of(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
+    {
+        RunPeriod[] joined = Joined(steps);
+        ChangePhases phases = Phases(joined[0].From, joined[^1].Until);
+        PeriodSums whole = Sums(new RunPeriod(0, last));
+        ChangeMeasure[] measures = [.. Enum.GetValues<ChangeMeasure>().Where(one => whole.Mean(one) is not null)];
+        PeriodSums[] sliding = phases.During is not { } during ? []
+            : PeriodSums.Sliding(bins, (int)during.From / Width, (int)(phases.After?.From ?? last) / Width);
+        List<MeasureCurve> curves = [.. Curves(measures)];
+        if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
+        return new ChangeCourse(joined, phases, [.. measures.Select(one => Values(one, phases, sliding))],
+            PointSeconds, curves)
+        { ParametersChangedAt = parametersChangedAt?.TotalSeconds };
+    }
+
+    private static int Floor(double seconds) => (int)(seconds / Width) * Width;
+
+    private static int? Thousandths(double? value) => value is { } known ? (int)Math.Round(1e3 * known) : null;
+
+    /// <summary>Joins the steps that a chart could not tell apart.</summary>
+    private RunPeriod[] Joined(IEnumerable<Outage> steps)
+    {
+        var gap = SimDuration.FromSeconds(4 * PointSeconds);
+        return [.. Outage.Union(steps.Select(step => step with { Until = step.Until + gap }))
+            .Select(step => new RunPeriod(step.From.TotalSeconds, (step.Until!.Value - gap).TotalSeconds))];
+    }
+
+    /// <remarks>Before and after leave out the first half of their time, as the network settles in it.</remarks>
+    private ChangePhases Phases(double firstStep, double lastStep)
+    {
+        int start = Floor(firstStep), before = Math.Max(Floor(start / 2.0), start - Longest);
+        int settled = Math.Min(last, Width * (int)Math.Ceiling(Recovered(lastStep + Settling) / Width));
+        int after = last - Math.Clamp(Floor((last - settled) / 2.0), ShortestAfter, Longest);
+        return new ChangePhases(
+            start - before >= ShortestBefore ? new RunPeriod(before, start) : null,
+            settled > start ? new RunPeriod(start, settled) : null,
+            after >= settled ? new RunPeriod(after, last) : null);
+    }
+
+    /// <summary>The first time from a given one at which no stage stalls or catches up, or else the run's end.
+    /// </summary>
+    private double Recovered(double from) =>
+        Outage.Union((run.Upgrade?.Layers ?? []).SelectMany(layer => layer.Outages)
+                .Where(outage => outage.From > SimTime.Zero))
+            .Where(outage => outage.From.TotalSeconds <= from)
+            .Select(outage => (outage.Until ?? end).TotalSeconds).Append(from).Max();
+
+    private PeriodSums Sums(RunPeriod period) => new(bins, (int)period.From / Width, (int)period.Until / Width);
+
+    private PhaseValues Values(ChangeMeasure measure, ChangePhases phases, PeriodSums[] sliding)
+    {
+        // Early in a run, nothing may have completed yet.
+        double? usual = phases.Before is null ? null : Sums(phases.Before).Mean(measure);
+        Bounded? before = usual is null ? null : Mean(measure, phases.Before, usual);
+        Bounded? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
+        if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
+        double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
+        return new PhaseValues(measure, before, during, new Bounded(peak, (after ?? mean).Bound), after);
+    }
+
+    /// <summary>A period's mean. It is a lower bound if it lacks work that a stall or a backlog holds up.</summary>
+    private Bounded? Mean(ChangeMeasure measure, RunPeriod? period, double? usual)
+    {
+        if (period is null) return null;
+        PeriodSums sums = Sums(period);
+        bool isOfSealing = measure is ChangeMeasure.TransactionSeal or ChangeMeasure.SealingLag;
+        SimTime? stalledSince = run.Halted?.Since ?? (isOfSealing ? run.UnsealedSince : null);
+        double? completed = sums.Mean(measure);
+        Bounded? mean = completed;
+        if (measure is ChangeMeasure.TransactionFinality or ChangeMeasure.TransactionSeal)
+            mean = sums.TransactionTime(measure, usual ?? completed ?? 0) ?? mean;
+
+        // A stall dates from the last progress, which may be just before the step that caused it.
+        bool isStalled = stalledSince?.TotalSeconds < period.Until - Width;
+        return isStalled && mean is { } known ? known with { Bound = Bound.AtLeast } : mean;
+    }
+
+    /// <summary>The curves that the chart draws. The times of transactions replace those of blocks.</summary>
+    private IEnumerable<MeasureCurve> Curves(ChangeMeasure[] measures)
+    {
+        PeriodSums[] points = [.. Enumerable.Range(0, last / PointSeconds)
+            .Select(point => Sums(new RunPeriod(point * PointSeconds, (point + 1) * PointSeconds)))];
+        ChangeMeasure[] replaced = measures.Contains(ChangeMeasure.TransactionSeal)
+            ? [ChangeMeasure.BlockFinality, ChangeMeasure.SealingLag]
+            : [];
+        return measures.Except(replaced)
+            .Select(measure => new MeasureCurve(measure, [.. points.Select(sums => Thousandths(sums.Mean(measure)))]));
+    }
+
+    private MeasureCurve ScheduleErrors()
+    {
+        ILookup<int, double?> errors = run.Views.Rows
+            .Where(row => double.IsFinite(row.PublishedSeconds) && double.IsFinite(row.ErrorSeconds))
+            .ToLookup(row => (int)(row.PublishedSeconds / PointSeconds), row => (double?)row.ErrorSeconds);
+        return new MeasureCurve(ChangeMeasure.ScheduleError,
+            [.. Enumerable.Range(0, last / PointSeconds).Select(point => Thousandths(errors[point].Average()))]);
+    }
+}

@@ -1,0 +1,52 @@
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds when the parameters or rules of a consensus node change: live, with an image, or with a protocol
+/// version. Those with which a node first starts are no change.</summary>
+internal sealed class ParameterChanges(RunSpec spec)
+{
+    private readonly Parameters?[] flags = new Parameters?[spec.Nodes.Count];
+    private readonly int?[] agreed = new int?[spec.Nodes.Count];
+    private readonly List<ConsensusRules> inactive = [.. spec.RulesByImage.Where(one => one.Activation is not null)];
+    private int? newestAgreed;
+
+    public List<SimTime> Times { get; } = [];
+
+    /// <summary>Takes a notice of a consensus node, and returns whether it is a change.</summary>
+    public bool Heard(int node, Notice notice, SimTime at)
+    {
+        bool isChange = notice switch
+        {
+            Notice.Runs runs => StartsWith(node, spec.ParametersOf(runs.Image)),
+            Notice.ParametersAgreed now => Adopts(node, now.Number),
+            Notice.Published published => inactive.Count > 0 && Activates(published.Block),
+            Notice.ConfigSet { Outcome: ConfigOutcome.Applied or ConfigOutcome.Undone } set =>
+                set.Value.IsOfCruiseControl,
+            _ => false,
+        };
+        if (!isChange || at == SimTime.Zero) return false;
+        Times.Add(at);
+        return true;
+    }
+
+    private bool StartsWith(int node, Parameters now)
+    {
+        Parameters before = flags[node] ?? now;
+        flags[node] = now;
+        return (before.Pacemaker, before.CruiseControl, before.Rules) != (now.Pacemaker, now.CruiseControl, now.Rules);
+    }
+
+    /// <remarks>A node reports the same parameters again after each restart.</remarks>
+    private bool Adopts(int node, int number)
+    {
+        bool isNew = agreed[node] != number && newestAgreed != number;
+        agreed[node] = number;
+        if (isNew) newestAgreed = number;
+        return isNew;
+    }
+
+    private bool Activates(Block block) =>
+        inactive.RemoveAll(rules => ReferenceEquals(rules.In(block.View, block), rules)) > 0;
+}

@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>JSON form of a run's latency around its change, as positional arrays.</summary>
+internal static class ChangeJson
+{
+    public static JsonArray? Of(ChangeCourse? course) => course is null ? null : new(
+        new JsonArray([.. course.Steps.Select(Row)]),
+        new JsonArray(Row(course.Phases.Before), Row(course.Phases.During), Row(course.Phases.After)),
+        new JsonArray([.. course.Measures.Select(Row)]), course.Seconds, new JsonArray([.. course.Curves.Select(Row)]),
+        course.ParametersChangedAt);
+
+    public static ChangeCourse? Read(JsonElement? stored) => stored is not { } row ? null : new(
+        [.. row[0].EnumerateArray().Select(PeriodOf).OfType<RunPeriod>()],
+        new ChangePhases(PeriodOf(row[1][0]), PeriodOf(row[1][1]), PeriodOf(row[1][2])),
+        [.. row[2].EnumerateArray().Select(ValuesOf)], row[3].GetInt32(), [.. row[4].EnumerateArray().Select(CurveOf)])
+    { ParametersChangedAt = IsNull(row[5]) ? null : row[5].GetDouble() };
+
+    private static JsonArray? Row(RunPeriod? period) => period is null ? null : new(period.From, period.Until);
+
+    private static JsonArray Row(PhaseValues one) =>
+        new((int)one.Measure, Row(one.Before), Row(one.During), Row(one.Peak), Row(one.After));
+
+    private static JsonArray? Row(Bounded? mean) => mean is { } known ? new(known.Value, (int)known.Bound) : null;
+
+    private static JsonArray Row(MeasureCurve curve) =>
+        new((int)curve.Measure, new JsonArray([.. curve.Thousandths.Select(point => (JsonNode?)point)]));
+
+    private static RunPeriod? PeriodOf(JsonElement row) =>
+        IsNull(row) ? null : new RunPeriod(row[0].GetDouble(), row[1].GetDouble());
+
+    private static PhaseValues ValuesOf(JsonElement row) =>
+        new((ChangeMeasure)row[0].GetInt32(), MeanOf(row[1]), MeanOf(row[2]), MeanOf(row[3]), MeanOf(row[4]));
+
+    private static Bounded? MeanOf(JsonElement row) =>
+        IsNull(row) ? null : new Bounded(row[0].GetDouble(), (Bound)row[1].GetByte());
+
+    private static MeasureCurve CurveOf(JsonElement row) => new((ChangeMeasure)row[0].GetInt32(),
+        [.. row[1].EnumerateArray().Select(point => IsNull(point) ? (int?)null : point.GetInt32())]);
+
+    private static bool IsNull(JsonElement value) => value.ValueKind is JsonValueKind.Null;
+}
