@@ -19,7 +19,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>The end of the last whole bin, in seconds.</summary>
     private readonly int last = Floor(end.TotalSeconds);
 
-    private int PointSeconds => Width * Math.Max(1, (last / Width + MostPoints - 1) / MostPoints);
+    private int PointSeconds => Width * Math.Max(2, (last / Width + MostPoints - 1) / MostPoints);
 
     public ChangeCourse Of(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
     {
@@ -43,7 +43,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>Joins the steps that a chart could not tell apart.</summary>
     private RunPeriod[] Joined(IEnumerable<Outage> steps)
     {
-        var gap = SimDuration.FromSeconds(4 * PointSeconds);
+        var gap = SimDuration.FromSeconds(2 * PointSeconds);
         return [.. Outage.Union(steps.Select(step => step with { Until = step.Until + gap }))
             .Select(step => new RunPeriod(step.From.TotalSeconds, (step.Until!.Value - gap).TotalSeconds))];
     }

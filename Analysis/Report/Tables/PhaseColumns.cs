@@ -11,7 +11,10 @@ internal sealed class PhaseColumns(ScenarioResult result)
 {
     private readonly ChangeLatency[] samples = IsSubject(result) ? ChangeLatency.All(result) : [];
 
-    public IEnumerable<string> Notes => ChangeLatencyText.Notes(samples, one => one.Measure == Measure);
+    public IEnumerable<string> Notes => ChangeLatencyText.Notes(samples, one => one.Measure == Measure)
+        .Concat(samples is not [] && Measure is ChangeMeasure.BlockFinality
+            ? ["Block finalization time starts at a block's publication, so it lacks the wait for a block."]
+            : []);
 
     /// <summary>The values of a single run; null if Results have none.</summary>
     public string? Sentence => samples is not [var only] ? null

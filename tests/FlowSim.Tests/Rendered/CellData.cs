@@ -67,7 +67,8 @@ internal sealed class CellData(StudyData data)
         if (data.IsOfOrderings) return OfOrderings(cell);
         if (cell.Caption.Says("criterion")) return OfScores(cell);
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
-        if (cell.Caption.Says("^impact of the release")) return OfImpact(cell);
+        if (cell.Caption.Says("^impact of the release") && cell.Heading is not "during") return OfImpact(cell);
+        if (cell.Heading.Says("(before|during|after)($|:)")) return OfPhase(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
         if (IsKindOfStart(cell)) return OfKindOfStart(cell);
@@ -186,8 +187,19 @@ internal sealed class CellData(StudyData data)
     private IEnumerable<Datum> OfImpact(ShownCell cell) =>
         from arm in Own(result.Items("divergenceRates.arms"), cell)
         from one in arm.Items("impact.measures")
-        where cell.Row.Says(one.Text("name")!.Replace('-', ' '))
+        where cell.Row.Says(WordsOf(one))
         select Datum.Of(one.At(cell.Heading.Split(' ')[^1]));
+
+    private IEnumerable<Datum> OfPhase(ShownCell cell) =>
+        from sample in Own(result.Items("changeLatencies"), cell)
+        from one in sample.Items("measures")
+        where $"{cell.Row} {cell.Heading}".Says(WordsOf(one))
+        from phase in (string[])["before", "during", "after"]
+        where cell.Heading.Says(phase)
+        select Datum.Of(one.At(phase));
+
+    private static string WordsOf(JsonElement measure) =>
+        measure.Text("name")!.Replace("tx-", "", StringComparison.Ordinal).Replace('-', ' ');
 
     private IEnumerable<Datum> OfKindOfStart(ShownCell cell)
     {

@@ -1,0 +1,117 @@
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
+using FlowSim.Tests.Exporting;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>The schedule and the latency around a change, however it reaches the nodes.</summary>
+public sealed class ChangeLatencyTests
+{
+    private const string Lower = "cruise-ctl-max-view-duration: 700ms", Higher = "cruise-ctl-max-view-duration: 900ms";
+
+    private const string Consensus = "nodes: { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }";
+
+    private const string AllRoles = "nodes: { consensus: 5, collection: 1, execution: 2, verification: 3, access: 1 }";
+
+    [Long]
+    [TestCase($"set-config: [ {{ at: 3m, values: {{ {Lower} }} }} ]; {Consensus}", TestName = "{m}(live)")]
+    [TestCase($"protocol: {{ governance: [ {{ at: 5s, parameters: {{ view: 225, {Lower} }} }} ] }}; {AllRoles}",
+        TestName = "{m}(protocol state)")]
+    [TestCase(null, TestName = "{m}(image)")]
+    public void The_drift_is_that_of_the_blocks_after_the_change(string? change) =>
+        AssertEarly(Result($"{change ?? Image(Lower, "3m")}; duration: 330s"));
+
+    [Test, Long]
+    public void A_study_of_flags_is_judged_from_its_last_restart() => AssertEarly(Simulate.Yaml(ConditionCases.File(
+        $"{AllRoles}; upgrade-study: {{ change: {{ flags: --cruise-ctl-max-view-duration=700ms }}, "
+        + "rollout: { roles: [consensus], max-offline: 10%, over: 4m } }")).Scenarios[0]);
+
+    [TestCase(Lower, "170s", "run too short")]
+    [TestCase(Higher, "170s", "run too short")]
+    [TestCase(Higher, "40s", "on time")]
+    [TestCase("cruise-ctl-max-view-duration: 910ms", "170s", "on time")]
+    public void On_time_takes_enough_views_after_a_change(string flag, string at, string schedule)
+    {
+        ScenarioResult result = Result(Image(flag, at));
+
+        Assert.That(KeyMetricText.Schedule(result, "base", "calm").Text, Is.EqualTo(schedule));
+        Assert.That(result.Claims.Any(claim => claim.Label is "schedule"), Is.EqualTo(schedule is not "on time"));
+    }
+
+    [Test]
+    public void A_drift_that_a_change_ends_does_not_count() => Assert.That(
+        Result($"{Image(Higher, "100s")}; parameters: {{ {Lower} }}; duration: 300s").Samples[0]
+            .Runs[0]["schedule-drift"], Is.Zero);
+
+    [TestCase("5s", "before")]
+    [TestCase("170s", "after")]
+    [Long]
+    public void A_phase_without_time_is_unmeasured(string at, string phase)
+    {
+        using Tiny study = new(Text($"set-config: [ {{ at: {at}, values: {{ {Higher} }} }} ]"));
+
+        string answer = study.AsTyped("run", "--workers", "1").Output;
+
+        Assert.That(answer, Does.Contain($"{phase} is unmeasured").IgnoreCase);
+        Assert.That(CsvRow.Read(Path.Combine(study.Results, "s", "s0"), ImpactCsv.File)
+                .Where(row => row["measure"] is "block-interval" && row.FindNumber("median") is null)
+                .Select(row => row["period"]), Is.EqualTo([phase, "change"]));
+    }
+
+    [Test]
+    public void The_chart_marks_a_live_change_and_shows_what_follows()
+    {
+        ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
+
+        ChangeCondition chart = ((ChangeChart)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
+        ChangeCurve error = chart.Facets[^1].Curves.Single();
+
+        Assert.That(chart.Steps.Single(), Is.EqualTo([100.0, 100.0]));
+        Assert.That(error.Values[100 / error.Seconds - 1], Is.EqualTo(0).Within(0.5));
+        Assert.That(error.Values[^1], Is.LessThan(-3));
+    }
+
+    [Test]
+    public void A_latency_that_ends_in_a_halt_is_a_lower_bound()
+    {
+        ScenarioResult result = Result($"{Image(Higher, "60s")}; may-halt: true; "
+            + "faults: [ { crash: { role: consensus, count: 3 }, during: 75s.. } ]");
+
+        PhaseEstimates finality = result.ChangeLatencies![0].Of(ChangeMeasure.BlockFinality)!;
+
+        Assert.That((finality.Before!.Censoring, finality.During!.Censoring), Is.EqualTo((Bound.None, Bound.AtLeast)));
+        Assert.That(finality.After, Is.Null);
+    }
+
+    [Test, Long]
+    public void An_ordinary_upgrade_has_its_latency_in_the_details()
+    {
+        ScenarioResult result = Simulate.Yaml(ConditionCases.File($"{AllRoles}; upgrade-study: {{ strategies: [hcu], "
+            + "change: { chunks-affected: 1% }, rollout: { over: 1m }, verifiers: by-operator, "
+            + "drain: { window: 1m } }")).Scenarios[0];
+
+        PhaseEstimates seal = result.ChangeLatencies![0].Of(ChangeMeasure.TransactionSeal)!;
+
+        Assert.That((result.Subject, PhaseColumns.IsSubject(result)), Is.EqualTo((AnswerSubject.Risk, false)));
+        Assert.That(ChangeLatencyText.Of(result).Tables, Has.Count.EqualTo(1));
+        Assert.That(seal.After!.Value, Is.EqualTo(seal.Before!.Value).Within(1.5));
+        Assert.That(seal.During!.Value, Is.InRange(seal.Before.Value + 5, seal.Peak!.Value - 5));
+    }
+
+    private static void AssertEarly(ScenarioResult result)
+    {
+        double interval = result.ChangeLatencies![0].Of(ChangeMeasure.BlockInterval)!.After!.Value;
+        Assert.That(result.Samples[0].Runs[0]["schedule-drift"],
+            Is.LessThan(-0.03).And.EqualTo(interval / 0.8 - 1).Within(0.01));
+    }
+
+    private static string Image(string flag, string at) => "upgrade: { images: [ { name: old, version: 0.42.0 }, "
+        + $"{{ name: new, version: 0.42.0, parameters: {{ {flag} }} }} ], operators: {{ downtime: 0s }}, "
+        + $"rollouts: [ {{ image: new, of: {{ role: consensus }}, from: {at} }} ] }}";
+
+    private static string Text(string keys) => ConditionCases.File($"{keys}; {Consensus}; duration: 200s; "
+        + "epoch: { views: 2000, target-view-time: 800ms }; warmup-views: 10; decides: [schedule-drift]");
+
+    private static ScenarioResult Result(string keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
+}
