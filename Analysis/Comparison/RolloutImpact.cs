@@ -127,8 +127,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
 
         MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, Bound> bound)
         {
-            MeasureImpact? compared =
-                Compared(NameOf(measure), "s", [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
+            MeasureImpact? compared = Compared(NameOf(measure), "s",
+                [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
             if (compared is null) return null;
             double[] peaks = [.. live.Select(run => Peak(run, periods, measure)).OfType<double>()];
             return compared with { Peak = Median.Of(peaks, "s") };

@@ -14,6 +14,9 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
         Frequent = [typeof(Notice.Finalized)],
     };
 
+    /// <summary>Without clients, the few transactions of governance would give a latency by chance.</summary>
+    private readonly bool hasClients = Requirement.Transactions.IsMet(spec);
+
     private readonly PerformanceRecorder performance = new(spec);
     private readonly List<Outage> steps = [];
     private readonly int?[] images = new int?[spec.Nodes.Count];
@@ -26,7 +29,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
 
     public void On(in TraceEvent entry)
     {
-        performance.On(in entry);
+        if (hasClients || entry.Notice is not Notice.StatusChanged) performance.On(in entry);
         int node = entry.Node.Index;
         switch (entry.Notice)
         {

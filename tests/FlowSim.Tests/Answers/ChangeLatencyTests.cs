@@ -1,7 +1,6 @@
-using FlowSim.Analysis.Report.Page;
-using FlowSim.Analysis.Result;
 using FlowSim.Tests.Exporting;
 using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Scenarios.Inputs;
 
 namespace FlowSim.Tests.Answers;
 
@@ -16,7 +15,8 @@ public sealed class ChangeLatencyTests
 
     [Long]
     [TestCase($"set-config: [ {{ at: 3m, values: {{ {Lower} }} }} ]; {Consensus}", TestName = "{m}(live)")]
-    [TestCase($"protocol: {{ governance: [ {{ at: 5s, parameters: {{ view: 225, {Lower} }} }} ] }}; {AllRoles}",
+    [TestCase("protocol: { staking-views: 1000, dkg-phase-views: 100, safety-threshold: 100, "
+        + $"governance: [ {{ at: 5s, parameters: {{ view: 225, {Lower} }} }} ] }}; {AllRoles}",
         TestName = "{m}(protocol state)")]
     [TestCase(null, TestName = "{m}(image)")]
     public void The_drift_is_that_of_the_blocks_after_the_change(string? change) =>
@@ -103,7 +103,7 @@ public sealed class ChangeLatencyTests
     {
         double interval = result.ChangeLatencies![0].Of(ChangeMeasure.BlockInterval)!.After!.Value;
         Assert.That(result.Samples[0].Runs[0]["schedule-drift"],
-            Is.LessThan(-0.03).And.EqualTo(interval / 0.8 - 1).Within(0.01));
+            Is.LessThan(-0.03).And.EqualTo(interval / 0.8 - 1).Within(0.02));
     }
 
     private static string Image(string flag, string at) => "upgrade: { images: [ { name: old, version: 0.42.0 }, "

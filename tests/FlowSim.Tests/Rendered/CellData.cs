@@ -190,12 +190,12 @@ internal sealed class CellData(StudyData data)
         where cell.Row.Says(WordsOf(one))
         select Datum.Of(one.At(cell.Heading.Split(' ')[^1]));
 
-    private IEnumerable<Datum> OfPhase(ShownCell cell) =>
+    public IEnumerable<Datum> OfPhase(ShownCell cell) =>
         from sample in Own(result.Items("changeLatencies"), cell)
         from one in sample.Items("measures")
         where $"{cell.Row} {cell.Heading}".Says(WordsOf(one))
-        from phase in (string[])["before", "during", "after"]
-        where cell.Heading.Says(phase)
+        from phase in (string[])["before", "during", "peak", "after"]
+        where cell.Heading.Says(phase is "peak" ? "worst" : phase)
         select Datum.Of(one.At(phase));
 
     private static string WordsOf(JsonElement measure) =>
