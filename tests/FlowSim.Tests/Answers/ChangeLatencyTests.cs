@@ -15,7 +15,7 @@ public sealed class ChangeLatencyTests
 
     [Long]
     [TestCase($"set-config: [ {{ at: 3m, values: {{ {Lower} }} }} ]; {Consensus}", TestName = "{m}(live)")]
-    [TestCase("protocol: { staking-views: 1000, dkg-phase-views: 100, safety-threshold: 100, "
+    [TestCase("protocol: { staking-views: 1000, dkg-phase-views: 100, safety-threshold: 100, extension-views: 500, "
         + $"governance: [ {{ at: 5s, parameters: {{ view: 225, {Lower} }} }} ] }}; {AllRoles}",
         TestName = "{m}(protocol state)")]
     [TestCase(null, TestName = "{m}(image)")]

@@ -18,7 +18,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
         from cell in study.DetailCells
         where cell.Text.Says(@"^[≥≤ +-]*\d") && !cell.Row.Says("absolute|^Estimated|^Runs with a")
             && !cell.Heading.Says("margin|cases lost|worst case|absolute|shift|difference| minus ")
-            && !CellData.IsKindOfStart(cell)
+            && !CellData.IsKindOfStart(cell) && !IsOfPhase(cell)
         where cells.MetricOf(cell) is { } metric && data.Estimates.Contains(metric)
         select cell;
 
@@ -26,9 +26,12 @@ internal sealed class FigureCaveats(RenderedStudy study)
     [
         .. study.Figures.SelectMany(cell => Value(cell, cells.OfResults(cell)).Concat(Caveats(cell))),
         .. DetailFigures.SelectMany(cell => Value(cell, cells.OfMetric(cell, cells.MetricOf(cell)!))),
+        .. study.DetailCells.Where(IsOfPhase).SelectMany(cell => Value(cell, cells.OfPhase(cell))),
         .. new StallFigures(study).Violations(),
         .. new ExportedEstimates(study).Violations(),
     ];
+
+    private static bool IsOfPhase(ShownCell cell) => cell.Caption.Says("^Latency around") && cell.Text.Says(@"\d");
 
     private static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)
     {
