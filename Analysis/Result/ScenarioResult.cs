@@ -144,6 +144,13 @@ public sealed record ScenarioResult
 
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
 
+    /// <summary>The primary metrics in the order in which the scenario names them.</summary>
+    internal IReadOnlyList<string> Decides
+    {
+        get => [.. field.Concat(PrimaryMetrics).Intersect(PrimaryMetrics, StringComparer.Ordinal)];
+        init;
+    } = [];
+
     /// <summary>
     /// The metrics that the answer shows: the primary ones, then those with limits. A cruise-control comparison begins
     /// with the schedule, finality latency and recovery instead.

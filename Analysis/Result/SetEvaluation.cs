@@ -50,6 +50,7 @@ public static class SetEvaluation
             Samples = [.. worlds.SelectMany((there, i) =>
                 ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
             PrimaryMetrics = primary,
+            Decides = judged.Criteria.Decides,
             KeyMetrics = key,
             IsOfCruiseControl = isOfCruise,
             HasDefaultMetric = hasDefault,

@@ -22,12 +22,12 @@ internal sealed class SetDescriptions(ScenarioResult result)
             .Prepend(one.Key), (one, name) => (name, one.Value))
         .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>The values in which each set differs from others, in one line. A swept set's label has them already,
-    /// and so has a set that is named after its only value.</summary>
-    public IReadOnlyDictionary<string, string>? Values => result.SetValues?.Where(set => Swept(set.Key) is null)
+    /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
+    /// set's label has them already, and so has a set that is named after its only value.</summary>
+    public IReadOnlyDictionary<string, string>? Values => field ??= result.SetValues?
+        .Where(set => Swept(set.Key) is null)
         .Where(set => !set.Value.Values.All(value => Strings.Same(value.Trim('[', ']'), set.Key)))
-        .ToDictionary(set => set.Key, set => string.Join(", ", set.Value.Select(key =>
-            $"{key.Key[(key.Key.LastIndexOf('.') + 1)..]} {key.Value}")), StringComparer.Ordinal);
+        .ToDictionary(set => set.Key, set => Changes(set.Value), StringComparer.Ordinal);
 
     /// <summary>The table of the values in which the sets differ; none without any.</summary>
     public IEnumerable<SummaryTable> Differences()
@@ -59,15 +59,28 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     private SweepLabel? Swept(string label) => SweepLabels.Of(result, NameIn(label));
 
-    /// <summary>The descriptions of the sets that a plot's labels name but do not describe. A series stands for all its
-    /// arms.</summary>
+    /// <summary>The descriptions, or else the values, of the sets that a plot's labels name but do not describe. A
+    /// series stands for all its arms.</summary>
     public IEnumerable<string> Caption(string labels) =>
-        from same in ByName.Keys.Where(name => HasName(labels, name))
-            .GroupBy(name => ByName[name], StringComparer.Ordinal)
+        from same in ByName.Concat(Values?.Where(set => !ByName.ContainsKey(set.Key)) ?? [])
+            .Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key, StringComparer.Ordinal)
         let names = same.Where(name =>
             !HasName(labels, $"{name}: {same.Key}") && same.Count(other => HasName(name, other)) == 1)
         where names.Any()
         select $"{string.Join(", ", names)}: {same.Key}";
+
+    private string Changes(IReadOnlyDictionary<string, string> own)
+    {
+        IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
+            result.Sets.FirstOrDefault(""), own);
+        string[] changed = [.. own.Keys.Where(key => !Strings.Same(own[key], baseline.GetValueOrDefault(key)))];
+        return string.Join(", ", (changed is [] ? own.Keys : changed).Select(key => $"{NameOf(key)} {own[key]}"));
+
+        // A key's last part names it, unless another key ends alike.
+        string NameOf(string key) => own.Keys.Count(other => Strings.Same(End(other), End(key))) > 1 ? key : End(key);
+
+        static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
+    }
 
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
     public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables) => tables.Count == 0 ? [] :

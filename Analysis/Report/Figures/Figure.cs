@@ -139,7 +139,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     public Figure Alone() => this with { Smallest = null };
 
     /// <summary>A share as the number that it stands for.</summary>
-    public Figure Times(int total, Notation notation) =>
+    public Figure Times(double total, Notation notation) =>
         this with { Value = total * Value, Low = total * Low, High = total * High, Notation = notation };
 
     /// <summary>Marks another spelling of the value, such as the counts of a share, with its bound.</summary>

@@ -30,31 +30,22 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     public static bool Applies(ScenarioResult result) => result is { Arms.Count: > 0, Decision: not null };
 
-    public Overview Of(DivergenceOverview rates)
+    public Overview Of(FigureCharts figures)
     {
-        if (BugTable.Applies(result)) return Overview.From(new BugOverview(result).Chart, Differences(), Price());
-        if (rates.IsZeroByConstruction && IsOfDivergence) return OfPrice();
-        if (result.Arms[0].Factors.Count > 0) return OfSweep();
-        return Overview.From(IsOfDivergence ? rates.ByCondition() : null, Differences(), Price());
+        if (BugTable.Applies(result))
+            return Overview.From(figures.Values, new BugOverview(result).Chart, Differences(), Price());
+        if (figures.Rates!.IsZeroByConstruction && IsOfDivergence) return OfPrice(figures);
+        if (figures.Sweep.Length > 0) return Overview.From(figures.Sweep);
+        return Overview.From(figures.Values ?? figures.Rates.Headline, Differences(), Price());
     }
 
     /// <summary>Each arm's stall of finalization.</summary>
-    public Overview OfLiveness()
-    {
-        if (result.Sets.Count == 1) return Overview.From();
-        return result.Arms[0].Factors.Count > 0 ? OfSweep()
-            : Overview.From([.. At(result.Sets).Charts, Differences(), Price()]);
-    }
-
-    private Overview OfSweep() => Overview.From([.. Charted.Select(Sweep)]);
+    public Overview OfLiveness(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences(), Price());
 
     /// <summary>The overview of the upgrade's price.</summary>
-    public Overview OfPrice()
-    {
-        string? known = Prices.FirstOrDefault(shown => result.Find(shown, result.Sets[0])?.Estimate is not null);
-        if (known is null || result.Sets.Count == 1) return Overview.From();
-        return Overview.From(result.Arms[0].Factors.Count > 0 ? Sweep(known) : Price());
-    }
+    public Overview OfPrice(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Price());
 
     /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
     public Overview At(IReadOnlyList<string> sets)
@@ -65,27 +56,14 @@ internal sealed class ArmOverview(ScenarioResult result)
 
         Intervals Chart(string shown)
         {
-            Digits amounts = new(shown, []);
-            return new Intervals(amounts.Called, $"{Digits.Capitalized(amounts.Called)}"
-                    + $"{Digits.Under(result.Conditions[0], result, shown)}: {amounts.Summary}",
+            MetricMarks values = new(result, null, shown);
+            string condition = result.Conditions[0];
+            Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
+            IEnumerable<ChartRow> rows =
+                own.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
+            return new Intervals(values.Called, $"{Digits.Capitalized(values.Called)}: {values.Summary}",
                 [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
-            [
-                new Facet("", amounts.Axis,
-                [
-                    .. from arm in own
-                       let mean = result.Find(shown, arm.Set)?.Estimate
-                       let text = ArmTable.Cell(result, shown, arm.Set).Text
-                       where mean is not null
-                       select new ChartRow(Marked(arm.Series, arm), Figure.Of(shown, mean).Cell.Text,
-                       [
-                           MarkOf(Array.IndexOf(own, arm), arm, shown, mean, $"{Name(arm)}: {amounts.Called} {text}."),
-                       ]),
-                ])
-                {
-                    Spans = [.. Arms.Select(arm => result.Find(shown, arm.Set)?.Estimate)
-                        .Select(one => amounts.Scale * (one?.High ?? one?.Value ?? 0)).OrderDescending().Take(1), 0],
-                },
-            ]);
+                [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
         }
     }
 
@@ -125,8 +103,6 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    private static string Name(StudyArm arm) => SweepCurves.Name(arm);
-
     private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
@@ -163,49 +139,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals Differences() => Paired("Verdict",
-        result.PrimaryMetrics is [var only] && Same(only, WindowMetrics.Downtime.Name) ? "Expected downtime"
-        : result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
-        result.PrimaryMetrics);
+    private Intervals? Differences() => DifferenceChart.Of(result, "Verdict", result.PrimaryMetrics);
 
-    private Intervals Price() => Paired("Price", "Price",
+    private Intervals? Price() => DifferenceChart.Of(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);
-
-    private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
-        $"{title}{PeriodText.Over(result, metrics[0])} vs {Arms[0].Label} "
-            + (metrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "(paired, 95% CI)" : "(paired, with CI)"),
-        [.. Arms.Select(arm => Series.OfSet(result, arm.Set, arm.Label))],
-        [
-            .. from shown in metrics
-               let contrasts = result.Estimates.Where(one => one.Metric.Equals(shown, StringComparison.Ordinal))
-                   .Select(one => one.VersusBaseline).OfType<Contrast>().Where(one => one.Difference is not null)
-                   .Select(one => ExposureFigures.Shown(result, one)).ToArray()
-               where contrasts.Length > 0
-               let axis = ExposureMetrics.IsCount(contrasts[0].Metric) && contrasts[0].Unit is "nodes"
-                   ? "difference in diverged nodes (per upgrade)"
-                   : new Digits(shown, []).DifferenceAxis
-               select new Facet("", axis, [.. contrasts.Select(Row)])
-               { IsDifference = true },
-        ]);
-
-    private ChartRow Row(Contrast contrast)
-    {
-        StudyArm arm = ArmText.ArmOf(result, contrast.Set);
-        string where = Digits.Under(contrast, result);
-        string story = $"{arm.Label} vs {Arms[0].Label}{where}: {ContrastText.Called(contrast)} "
-            + $"{ContrastText.Values(contrast)}; {ArmTable.Difference(contrast)}.";
-        string label = where is "" ? Marked(arm.Label, arm) : $"{arm.Label}, {Digits.Heading(contrast.Condition)}";
-        return new ChartRow(label, ArmTable.Gap(contrast),
-            [MarkOf(Array.IndexOf(Arms, arm), arm, contrast.Metric, contrast.Difference!, story)])
-        {
-            Badge = ContrastText.Word(contrast),
-            Tone = ContrastText.ToneOf(contrast.Verdict),
-        };
-    }
-
-    /// <summary>A panel for each level of the second factor, with a line for each set and strategy.</summary>
-    private Curves Sweep(string shown) => new SweepCurves(result, Arms).Of(shown);
-
-    private static Mark MarkOf(int series, StudyArm arm, string metric, IntervalEstimate estimate, string story) =>
-        Mark.Of(series, estimate, new Digits(metric, []).Scale, story) with { Set = arm.Set };
 }

@@ -11,8 +11,7 @@ internal sealed class BugOverview(ScenarioResult result)
         BugTable.Headings(result), [.. result.Sets.Select(Name)],
         [.. from set in result.Sets from condition in result.Conditions select Cell(set, condition)]);
 
-    private string Name(string set) =>
-        ArmText.ArmOf(result, set).Label + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+    private string Name(string set) => Series.LabelOf(result, set);
 
     private (int Runs, int Of) Harmed(string set, string condition) => result.IsCancelled(set, condition) ? default
         : ArmTable.ArmOf(result, set, condition) is { } arm ? (arm.RunsHarmed, arm.Runs) : default;
@@ -20,7 +19,7 @@ internal sealed class BugOverview(ScenarioResult result)
     private HeatCell Cell(string set, string condition)
     {
         (int harmed, int runs) = Harmed(set, condition);
-        if (runs == 0) return new HeatCell(null, "-", "", $"{Name(set)} has no runs under {condition}.");
+        if (runs == 0) return new(null, "-", OverrideText.NotTested, $"{Name(set)} was not tested under {condition}.");
         Comparison.DivergenceArm arm = ArmTable.ArmOf(result, set, condition)!;
         string harms = string.Join(", ", ((string?[])
         [

@@ -60,20 +60,23 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         return [.. joined];
     }
 
-    private static ChangeFacet[] FacetsOf(ScenarioResult result, IEnumerable<Measurement> runs) =>
+    private static ChangeFacet[] FacetsOf(ScenarioResult result, IGrouping<string, Measurement> runs) =>
     [
         .. from run in runs
            from curve in run.Change!.Curves
            where curve.Thousandths.Any(point => point is not null)
            orderby curve.Measure
-           group new ChangeCurve(run.Key.Set, SeriesOf(result, run.Key.Set), run.Change!.Seconds,
-               [.. curve.Thousandths.Select(point => point / 1e3)]) by curve.Measure into same
+           group new ChangeCurve(run.Key.Set, SeriesOf(result, run.Key.Set, runs.Key), run.Change!.Seconds,
+               result.IsCancelled(run.Key.Set, runs.Key) ? [] : [.. curve.Thousandths.Select(point => point / 1e3)])
+           by curve.Measure into same
            select new ChangeFacet(AxisOf(same.Key), [.. same]),
     ];
 
-    private static Series SeriesOf(ScenarioResult result, string set) => Series.OfSet(result, set,
-        (result.Arms.FirstOrDefault(arm => Strings.Same(arm.Set, set))?.Label ?? set)
-            + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo));
+    private static Series SeriesOf(ScenarioResult result, string set, string condition)
+    {
+        string remark = SymptomLabel.Remark(result, set, condition);
+        return Series.OfSet(result, set, Series.LabelOf(result, set) + (remark is "" ? "" : $" ({remark})"));
+    }
 
     private static string AxisOf(ChangeMeasure measure) => measure switch
     {

@@ -11,8 +11,14 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
     : Panel
 {
-    /// <summary>Whether to draw the marks as percentage bars, with facets of the same rows side by side.</summary>
+    public static Intervals Empty { get; } = new("", "Nothing was measured.", [], []);
+
+    /// <summary>Whether to draw the marks as bars, with facets of the same rows side by side.</summary>
     public bool IsRates { get; init; }
+
+    /// <summary>Explains the signs in the rows' values.</summary>
+    public IReadOnlyList<string> Notes =>
+        [.. KeyLegend.Of(string.Join('\n', Facets.SelectMany(facet => facet.Rows).Select(row => row.Text)))];
 }
 
 /// <summary>Rows that share an axis.</summary>
@@ -28,6 +34,19 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
 
     /// <summary>A shaded range; null for none.</summary>
     public Zone? Band { get; init; }
+
+    /// <summary>What the marks of <see cref="Curves"/> cannot show, such as the sets that were not tested.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Whether a <see cref="TradeOff"/> draws it on a logarithmic axis.</summary>
+    public bool IsLog { get; init; }
+
+    internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
+
+    /// <summary>All values that the axis must reach.</summary>
+    internal IEnumerable<double> Extent => Marks.SelectMany(mark => (double?[])[mark.Value, mark.Low, mark.High])
+        .Concat([Band?.Low, Band?.High, IsDifference ? 0 : null]).OfType<double>()
+        .Concat(Marks.SelectMany(mark => mark.Runs)).Concat(Spans).Where(double.IsFinite);
 }
 
 /// <summary>A shaded axis range for an equivalence margin, limit or expectation. A null end is open.</summary>
@@ -44,6 +63,13 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
 
     /// <summary>Whether the row totals the preceding rows.</summary>
     public bool IsTotal { get; init; }
+
+    /// <summary>The value and the verdict in one line.</summary>
+    internal string Caption => Text is "" || Badge is "" ? Text + Badge : $"{Text}; {Badge}";
+
+    /// <summary>The same row with the problems of its runs after its badge.</summary>
+    internal ChartRow With(string problems) => problems is "" ? this
+        : this with { Badge = Badge is "" ? problems : $"{Badge}; {problems}", Tone = Tone.Bad };
 }
 
 /// <summary>An estimate in a chart.</summary>
@@ -60,6 +86,9 @@ internal sealed record Mark(int Series, double Value, string Story)
 
     /// <summary>Whether the value is only a bound.</summary>
     public bool IsCensored { get; init; }
+
+    /// <summary><c>≥</c> or <c>≤</c> for a bound; otherwise empty.</summary>
+    public string Sign { get; init; } = "";
 
     /// <summary>The symptoms of the runs behind a point of a curve; empty for none.</summary>
     public string Symptoms { get; init; } = "";
@@ -82,6 +111,7 @@ internal sealed record Mark(int Series, double Value, string Story)
             Low = HasInterval(estimate) ? estimate.Low * scale : null,
             High = HasInterval(estimate) ? estimate.High * scale : null,
             IsCensored = estimate.Censoring is not Bound.None,
+            Sign = Bounded.Sign(estimate.Censoring).Trim(),
         };
 
     /// <summary>Whether to draw a CI. A censored estimate gets one only if both ends are finite.</summary>
@@ -95,7 +125,11 @@ internal sealed record Mark(int Series, double Value, string Story)
 /// <param name="Series">One entry per line.</param>
 /// <param name="Facets">The subplots, which share the vertical axis. Their rows are the levels.</param>
 internal sealed record Curves(
-    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel;
+    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel
+{
+    /// <summary>The levels whose texts label the rows.</summary>
+    internal IReadOnlyList<FactorLevel> Levels { get; init; } = [];
+}
 
 /// <summary>Cumulative distributions of the finality latency.</summary>
 /// <param name="Shares">The cumulative probabilities at which the curves are sampled.</param>

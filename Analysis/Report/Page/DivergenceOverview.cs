@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -10,9 +12,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The charts of divergence rates.</summary>
 internal sealed class DivergenceOverview(ScenarioResult whole)
 {
-    private const string RateAxis = "share that diverged (%)";
-
-    /// <summary>Above this many arms, each gets a row instead of a column.</summary>
+    /// <summary>More arms are not split by cause.</summary>
     private const int MostColumns = 4;
 
     private readonly DivergenceResult result = whole.Divergence!;
@@ -26,74 +26,102 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
-    public Intervals Chart => field ??= Rates();
+    public Intervals Chart => field ??= result.Arms.Count > MostColumns ? BySet() : ByCause();
+
+    /// <summary>The chart of the figure that the Answer gives. A single arm's is split by cause.</summary>
+    public Intervals Headline => field ??= result.Arms.Count > MostColumns || (result.Arms is [_] && NamedRates is [])
+        ? Chart
+        : BySet();
+
+    /// <summary>The rates per case that decide, unless the diverged nodes come first.</summary>
+    private RatePerCase[] NamedRates => whole.Decides is [var first, ..] && CountsNodes(MetricCatalogue.Named(first))
+        ? []
+        : [.. whole.Decides.Select(RateMetrics.Find).OfType<RatePerCase>()];
+
+    private static bool CountsNodes(MetricDefinition metric) =>
+        metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
+
+    /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
+    private bool IsInNodes => ExposureTable.Applies(whole);
+
+    private string Level => HasRates ? " (95% CI)" : "";
 
     /// <summary>
     /// The chart of performance changes after the rollout; null unless the release has its own processing times.
     /// </summary>
     public Intervals? Impact => field ??= Changes();
 
-    private Intervals Rates()
+    private Intervals ByCause() => OfRates("Divergence", $"Nodes that diverged{Level}, by cause",
+        result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? Qualified(arm) : "",
+            Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
+            (IsInNodes ? "diverged nodes per upgrade" : "diverged nodes (%)") + PeriodText.Over(result, result.Arms))));
+
+    /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
+    private Intervals BySet()
     {
-        bool isByArm = result.Arms.Count > MostColumns;
-        string nodes = Digits.Capitalized(NodesOf(result.MainRole));
-        string level = PeriodText.Over(result, result.Arms) + (HasRates ? " (95% CI)" : "");
-        Facet[] facets = !isByArm ? [.. result.Arms.Select((arm, i) => new Facet(
-            result.Arms.Count > 1 ? Qualified(arm) : "", RateAxis, [.. Rows(arm, i)]))]
-            :
-            [
-                ByArm($"{nodes} that diverged", Nodes),
-                ByArm("Runs with a divergence", (arm, i) => Row(i, arm.Name, arm.RunsWithDivergence, "runs")),
-            ];
-        return OfRates(
-            isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged{level}, by cause",
-            facets);
+        var conditions = result.Arms.Index().GroupBy(one => ConditionOf(one.Item), StringComparer.Ordinal).ToArray();
+        IEnumerable<Facet> facets = NamedRates is []
+            ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
+            : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
+                new MetricMarks(whole, null, rate.Metric.Name).Axis,
+                [.. RowsOf(arms, (arm, i) => Cases(arm, i, rate))])
+            { Spans = [HasRates ? 1 : 100] });
+        return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{Level}", facets);
+
+        string TitleOf(string condition) => conditions.Length > 1 ? BugTable.Heading(whole, condition) : "";
     }
 
-    /// <summary>Each set's diverged nodes, with a panel for each condition, so that no row is read against one under
-    /// other assumptions.</summary>
-    public Intervals ByCondition() => OfRates(
-        $"{Digits.Capitalized(NodesOf(result.MainRole))} that diverged{Per(result, [.. result.Arms])}"
-            + (HasRates ? " (95% CI)" : ""),
-        [.. whole.Conditions.Select(condition => new Facet(
-            whole.Conditions.Count > 1 ? BugTable.Heading(whole, condition) : "", RateAxis,
-            [.. whole.Sets.Select(set => Row(set, condition))]))]) with
-    { Name = whole.Conditions.Count > 1 ? "By condition" : "By set" };
+    private string NodesAxis => IsInNodes ? new ExposureTable(whole).DivergedHeading
+        : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
 
-    private ChartRow Row(string set, string condition)
+    /// <summary>Without an interval, the axis spans all nodes, so that one of a hundred fills no bar.</summary>
+    private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
     {
-        string label = ArmText.ArmOf(whole, set).Label + (whole.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
-        if (ArmTable.ArmOf(whole, set, condition) is not { Runs: > 0 } arm || whole.IsCancelled(set, condition)
-            || arm.Of(result.MainRole) is not { Nodes.Total: > 0 })
-            return new ChartRow(label, "", []) { Badge = OverrideText.NotTested };
-        return Nodes(arm, result.Arms.ToList().FindIndex(one => ReferenceEquals(one, arm))) with { Label = label };
+        double all = IsInNodes ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
+        return new Facet(title, axis, [.. rows]) { Spans = [HasRates ? 1 : all] };
     }
 
-    private Intervals OfRates(string title, Facet[] facets)
+    private string ConditionOf(DivergenceArm arm) =>
+        Same(arm.Scenario, whole.Scenario) ? whole.Conditions[0] : arm.Condition ?? whole.Conditions[0];
+
+    private bool IsTested(DivergenceArm arm) => !whole.IsCancelled(arm.Set, ConditionOf(arm));
+
+    private static ChartRow Untested(string label) => new(label, "", []) { Badge = OverrideText.NotTested };
+
+    private IEnumerable<ChartRow> RowsOf(
+        IEnumerable<(int Index, DivergenceArm Item)> arms, Func<DivergenceArm, int, ChartRow> row)
     {
-        if (facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored))))
-            title += "; ≥: lower bound, some cases are censored";
-        bool hasZero = facets.SelectMany(facet => facet.Rows).Any(row => row.Text is DivergenceRows.Zero);
-        return new Intervals("Divergence", title + (hasZero ? $"; †: {DivergenceRows.ByConstruction}" : ""),
-            [.. result.Arms.Select(arm => new Series(arm.Name, 2))], facets)
-        { IsRates = true };
+        foreach ((int index, DivergenceArm arm) in arms)
+        {
+            string label = whole.Conditions.Count > 1 ? Series.LabelOf(whole, arm.Set) : Qualified(arm);
+            yield return IsTested(arm) ? row(arm, index).With(ProblemsOf(arm)) with { Label = label } : Untested(label);
+        }
     }
 
-    /// <summary>An arm's diverged nodes, with its symptoms as the badge.</summary>
-    public ChartRow Nodes(DivergenceArm arm, int index)
+    /// <summary>An arm's symptoms, or only its halts if its runs are not known.</summary>
+    private string ProblemsOf(DivergenceArm arm)
     {
-        ChartRow row = Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole,
-            zero: arm.Of(result.MainRole)?.ByConstruction);
-        string symptoms = SymptomLabel.Of(whole.SymptomsOf(arm.Set)
-            .Where(one => Same(one.Scope.Condition, arm.Condition) || whole.Conditions.Count == 1)
-            .Select(one => one with { Scope = one.Scope with { Condition = null } }));
-        return symptoms.Length == 0 ? row : row with { Badge = symptoms, Tone = Tone.Bad };
+        if (whole.SamplesOf(arm.Set).Any()) return SymptomLabel.In(whole, arm.Set, ConditionOf(arm));
+        return arm.Halts is [] ? "" : Invariant($"halts {arm.Halts.Count}/{arm.Runs}");
     }
 
-    private Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
-        new(title, RateAxis, [.. result.Arms.Index()
-            .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
-            .Select(one => row(one.Item, one.Index) with { Label = Qualified(one.Item) })]);
+    private Intervals OfRates(string name, string title, IEnumerable<Facet> facets) =>
+        new(name, title, [.. result.Arms.Select(arm => new Series(arm.Name, 2))], [.. facets]) { IsRates = true };
+
+    /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
+    private ChartRow Nodes(DivergenceArm arm, int index)
+    {
+        RoleDivergence? own = arm.Of(result.MainRole);
+        ChartRow row = Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: own?.ByConstruction);
+        if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureFigures.CommonNodes(result) is null)
+            row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
+        if (own?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
+        return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
+    }
+
+    private ChartRow Cases(DivergenceArm arm, int index, RatePerCase rate) => Row(index, arm.Name,
+        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Of(rate)?.ByConstruction);
 
     private Intervals? Changes()
     {
@@ -139,7 +167,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             RoleDivergence nodes = arm.Of(role)!;
             yield return WithStuck(
                 Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
-                nodes.Stuck?.Events ?? 0) with
+                nodes.Stuck?.Events ?? 0).With(isMain ? ProblemsOf(arm) : "") with
             { IsTotal = isMain };
         }
     }
@@ -166,20 +194,23 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         };
     }
 
+    /// <param name="role">That of the counted nodes; null for a rate per case.</param>
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, StructuralZero? zero = null)
     {
-        if (frequency?.Shown is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
+        if (frequency?.Shown is null) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
-        Figure figure = Figure.Of(frequency)!;
-        Mark mark = new(index, 100 * rate.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
+        bool isCount = IsInNodes && role is not null;
+        Figure figure = isCount ? PerUpgrade(arm, frequency) : Figure.Of(frequency)!;
+        double scale = isCount ? 1 : 100;
+        Mark mark = new(index, scale * figure.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
             + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
                 : Interval(frequency) is { } interval ? $" ({interval})" : "")
             + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
         {
-            Low = HasRates && zero is null ? 100 * rate.Low : null,
-            High = HasRates && zero is null ? 100 * rate.High : null,
+            Low = HasRates && zero is null ? scale * figure.Low : null,
+            High = HasRates && zero is null ? scale * figure.High : null,
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
@@ -187,10 +218,15 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
                 cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);
-        return HasRates
-            ? new ChartRow(label, figure.Cell.Text, [mark]) { Badge = DivergenceTable.Counts(frequency) }
-            : new ChartRow(label, figure.Marked(DivergenceTable.Counts(frequency)).Text, [mark]);
+        if (isCount) return new ChartRow(label, figure.Cell.Text, [mark]);
+        string counts = DivergenceTable.Counts(frequency);
+        return new ChartRow(label, HasRates ? $"{figure.Cell.Text} = {counts}" : figure.Marked(counts).Text, [mark]);
     }
+
+    private static Figure PerUpgrade(DivergenceArm arm, Frequency nodes) =>
+        arm.Exposure is { } own && ReferenceEquals(nodes, arm.Of(Role.Execution)?.Nodes)
+            ? Figure.Of(own.Diverged, Notation.MeanCount)
+            : Figure.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>

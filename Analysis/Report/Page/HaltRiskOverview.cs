@@ -10,9 +10,7 @@ internal static class HaltRiskOverview
     /// <summary>Puts the risk curves beside the overview's first chart, and the downtime in a tab.</summary>
     public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
     {
-        ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
-        Curves[] curves = [.. HaltRiskSweep.Of(labelled).GroupBy(point => point.Metric)
-            .Select(points => Chart(labelled, [.. points]))];
+        Curves[] curves = Charts(result);
         if (curves.Length == 0) return overview;
         if (Only(result) is null)
         {
@@ -24,6 +22,13 @@ internal static class HaltRiskOverview
         }
 
         return new Overview([], curves) { More = [.. overview.Charts, .. overview.More] };
+    }
+
+    /// <summary>The risk and any downtime; none without estimates from critical chunks.</summary>
+    public static Curves[] Charts(ScenarioResult result)
+    {
+        ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
+        return [.. HaltRiskSweep.Of(labelled).GroupBy(point => point.Metric).Select(all => Chart(labelled, [.. all]))];
     }
 
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
@@ -40,7 +45,11 @@ internal static class HaltRiskOverview
                         [.. there.GroupBy(point => point.Share)
                             .Select(level =>
                                 new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
-            ]);
+            ])
+        {
+            Levels = [.. points.Select(at =>
+                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share))],
+        };
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "

@@ -13,6 +13,7 @@ internal sealed record LagChart(IReadOnlyList<LagCondition> Conditions) : Panel
         LagCondition[] conditions =
         [
             .. from runs in result.Samples.Where(sample => sample.Runs.Any(HasLags))
+                   .Where(sample => !result.IsCancelled(sample.Scope.Set!, sample.Scope.Condition ?? ""))
                    .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun, StringComparer.Ordinal)
                select new LagCondition(Digits.Heading(runs.Key), [.. StepsOf(runs)], [.. runs.Select(LagCurve.Of)]),
         ];

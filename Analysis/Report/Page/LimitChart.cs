@@ -23,7 +23,8 @@ internal static class LimitChart
 
         Facet FacetOf(SetLimit limit)
         {
-            (string Set, LimitedValue[] Values)[] rows = [.. sets.Select(set => (set, ValuesOf(judged, limit, set)))];
+            (string Set, LimitedValue[] Values)[] rows =
+                [.. sets.Select(set => (set, ValuesOf(result, judged, limit, set)))];
             Digits amounts = new(limit.Limit.Metric.Name,
                 rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
             return new Facet("", Named(limit, amounts.Axis),
@@ -56,7 +57,7 @@ internal static class LimitChart
             one.Limit.Metric.Name.Equals(metric, StringComparison.Ordinal)) is not { } limit) return null;
         Breach? breach = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
             .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsShown);
-        LimitedValue? worst = ValuesOf(judged, limit, set).MaxBy(one => (
+        LimitedValue? worst = ValuesOf(result, judged, limit, set).MaxBy(one => (
             string.Equals(one.Condition, breach?.Condition, StringComparison.Ordinal),
             Math.Max(one.Estimate.Value - (limit.Limit.Max ?? double.PositiveInfinity),
                 (limit.Limit.Min ?? double.NegativeInfinity) - one.Estimate.Value)));
@@ -76,9 +77,10 @@ internal static class LimitChart
         };
     }
 
-    private static LimitedValue[] ValuesOf(JudgedStudy judged, SetLimit limit, string set) =>
+    private static LimitedValue[] ValuesOf(ScenarioResult result, JudgedStudy judged, SetLimit limit, string set) =>
     [
         .. from world in judged.Worlds.Index()
+           where !result.IsCancelled(set, world.Item.Condition)
            where limit.HoldsIn(world.Item.Condition) && !set.Equals(limit.Than, StringComparison.Ordinal)
            let estimate = IntervalEstimate.OfLimited(
                limit.EstimateOf(set, new RunsThere(world.Item.Condition, world.Item.Judged.Runs)), limit.Limit.Metric)

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -7,7 +8,23 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The chart data of all sets' schedule error and view time over time, as means over runs.</summary>
 /// <param name="Conditions">The first is shown initially.</param>
 /// <param name="Subject">A set that must be drawn, however many there are; null for none.</param>
-internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel;
+internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel
+{
+    /// <summary>Gives each set the problems of all its runs.</summary>
+    public Overlay With(ScenarioResult result)
+    {
+        return this with { Conditions = [.. Conditions.Select(Remarked)] };
+
+        OverlaidCondition Remarked(OverlaidCondition there)
+        {
+            string name = result.Conditions.FirstOrDefault(one => Strings.Same(one, there.Name), result.Conditions[0]);
+            return there with
+            {
+                Sets = [.. there.Sets.Select(one => one with { Halts = SymptomLabel.Remark(result, one.Set, name) })],
+            };
+        }
+    }
+}
 
 /// <summary>The sets under one condition, from <c>From</c> to <c>Until</c> in simulated seconds.</summary>
 /// <param name="Faults">The start and end of each temporary fault.</param>
@@ -41,7 +58,7 @@ internal sealed record OverlaidCondition(
 /// <param name="Errors">The controllers' error in seconds.</param>
 /// <param name="ViewTimes">Elapsed time per view around each time. Unlike a median, it is comparable with the target.
 /// </param>
-/// <param name="Halts">How many of the runs halted; empty for none.</param>
+/// <param name="Halts">The halts and other problems of its runs; empty for none.</param>
 internal sealed record OverlaidSet(
     string Set, int Runs, double? Target, IReadOnlyList<double?> Errors, IReadOnlyList<double?> ViewTimes, string Halts)
 {

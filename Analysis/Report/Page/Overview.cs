@@ -46,6 +46,18 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
             : new SetBadge(set, rank.Length == 0 ? symptoms : $"{rank}; {symptoms}", Tone.Bad);
     }
 
+    /// <summary>Puts a set's rank before the problems in its row of the base case.</summary>
+    public static ChartRow Ranked(ScenarioResult result, string set, ChartRow row)
+    {
+        (string rank, Tone tone) = RankOf(result, set);
+        SetPlace? place = result.Decision?.PlaceOf(set).Place;
+        if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
+        if (place >= SetPlace.Halts) rank = "ruled out";
+        if (rank is "" or "unbeaten" or "not yet ruled out" or OverrideText.NotTested) return row;
+        if (result.Conditions.Count > 1) rank += " overall";
+        return row.Badge is "" ? row with { Badge = rank, Tone = tone } : row with { Badge = $"{rank}; {row.Badge}" };
+    }
+
     /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
     private static (string, Tone) RankOf(ScenarioResult result, string set)
     {
@@ -65,7 +77,7 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
 
 /// <summary>The charts that accompany an answer, selected from the result without further analysis.</summary>
 /// <param name="Numbers">The cards of a check, or those beside a slider; otherwise empty.</param>
-/// <param name="Charts">At most two, which support the conclusion.</param>
+/// <param name="Charts">Those that support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
     public const int MostNumbers = 3;
@@ -84,41 +96,29 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
     {
         if (result.Runs == 0) return From();
-        SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault() };
-        DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result);
+        FigureCharts figures = new(result, judged);
+        DivergenceOverview? rates = figures.Rates;
         Heatmap? scores = Scores(result);
         Overview own = result.Subject switch
         {
             AnswerSubject.RareCause => RiskOverview.Of(result.RareCause!),
             AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
             AnswerSubject.Map => From(pictures.OfType<Map>().FirstOrDefault()?.With(result)),
-            AnswerSubject.Tune => Search(result, result.Tune!, sets, pictures.OfType<Trades>().FirstOrDefault()),
+            AnswerSubject.Tune => Search(result, result.Tune!, figures),
             AnswerSubject.Sensitivity => VariantOverview.Of(result, result.Sensitivity!),
             AnswerSubject.Robustness => VariantOverview.Of(result, result.Robustness!),
             AnswerSubject.Scores => From(scores),
             AnswerSubject.Impact => From(rates!.Impact),
-            AnswerSubject.Price => new ArmOverview(result).OfPrice(),
-            AnswerSubject.Liveness when result.Arms.Count > 0 => new ArmOverview(result).OfLiveness(),
-            AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, sets),
-            _ => Compared(sets, pictures),
+            AnswerSubject.Price => new ArmOverview(result).OfPrice(figures),
+            AnswerSubject.Liveness when result.Arms.Count > 0 => new ArmOverview(result).OfLiveness(figures),
+            AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, figures),
+            _ => Compared(result, figures, pictures),
         };
         // Each of these has a tab, unless the overview shows it already.
-        Panel?[] others = [rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
+        Panel?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
         own = ChangeChart.AddedTo(own.WithRisk(result), result).WithLag(result);
         own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
-        own = own.WithHaltRisk(result);
-        return own with { Charts = [.. own.Charts.Select(Qualified)], More = [.. own.More.Select(Qualified)] };
-
-        Panel Qualified(Panel panel) => panel is not Intervals chart ? panel : chart with
-        {
-            Facets = [.. chart.Facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(WithSymptoms)] })],
-        };
-
-        // A good verdict comes with the symptoms that its set has and a rival lacks.
-        ChartRow WithSymptoms(ChartRow row) => row is { Tone: Tone.Good, Marks: [{ Set: { } set }, ..] }
-            && SymptomLabel.Of(result.AvoidableSymptomsOf(set)) is { Length: > 0 } label
-                ? row with { Badge = $"{row.Badge}, but {label}", Tone = Tone.Plain }
-                : row;
+        return own.WithHaltRisk(result);
     }
 
     /// <summary>An overview of some charts; null ones are skipped.</summary>
@@ -177,24 +177,24 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
 
     /// <summary>The risks of an upgrade. Zeros by construction make no chart, so what was measured replaces them.
     /// </summary>
-    private static Overview Risks(ScenarioResult result, DivergenceOverview rates, SetOverview sets)
+    private static Overview Risks(ScenarioResult result, DivergenceOverview rates, FigureCharts figures)
     {
-        if (ArmOverview.Applies(result)) return new ArmOverview(result).Of(rates);
-        if (!rates.IsZeroByConstruction) return From(rates.Chart);
-        if (result.Arms.Count > 0) return new ArmOverview(result).OfPrice();
-        return result.Estimates.Count > 0 ? sets.Whole(lanes: null) : From();
+        if (ArmOverview.Applies(result)) return new ArmOverview(result).Of(figures);
+        if (!rates.IsZeroByConstruction) return From(result.Arms is [] ? null : figures.Values, rates.Headline);
+        if (result.Arms.Count > 0) return new ArmOverview(result).OfPrice(figures);
+        return result.Estimates.Count > 0 ? figures.Sets.Whole(lanes: null, figures.Sweep) : From();
     }
 
-    /// <summary>The overview of parameter sets. Cruise control opens on the sets' schedules.</summary>
-    private static Overview Compared(SetOverview sets, IReadOnlyList<Panel> pictures)
+    /// <summary>The overview of parameter sets. It opens on any trade-off, and on cruise control's schedules.</summary>
+    private static Overview Compared(ScenarioResult result, FigureCharts figures, IReadOnlyList<Panel> pictures)
     {
-        Overview usual = sets.Whole(pictures.OfType<Lanes>().FirstOrDefault());
-        return pictures.OfType<Overlay>().FirstOrDefault() is { } overlay
-            ? usual with { Charts = [overlay], More = [.. usual.Charts, .. usual.More] }
-            : usual;
+        Overview usual = figures.Sets.Whole(pictures.OfType<Lanes>().FirstOrDefault(), figures.Sweep);
+        IEnumerable<Overlay> schedules = pictures.OfType<Overlay>().Select(one => one.With(result));
+        Panel[] first = [.. schedules, .. figures.Sweep is [] ? figures.TradeOffs : []];
+        return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };
     }
 
-    private static Overview Search(ScenarioResult result, TuneResult tune, SetOverview sets, Trades? trades)
+    private static Overview Search(ScenarioResult result, TuneResult tune, FigureCharts figures)
     {
         TuneText text = new(result, tune);
         Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
@@ -204,10 +204,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
         }
 
-        TradePoint Marked(TradePoint one) => one with { IsTaken = SetBadge.Of(result, one.Set).Tone is Tone.Good };
-        return From(settings,
-            trades is null ? null : trades with { Points = [.. trades.Points.Select(Marked)] },
-            sets.Values(), sets.Differences(), sets.Latency());
+        return From([settings, .. figures.TradeOffs, figures.Values, figures.Sets.Differences]);
     }
 
     private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(

@@ -104,7 +104,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Overview = overview with { More = [] },
             Pictures =
             [
-                .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey or Overlay)
+                .. Pictures.Where(one => one is not (Map or Lanes or Journey or Overlay)
                     || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType()))
                     .Select(one => one is Sliders sweep && judged is not null ? sweep.With(result, judged) : one),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Panel[])[],

@@ -31,6 +31,7 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Sliders))]
 [JsonDerivedType(typeof(Software))]
 [JsonDerivedType(typeof(Tables))]
+[JsonDerivedType(typeof(TradeOff))]
 [JsonDerivedType(typeof(Trades))]
 public abstract record Panel
 {
@@ -216,6 +217,18 @@ public sealed record Costs(string Scenario, IReadOnlyList<string> Conditions, IR
         studies.Count == 0 || (studies[0].Conditions.Count == 0 && shortlist is null && robustness is null) ? null
             : new Costs(studies[0].Scenario, [studies[0].Here, .. studies[0].Conditions],
                 [.. studies.Select(study => CostsBy.Of(study, shortlist, robustness))]);
+
+    /// <summary>The same without the values of the sets that a condition does not reach.</summary>
+    internal Costs With(ScenarioResult result)
+    {
+        CostPlace untested = new(OverrideText.NotTested, null, "", 0, MayBeChance: false);
+        return this with { Metrics = [.. Metrics.Select(one => one with { Sets = [.. one.Sets.Select(Tested)] })] };
+
+        CostsOfSet Tested(CostsOfSet own) => own with
+        {
+            There = [.. own.There.Zip(Conditions, (one, name) => result.IsCancelled(own.Set, name) ? untested : one)],
+        };
+    }
 }
 
 /// <summary>The conditions' impact on one metric.</summary>

@@ -25,4 +25,9 @@ internal sealed record Series(string Name, int Colour)
     /// <summary>Something that is neither a set nor a condition, such as a curve through several sets.</summary>
     public static Series OfOther(ScenarioResult result, string name, int index) =>
         new(name, -1 - result.Conditions.Count - index);
+
+    /// <summary>A set's name in a chart, marked if it needs a change to flow-go.</summary>
+    public static string LabelOf(ScenarioResult result, string set) =>
+        (result.Arms.FirstOrDefault(arm => Strings.Same(arm.Set, set))?.Label ?? set)
+        + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 }

@@ -17,11 +17,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private const int MostCurves = 4;
 
-    /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
-    private const int MostDots = 200;
-
-    /// <summary>The sweep that generated the sets; null for none.</summary>
-    public Sliders? Sweep { get; init; }
+    /// <summary>Up to this many sets all get a latency curve. Of more, only the leading ones do.</summary>
+    private const int MostSetsWithCurves = 8;
 
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
@@ -68,46 +65,35 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
 
-    /// <summary>The row order: by value for a sweep, to show its trend; otherwise by rank.</summary>
-    private IEnumerable<string> Listed => Sweep is null ? Ranked
-        : result.Sets.OrderBy(set =>
-            Sweep.Points.ToList().FindIndex(point => point.Sets.Contains(set, StringComparer.Ordinal)));
-
     private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
 
     /// <summary>The overview of all sets.</summary>
     /// <param name="lanes">
     /// The chart of per-view values over time, shown first if the base case halts; null for none.
     /// </param>
-    public Overview Whole(Lanes? lanes)
+    /// <param name="sweep">Its first chart leads if the sets are too many for a row or a curve each.</param>
+    public Overview Whole(Lanes? lanes, Curves[] sweep)
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
-        (Distribution? latency, Intervals? limited) = (Latency(), LimitChart.Of(result, judged, [.. Listed]));
+        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Of(result, judged, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
         Panel?[] charts = result switch
         {
             _ when hasHalt =>
-                [lanes, Values(), Differences(), limited, latency],
-            { Sets.Count: 1 } => [Values(), limited, Stages(), latency],
+                [lanes, Values, Differences, limited, latency],
+            { Sets.Count: 1 } => [Values, limited, Stages(), latency],
             _ when result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met) =>
-                [Values(), limited, Differences(), latency],
+                [Values, limited, Differences, latency],
             { Sets.Count: <= MostCurves } when isAboutFinality && latency is not null =>
-                [latency, Differences(), Values(), limited],
-            _ => [Values(), Differences(), limited, latency],
+                [latency, Differences, Values, limited],
+            _ => [Values, Differences, limited, latency],
         };
-        return !hasHalt && Trend() is { } trend
+        return !hasHalt && result.Sets.Count > MostCurves && sweep is [var trend, ..]
+            && trend.Levels.All(level => level.Value is not null)
             ? Overview.From(trend) with { More = [.. charts.OfType<Panel>()] }
             : Overview.From(charts);
     }
-
-    /// <summary>The leading metric against a sweep's first factor; null unless that is a number, and the sets are too
-    /// many for a row or a curve each.</summary>
-    private Curves? Trend() => result.Sets.Count > MostCurves && Metrics is [var first, ..]
-        && SweepLabels.Arms(result) is var arms && arms.Length == result.Sets.Count
-        && arms.All(arm => arm.Factors[0].Value is not null)
-            ? new SweepCurves(result, [.. arms.OrderBy(arm => arm.Factors[0].Value)]).Of(first)
-            : null;
 
     /// <summary>The cards beside a slider.</summary>
     public IEnumerable<KeyNumber> Cards(string set) =>
@@ -157,116 +143,49 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : "");
 
     /// <summary>The chart of the leading metrics' estimates.</summary>
-    public Intervals? Values()
-    {
-        if (Metrics.Length == 0) return null;
-        bool isSingle = result.Sets.Count == 1;
-        string[] sets = [.. Listed], metrics = Fitting(isSingle ? result.Conditions.Count : sets.Length);
-        return new Intervals("Values", $"{(isSingle ? "Results" : "Each set")}: median{Level}", isSingle
-            ? [.. result.Conditions.Select(one => Series.OfCondition(result, one))]
-            : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
+    public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, judged).Values(Charted);
 
-        Facet FacetOf(string metric)
-        {
-            MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))];
-            ILookup<string, MetricEstimate> bySet = all.ToLookup(one => one.Set, StringComparer.Ordinal);
-            Digits amounts = new(metric, all.Select(one => one.Estimate?.Value));
-            return new Facet("", amounts.Axis + PeriodText.Over(result, metric), isSingle
-                ? [.. all.Select(one => Row(all.Length == 1 ? one.Set : Digits.Heading(one.Condition), [one]))]
-                : [.. sets.Select(set => Badged(Row(set, [.. bySet[set]]), set))])
-            { Band = BandOf(metric, amounts.Scale) };
+    /// <summary>The chart of their paired differences from the baseline.</summary>
+    public Intervals? Differences => field ??= DifferenceChart.Of(result, "Differences", Charted);
 
-            ChartRow Row(string label, MetricEstimate[] some) => new(Marked(label),
-                some is [var only] ? amounts.Cell(only.Estimate).Text : "",
-            [
-                .. from one in some
-                   where one.Estimate is not null
-                   let runs = some.Length == 1 ? RunsOf(one.Set, one.Condition)?.Values(metric) : null
-                   select Repeating(one.Set, one.Condition, Mark.Of(
-                       isSingle ? IndexIn(result.Conditions, one.Condition) : IndexOf(sets, one.Set, one.Condition),
-                       one.Estimate!, amounts.Scale, $"{one.Set}{Digits.Under(one.Condition, result)}, "
-                       + $"{amounts.Label}: {WithInterval(amounts, one.Estimate!, isSigned: false)}.")) with
-                   {
-                       Runs = runs is { Count: > 1 and <= MostDots }
-                           ? [.. runs.Select(run => run.Value * amounts.Scale)]
-                           : [],
-                   },
-            ]);
-        }
-    }
-
-    /// <summary>The chart of paired differences from the baseline, by condition.</summary>
-    public Intervals? Differences()
-    {
-        string[] sets = [.. Listed.Where(set => !Same(set, Baseline))];
-        if (sets.Length == 0 || Metrics.Length == 0 || result.Committees is not null) return null;
-        bool isByCondition = sets.Length == 1 && result.Conditions.Count > 1;
-        Series[] series = isByCondition ? [SeriesOf(sets[0])] : SeriesOfRows(sets);
-        return new Intervals("Differences",
-            $"{(sets.Length == 1 ? sets[0] : "Each set")} minus {Baseline}: median of paired runs{Level}", series,
-            [.. Fitting(isByCondition ? result.Conditions.Count : sets.Length).Select(FacetOf)]);
-
-        Facet FacetOf(string metric)
-        {
-            Contrast[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))
-                .Select(one => one.VersusBaseline).OfType<Contrast>()];
-            Digits amounts = new(metric, all.SelectMany(one => (double?[])[one.SetValue, one.ReferenceValue]),
-                all.Max(one => (double?)Math.Abs(one.Difference?.Value ?? 0)));
-            ILookup<string, Contrast> bySet = all.ToLookup(one => one.Set, StringComparer.Ordinal);
-            double? margin = all.Select(one => one.Margin).Distinct().ToArray() is [var only] ? only : null;
-            return new Facet("", amounts.DifferenceAxis + PeriodText.Over(result, metric), isByCondition
-                ? [.. result.Conditions.Select(one => Row(Digits.Heading(one), all.Where(Under(one))))]
-                : [.. sets.Select(set => Row(set, bySet[set]))])
-            {
-                IsDifference = true,
-                Band = margin is > 0 ? new Zone("equivalence margin", -margin * amounts.Scale, margin * amounts.Scale)
-                    : null,
-            };
-
-            ChartRow Row(string label, IEnumerable<Contrast> some)
-            {
-                Contrast[] contrasts = [.. some];
-                Mark[] marks = [.. contrasts.Where(one => one.Difference is { Censoring: not Bound.InPart })
-                    .Select(MarkOf)];
-                return contrasts is [var one] && (isByCondition || result.Conditions.Count == 1)
-                    ? new ChartRow(Marked(label), amounts.Cell(one.Difference, isSigned: true).Text, marks)
-                    { Badge = ContrastText.Verdict(one), Tone = ContrastText.ToneOf(one.Verdict) }
-                    : Badged(new ChartRow(Marked(label), "", marks), label);
-            }
-
-            Mark MarkOf(Contrast one) => Repeating(one.Set, one.Condition, Mark.Of(
-                isByCondition ? 0 : IndexOf(sets, one.Set, one.Condition), one.Difference!, amounts.Scale,
-                $"{one.Set} minus {one.Reference}{Digits.Under(one.Condition, result)}, {amounts.Label}: "
-                + $"{WithInterval(amounts, one.Difference!, isSigned: true)}; {ContrastText.Verdict(one)}."));
-        }
-
-        static Func<Contrast, bool> Under(string condition) => one => Same(one.Condition, condition);
-    }
+    /// <summary>The latency distributions of the leading sets.</summary>
+    public Distribution? Latency => field ??= LatencyOf(null);
 
     /// <summary>
     /// The chart of finality latency distributions. Several sets get a curve each, under the condition that the
     /// report's conclusion refers to. A single set gets a curve per condition.
     /// </summary>
     /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
-    public Distribution? Latency(string? only = null)
+    public Distribution? LatencyOf(string? only)
     {
         string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
-            ? [.. result.Conditions.Select(one => CurveOf(Series.OfCondition(result, one), RunsOf(Baseline, one)))]
+            ? [.. result.Conditions.Select(one => CurveOf(Series.OfCondition(result, one), Baseline, one))]
             : [.. (only is null ? Drawn() : [Baseline, only]).Distinct(StringComparer.Ordinal)
-                .Select(set => CurveOf(Series.OfSet(result, set, NameOf(set)), RunsOf(set, condition)))];
+                .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             "Finality latency"
             + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
             + (result.Sets.Count > 1 ? Digits.Under(condition, result) : "")
+            + (only is null && curves.Length < result.Sets.Count ? Invariant($" of {curves.Length} of the sets") : "")
             + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
 
         IEnumerable<string> Drawn()
         {
+            if (result.Sets.Count <= MostSetsWithCurves) return result.Sets;
             string[] order = [Baseline, Subject, .. Ranked];
             string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order), StringComparer.Ordinal)];
             return needed.Union(order, StringComparer.Ordinal).Take(Math.Max(MostCurves, needed.Length));
         }
+    }
+
+    private LatencyCurve CurveOf(Series series, string set, string condition)
+    {
+        bool isTested = !result.IsCancelled(set, condition);
+        ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.In(result, set, condition));
+        string remark = isTested ? SetBadge.Ranked(result, set, row).Badge : OverrideText.NotTested;
+        return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
+            isTested ? RunsOf(set, condition) : null);
     }
 
     private static LatencyCurve CurveOf(Series series, SetOfRuns? set)
@@ -297,48 +216,22 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private Journey? Stages() => judged is not null && Metrics is [var first, ..]
         && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
 
-    /// <summary>The shaded range of a metric's expectation; null if it has none or several.</summary>
-    private Zone? BandOf(string metric, double scale) => ((Zone[])
-    [
-        .. from one in result.Expectations
-           where Same(one.Metric, metric) && (one.Set is null || result.Sets.Count == 1)
-           select new Zone(result.Conditions.Count > 1 ? "expected (base case)" : "expected",
-               one.Min * scale, one.Max * scale),
-    ]) is [var band] ? band : null;
-
-    /// <summary>
-    /// The metrics that fit in a chart when each takes <paramref name="rows"/> rows, in display order.
-    /// </summary>
-    private string[] Fitting(int rows) => [.. Metrics.Take(Math.Max(
-        Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),
-        Math.Min(Overview.MostNumbers, MostRows / rows - (rows > 1 ? 1 : 0))))];
-
-    private string Level => LevelOf(result);
+    /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
+    private IEnumerable<string> Charted
+    {
+        get
+        {
+            int rows = result.Sets.Count * result.Conditions.Count;
+            int fitting = Math.Clamp(MostRows / rows - 1, 1, Overview.MostNumbers);
+            return result.Decides.Union(Metrics.Take(fitting), StringComparer.Ordinal);
+        }
+    }
 
     internal static string LevelOf(ScenarioResult result) =>
         result.Seeds < Median.Fewest ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
 
-    private ChartRow Badged(ChartRow row, string set) =>
-        SetBadge.Of(result, set) is var badge ? row with { Badge = badge.Text, Tone = badge.Tone } : row;
-
-    /// <summary>The legend entries: one per condition if there are several, otherwise one per set.</summary>
-    private Series[] SeriesOfRows(string[] sets) => result.Conditions.Count > 1
-        ? [.. result.Conditions.Select(one => Series.OfCondition(result, one))]
-        : [.. sets.Select(SeriesOf)];
-
-    private int IndexOf(string[] sets, string set, string condition) =>
-        result.Conditions.Count > 1 ? IndexIn(result.Conditions, condition) : IndexIn(sets, set);
-
     private string Marked(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
-
-    private string NameOf(string set) =>
-        SetBadge.Of(result, set) is { Tone: not Tone.Plain } badge ? $"{set} ({badge.Text})" : set;
-
-    private Series SeriesOf(string set) => Series.OfSet(result, set, set);
-
-    private Mark Repeating(string set, string condition, Mark mark) =>
-        mark with { Set = set, Scenario = Same(condition, BaseCase) ? null : $"{result.Scenario}@{condition}" };
 
     private SetOfRuns? RunsOf(string set, string condition) => judged?.Worlds
         .FirstOrDefault(world => Same(world.Name, condition))?.Judged is { } there

@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -11,57 +11,70 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct(StringComparer.Ordinal)];
 
-    public static string Name(StudyArm arm) => arm.Factors.Count == 0 ? arm.Label
-        : (arm.Series is "" ? "" : $"{arm.Series} at ")
-            + string.Join(", ", arm.Factors.Select(level => $"{level.Factor} {level.Text}"));
-
-    public Curves Of(string metric)
+    /// <summary>A chart for each of some metrics; none without a sweep.</summary>
+    public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics)
     {
-        Digits amounts = new(metric, []);
-        string[] conditions = [.. result.Conditions.Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue)];
-        string factor = arms[0].Factors[0].Factor, called = Digits.Capitalized(amounts.Called);
-        // The title names the metric, and a panel is too low for a long name.
-        string axis = MetricCatalogue.Named(metric) switch
-        {
-            { Unit: "share" } => "share (%)",
-            { Unit: "s", IsOfWindow: false } => "time (s)",
-            _ => amounts.Axis,
-        };
-        return new Curves(called,
-            $"{called}{PeriodText.Over(result, metric)} by {factor} ({(amounts.IsOfWindow ? "95" : "90")}% CI)", factor,
-            [.. series.Select((name, i) => SeriesOf(i, name is "" ? amounts.Called : name))],
-            [
-                .. from condition in conditions
-                   from panel in arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
-                   select new Facet(conditions.Length == 1 ? panel.Key
-                           : Digits.Heading(condition) + (panel.Key is "" ? "" : $", {panel.Key}"),
-                       axis,
-                       [.. panel.GroupBy(arm => arm.Factors[0].Text, StringComparer.Ordinal)
-                           .Select(level => Level(metric, level, condition))]),
-            ]);
+        StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
+            : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => Same(set, arm.Set)))];
+        if (arms.Length < (result.Arms is [] ? 2 : 1)) return [];
+        SweepCurves sweep = new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
+        return [.. metrics.Select(metric => new MetricMarks(result, judged, metric))
+            .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis, StringComparer.Ordinal)
+            .Select(sweep.Of)];
+    }
+
+    private Curves Of(MetricMarks metric)
+    {
+        string factor = Digits.InLowerCase(arms[0].Factors[0].Label), called = Digits.Capitalized(metric.Called);
+        IEnumerable<Facet> facets = from condition in metric.Conditions
+                                    from panel in arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
+                                    select FacetOf(metric, [.. panel], condition);
+        return new Curves(called, $"{called} by {factor} ({metric.Summary})", factor,
+            [.. series.Select(SeriesOf)], [.. facets])
+        { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }
 
     /// <summary>Outside an upgrade study, each point of a line is a set with a marker of its own.</summary>
-    private Series SeriesOf(int line, string name)
+    private Series SeriesOf(string name, int line)
     {
-        StudyArm first = arms.First(arm => Same(arm.Series, series[line]));
-        if (!first.IsInFlowGo) name += ArmLabels.NotInFlowGo;
-        return result.Arms.Count > 0 ? Series.OfSet(result, first.Set, name) : Series.OfOther(result, name, line);
+        string first = arms.First(arm => Same(arm.Series, name)).Set;
+        if (!IsInFlowGo(name)) name = (name + ArmLabels.NotInFlowGo).Trim();
+        return result.Arms.Count > 0 ? Series.OfSet(result, first, name) : Series.OfOther(result, name, line);
     }
 
-    private ChartRow Level(string metric, IGrouping<string, StudyArm> level, string condition) => new(level.Key, "",
-    [
-        .. from arm in level
-           let mean = result.Find(metric, arm.Set, condition)?.Estimate
-           where mean is not null && !result.IsCancelled(arm.Set, condition)
-           let amounts = new Digits(metric, [])
-           select Mark.Of(Array.IndexOf(series, arm.Series), mean, amounts.Scale,
-               $"{Name(arm)}{Digits.Under(condition, result, metric)}: {amounts.Called} "
-               + $"{ArmTable.Cell(result, metric, arm.Set, condition)}.") with
-           {
-               Set = arm.Set,
-               Symptoms = SymptomLabel.Of(SymptomLabel.Behind(result, metric, arm.Set, condition)),
-               Scenario = Same(condition, result.Conditions[0]) ? null : $"{result.Scenario}@{condition}",
-           },
-    ]);
+    private bool IsInFlowGo(string line) => arms.Any(arm => arm.IsInFlowGo && Same(arm.Series, line));
+
+    private Facet FacetOf(MetricMarks metric, StudyArm[] panel, string condition)
+    {
+        (StudyArm Arm, ChartRow Row)[] points =
+            [.. panel.Select(arm => (arm, metric.RowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
+        Facet facet = metric.FacetOf(condition, points.GroupBy(one => one.Arm.Factors[0].Text, StringComparer.Ordinal)
+            .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(one => one.Row.Marks)])));
+        string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
+        return facet with
+        {
+            Title = string.Join(", ", names.Where(name => name.Length > 0)),
+            Notes = [.. points.SelectMany(one => Remarks(one.Arm, one.Row), (one, text) => (one.Arm, Text: text))
+                .GroupBy(one => one.Text, one => one.Arm, StringComparer.Ordinal)
+                .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],
+        };
+    }
+
+    /// <summary>What a mark, or its absence, cannot show.</summary>
+    private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
+    {
+        if (row.Marks is []) yield return row.Caption;
+        if (row.Text is DivergenceRows.Zero) yield return $"0 {DivergenceRows.ByConstruction}";
+        if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
+    }
+
+    /// <summary>Names some points. A whole line has just its name.</summary>
+    private static IEnumerable<string> NamesOf(IEnumerable<StudyArm> some, StudyArm[] panel)
+    {
+        foreach (var line in some.GroupBy(arm => arm.Series, arm => arm.Factors[0].Text, StringComparer.Ordinal))
+        {
+            bool isWhole = line.Key.Length > 0 && line.Count() == panel.Count(arm => Same(arm.Series, line.Key));
+            yield return isWhole ? line.Key : $"{line.Key} at {string.Join(", ", line)}".TrimStart();
+        }
+    }
 }

@@ -166,6 +166,8 @@ const mainPicture = scenario => {
   const chart = /** @type {Panel & Partial<Intervals> | undefined} */ (scenario.overview?.charts[0]);
   if (isStory(scenario)) return keyMoment(scenario);
   if (!chart) return [];
+  const tradeOffs = scenario.overview?.charts.filter(one => one.kind === 'tradeoff') ?? [];
+  if (tradeOffs.length > 0) return pagesOf(tradeOffs, scenario);
   const facets = chart.facets?.filter(facet => (facet.band?.low || facet.band?.high) && !facet.isDifference) ?? [];
   if (facets.length > 0) return kinds[chart.kind]({ ...chart, facets }, scenario);
   const isShown = ['overlay', 'lagchart', 'lanes', 'map'].includes(chart.kind) || !scenario.parts?.results;

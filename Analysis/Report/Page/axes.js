@@ -117,7 +117,21 @@ const scaleOf = (values, from, to, room = 0.06) => {
   return { low, high, from, to, at };
 };
 
-/** @typedef {ReturnType<typeof scaleOf>} Scale */
+/** @typedef {ReturnType<typeof scaleOf> & { ticks?: number[] }} Scale */
+
+/** The same for positive values of different magnitudes. @type {(...all: Parameters<typeof scaleOf>) => Scale} */
+const logScaleOf = (values, from, to, room) => {
+  const powers = scaleOf(values.map(Math.log10), from, to, room), { low, high } = powers;
+  const decades = ticks(Math.floor(low), high, 8).filter(Number.isInteger);
+  const round = decades.flatMap(power => (high - low < 3 ? [1, 3] : [1]).map(factor => factor * 10 ** power));
+  return { ...powers, at: value => powers.at(Math.log10(Math.max(0, value))),
+    ticks: round.filter(tick => tick >= 10 ** low && tick <= 10 ** high) };
+};
+
+/** Shades what meets the limits. @type {(x: Scale, y: Scale, ...bands: (Band | null)[]) => SVGElement[]} */
+const allowedArea = (x, y, across, up) => !across && !up ? [] : [shape('path', { class: 'zone allowed',
+  d: `M${x.at(across?.low ?? -Infinity)} ${y.at(up?.low ?? -Infinity)}H${x.at(across?.high ?? Infinity)}`
+    + `V${y.at(up?.high ?? Infinity)}H${x.at(across?.low ?? -Infinity)}z` })];
 
 /** The height of a horizontal axis with its label. */
 const axisHeight = 40;
@@ -137,7 +151,7 @@ const xAxis = (x, top, bottom, label, width) => {
     return Math.max(half, Math.min(width - half, at));
   };
   const middle = inside((x.from + x.to) / 2, label);
-  const roomy = ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55));
+  const roomy = x.ticks ?? ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55));
   // One tick gives no scale.
   return shape('g', { class: 'axis' }, ...(roomy.length > 1 ? roomy : ticks(x.low, x.high, 5)).flatMap(tick => [
     shape('path', { d: `M${x.at(tick)} ${top}V${bottom}`, class: 'grid' }),
@@ -164,7 +178,7 @@ const yLabel = (top, bottom, label) => fitted({ transform: `translate(13 ${(top 
  * @param {string} label
  */
 const yAxis = (y, left, right, label) => shape('g', { class: 'axis' },
-  ...ticks(y.low, y.high, Math.max(3, (y.from - y.to) / 32)).flatMap(tick => [
+  ...(y.ticks ?? ticks(y.low, y.high, Math.max(3, (y.from - y.to) / 32))).flatMap(tick => [
     shape('path', { d: `M${left} ${y.at(tick)}H${right}`, class: 'grid' }),
     // The lowest tick stays clear of the horizontal axis's first.
     shape('text', { x: left - 6, y: Math.min(y.at(tick) + 4, y.from + 1), 'text-anchor': 'end' },

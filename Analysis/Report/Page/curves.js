@@ -7,7 +7,7 @@
 kinds.curves = (panel, scenario) => {
   const left = 50, gap = 14, titleHeight = panel.facets[0].title ? 21 : 0;
   const marks = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks);
-  const values = marks.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
+  const values = panel.facets.flatMap(extentOf);
 
   /** @type {Key['symbol']} */
   const symptomRing = (cx, cy) => shape('circle', { cx, cy, r: 8, class: 'wrong' });
@@ -33,6 +33,7 @@ kinds.curves = (panel, scenario) => {
       ({ mark, x: from + (i + 0.5) * step + (mark.series - (panel.series.length - 1) / 2) * aside })));
     return shape('g', {},
       shape('rect', { x: from, y: y.to - 7, width: to - from, height: y.from - y.to + 14, class: 'back' }), axis,
+      ...allowedArea(scaleOf([], from, to), y, null, facet.band),
       fitted({ x: middle, y: top + 15, 'text-anchor': 'middle', class: 'strong' }, facet.title, to - from, 14, true),
       ...panel.series.map(({ colour }, i) => shape('path', { class: `curve ${colourClass(colour)}`,
         d: points.filter(point => point.mark.series === i)
@@ -47,6 +48,7 @@ kinds.curves = (panel, scenario) => {
           ...hasInterval ? [shape('path', { class: 'whisker light',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],
           marker(colour, x, y.at(mark.value), mark.isCensored, 4.5),
+          ...mark.sign ? [shape('text', { x: x + 8, y: y.at(mark.value) - 4 }, mark.sign)] : [],
           ...mark.symptoms ? [symptomRing(x, y.at(mark.value))] : []);
       }));
   };
@@ -57,7 +59,8 @@ kinds.curves = (panel, scenario) => {
     const narrowest = Math.max(110, ...facets.map(facet => widthOf(facet.title, 14, true))) + gap;
     const lines = Math.ceil(count / Math.max(1, Math.floor((width - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf([
-      ...panel.series.map(series => seriesKey(scenario, series, width - 22)),
+      ...panel.series.filter(series => series.name).map(series => seriesKey(scenario, series, width - 22)),
+      ...bandKeys(facets), ...censoredKeys(marks),
       ...marks.some(mark => mark.symptoms) ? [{ text: 'symptoms', symbol: symptomRing }] : []], width);
     const each = Math.max(240 + titleHeight, Math.floor((height - legend.height) / lines));
     const total = legend.height + each * lines;
@@ -66,7 +69,8 @@ kinds.curves = (panel, scenario) => {
       const from = left + (i % across) * column, top = legend.height + Math.floor(i / across) * each;
       return drawFacet(facet, { from, to: from + column - gap, top, bottom: top + each - axisHeight });
     }));
-    host.append(chart);
+    const notes = facets.flatMap(({ title, notes: own = [] }) => own.map(text => title ? `${title}, ${text}` : text));
+    host.append(chart, ...chartNotes(notes));
   };
 
   return [{ title: panel.name, heading: panel.title, draw,

@@ -15,11 +15,14 @@ kinds.distribution = (panel, scenario) => {
   /** @param {number} colour */
   const dash = colour => ['6 4', 'none', '2 3', '10 3 2 3', '12 5'][Math.abs(colour) % 5];
 
+  /** @param {number[]} seconds */
+  const isCut = seconds => seconds.length > 0 && seconds.length < panel.shares.length;
+
   /** @param {HTMLElement} host */
   const draw = host => {
     const { width, height } = roomIn(host), bottom = height - axisHeight;
     const legend = legendOf(panel.curves.map(({ series, seconds }) => ({
-      text: described(scenario, series.name + (seconds.length < panel.shares.length ? ' (censored)' : ''), width - 32),
+      text: described(scenario, series.name + (isCut(seconds) ? ' (censored)' : ''), width - 32),
       symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
         'stroke-dasharray': dash(series.colour) }),
     })), width, 28);

@@ -3,13 +3,32 @@
 /**
  * @typedef {{ series: number, value: number, story: string, low: number | null, high: number | null,
  *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null,
- *   symptoms?: string }} Mark
+ *   symptoms?: string, sign?: string }} Mark
  * @typedef {{ label: string, text: string, badge: string, tone: number, isTotal: boolean, marks: Mark[] }} ChartRow
  * @typedef {{ label: string, low: number | null, high: number | null }} Band
  * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null,
- *   spans?: number[] }} Facet
- * @typedef {{ name: string, title: string, series: Series[], facets: Facet[], isRates: boolean }} Intervals
+ *   spans?: number[], notes?: string[], isLog?: boolean }} Facet
+ * @typedef {{ name: string, title: string, series: Series[], facets: Facet[], isRates: boolean,
+ *   notes?: string[] }} Intervals
  */
+
+/** All values that a facet's axis must reach. @param {Facet} facet */
+const extentOf = ({ rows, band, isDifference, spans = [] }) => [
+  ...rows.flatMap(row => row.marks).flatMap(mark => [mark.value, mark.low, mark.high, ...mark.runs]),
+  band?.low, band?.high, isDifference ? 0 : null, ...spans,
+].filter(end => typeof end === 'number');
+
+/** The keys of some facets' shaded ranges. @type {(facets: Facet[]) => Key[]} */
+const bandKeys = facets => [...new Map(facets.flatMap(one => one.band ? [[one.band.label, one.isDifference]] : []))]
+  .map(([text, isMargin]) => ({ text, symbol: (x, y) =>
+    shape('rect', { x: x - 8, y: y - 7, width: 16, height: 14, class: isMargin ? 'zone' : 'zone allowed' }) }));
+
+/** The key of hollow marks, if there are any. @type {(marks: Mark[]) => Key[]} */
+const censoredKeys = marks =>
+  marks.some(mark => mark.isCensored) ? [{ text: 'censored', symbol: (x, y) => marker(1, x, y, true) }] : [];
+
+/** @type {(notes: string[]) => HTMLElement[]} */
+const chartNotes = notes => notes.map(text => element('p', { class: 'note' }, text));
 
 /**
  * @param {Intervals} panel
@@ -29,14 +48,11 @@ kinds.intervals = (panel, scenario) => {
   /** @param {number} width @returns {Key[]} */
   const keys = width => [
     ...(mostMarks === 1 ? [] : panel.series).map(series => seriesKey(scenario, series, width - 22)),
-    ...[...new Map(panel.facets.flatMap(facet => facet.band ? [[facet.band.label, facet.isDifference]] : []))]
-      .map(([text, isMargin]) => ({ text, symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
-        shape('rect', { x: x - 8, y: y - 7, width: 16, height: 14, class: isMargin ? 'zone' : 'zone allowed' }) })),
+    ...bandKeys(panel.facets),
     ...(marks.some(mark => mark.runs.length > 0) ? [{ text: 'one run',
       symbol: (/** @type {number} */ cx, /** @type {number} */ cy) => shape('circle', { cx, cy, r: 3, class: 'run' }),
     }] : []),
-    ...(!panel.isRates && marks.some(mark => mark.isCensored) ? [{ text: 'censored',
-      symbol: (/** @type {number} */ x, /** @type {number} */ y) => marker(1, x, y, true) }] : []),
+    ...panel.isRates ? [] : censoredKeys(marks),
   ];
 
   /**
@@ -45,12 +61,10 @@ kinds.intervals = (panel, scenario) => {
    * @param {number} to
    */
   const scaleFor = (facet, from, to) => {
-    const among = panel.isRates ? marks : facet.rows.flatMap(row => row.marks);
-    const values = among.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value, ...mark.runs]);
-    if (panel.isRates) return scaleOf([0, [1, 2, 5, 10, 20, 50].find(top => values.every(one => one <= top)
-      && values.some(one => one > 0)) ?? 100], from, to, 0);
-    const ends = [facet.band?.low, facet.band?.high, facet.isDifference ? 0 : null, ...facet.spans ?? []];
-    return scaleOf([...values, ...ends.filter(end => typeof end === 'number')], from + 6, to - 6);
+    // The conditions of one metric share their scale.
+    const alike = facet.title ? panel.facets.filter(one => one.axis === facet.axis) : [facet];
+    const values = alike.flatMap(extentOf);
+    return panel.isRates ? scaleOf([0, 1, ...values], from, to, 0.03) : scaleOf(values, from + 6, to - 6);
   };
 
   /**
@@ -153,7 +167,8 @@ kinds.intervals = (panel, scenario) => {
     const { width, height } = roomIn(host), { facets } = panel, count = facets.length;
     const labels = 12 + Math.max(0, ...rows.map(row => widthOf(textsOf(row, width, false).label[0], 14, row.isTotal)));
     const texts = Math.max(14, ...rows.map(textWidth));
-    const isAcross = panel.isRates && (width - labels) / count - texts >= 140;
+    const isAlike = new Set(facets.map(facet => `${facet.axis} ${facet.rows.map(row => row.label)}`)).size === 1;
+    const isAcross = panel.isRates && isAlike && (width - labels) / count - texts >= 140;
     const isAbove = width - labels - texts < 140, legend = legendOf(keys(width), width);
     const above = isAbove ? rows.map(row => textsOf(row, width, true)) : [];
     const head = textLine * Math.max(0, ...above.map(({ label, badge }) => label.length + badge.length));
@@ -172,7 +187,7 @@ kinds.intervals = (panel, scenario) => {
       chart.append(drawn.group);
       if (!isAcross) top = drawn.bottom + gap;
     });
-    host.append(chart);
+    host.append(chart, ...chartNotes(panel.notes ?? []));
   };
 
   const hint = marks.some(mark => mark.opens) ? 'Click a rate for its runs, nodes and first wrong blocks.'

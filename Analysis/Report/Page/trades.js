@@ -1,79 +1,116 @@
-// The trade-off of a search: each set is a point by two primary metrics, with its confidence intervals.
+// A trade-off: each set is a point by two primary metrics, with its confidence intervals.
 
 /**
- * @typedef {{ set: string, told: string, isTaken: boolean, isBeaten: boolean, isCensored?: boolean[],
- *   there: (number[] | null)[][] }} TradePoint
- * `there` holds, by condition and metric, the value and the ends of its interval.
+ * @typedef {{ title: string, across: Facet, up: Facet, points: ChartRow[] }} TradeView
+ * @typedef {{ name: string, title: string, series: Series[], views: TradeView[] }} TradeOff
+ * @typedef {{ from: number, to: number, y: number }} LabelPlace
  */
 
 /**
- * @param {{ metrics: string[], margins: (number | null)[], conditions: string[], points: TradePoint[] }} panel
+ * The nearest free place for a point's label.
+ * @param {{ cx: number, cy: number, wide: number }} label
+ * @param {Scale} x
+ * @param {Scale} y
+ * @param {LabelPlace[]} taken
+ * @returns {LabelPlace | undefined}
+ */
+const freePlace = ({ cx, cy, wide }, x, y, taken) => Array.from({ length: 20 }, (_, step) => 14 + 17 * step)
+  .flatMap(dy => [cy - dy, cy + dy])
+  .flatMap(at => [cx + 12, cx - 12 - wide, x.from + 4].map(from => ({ from, to: from + wide, y: at })))
+  .filter(one => one.from >= x.from && one.to <= x.to && one.y > y.to && one.y < y.from - 8)
+  .find(one => taken.every(other => one.to < other.from || one.from > other.to || Math.abs(one.y - other.y) >= 17));
+
+/**
+ * @param {TradeOff} panel
  * @param {Scenario} scenario
  */
-kinds.trades = (panel, scenario) => {
-  /** How much the sets differ under a condition. @param {number} there */
-  const spread = there => {
-    const values = panel.points.flatMap(point => point.there[there][1]?.slice(0, 1) ?? []);
+kinds.tradeoff = (panel, scenario) => {
+  const conditions = panel.views.map(view => view.title), left = 58;
+
+  /** How much the sets differ under a condition. @param {TradeView} view */
+  const spread = view => {
+    const values = view.up.rows.flatMap(row => row.marks).map(mark => mark.value);
     return (Math.max(...values) - Math.min(...values)) / Math.abs(values[0] || 1);
   };
-  const widest = panel.conditions.reduce((best, _, i) => spread(i) > spread(best) ? i : best, 0);
-  /** @type {{ across: number, up: number, there: number }} */
-  const chosen = scenario.state[`trades ${panel.metrics} ${panel.conditions}`] ??= { across: 0, up: 1, there: widest };
+  const widest = panel.views.reduce((best, view, i) => spread(view) > spread(panel.views[best]) ? i : best, 0);
+  /** @type {{ there: number }} */
+  const chosen = scenario.state[`${panel.name} ${conditions}`] ??= { there: widest };
 
-  /**
-   * Widens an axis to two equivalence margins, so that negligible differences look small.
-   * @param {number[]} values
-   * @param {number} metric
-   */
-  const widened = (values, metric) => {
-    const middle = (Math.min(...values) + Math.max(...values)) / 2, margin = panel.margins[metric] ?? 0;
-    return values.length === 0 ? [] : [...values, middle - margin, middle + margin];
+  /** @type {(facet: Facet, from: number, to: number) => Scale} */
+  const scaleFor = (facet, from, to) => (facet.isLog ? logScaleOf : scaleOf)(extentOf(facet), from, to, 0.12);
+
+  /** The pixels of a mark's interval. @type {(mark: Mark, scale: Scale) => number[]} */
+  const endsOf = ({ value, low, high }, scale) =>
+    (low === null && high === null ? [value, value] : [low ?? -Infinity, high ?? Infinity]).map(scale.at);
+
+  /** @type {(view: TradeView, x: Scale, y: Scale) => SVGElement[]} */
+  const pointsOf = (view, x, y) => {
+    const shown = view.points.flatMap((point, set) => {
+      const [[across], [up]] = [view.across.rows[set].marks, view.up.rows[set].marks];
+      return across && up ? [{ point, across, up, cx: x.at(across.value), cy: y.at(up.value) }] : [];
+    });
+    const taken = shown.map(({ cx, cy }) => ({ from: cx - 6, to: cx + 6, y: cy }));
+    return shown.map(({ point, across, up, cx, cy }) => {
+      const name = (toneOf(point.tone) === 'bad' ? '⚠ ' : '') + described(scenario, point.label, 0);
+      const place = freePlace({ cx, cy, wide: widthOf(name, 14, true) }, x, y, taken);
+      if (place) taken.push(place);
+      const { colour } = panel.series[across.series], story = [...new Set([across.story, up.story])].join(' ');
+      const command = commandOf({ ...scenario, name: across.scenario ?? up.scenario ?? scenario.name }, up.set ?? '');
+      const [[from, to], [low, high]] = [endsOf(across, x), endsOf(up, y)];
+      const label = !place ? [] : [
+        shape('path', { class: 'grid', d: `M${cx} ${cy}L${Math.max(place.from, Math.min(place.to, cx))} ${place.y}` }),
+        shape('text', { x: place.from, y: place.y + 5, class: 'name halo' }, name)];
+      return pressable(colourClass(colour), story, () => tell(story, command), ...label,
+        shape('path', { class: 'ring', d: `M${from} ${cy}H${to}M${cx} ${low}V${high}` }),
+        marker(colour, cx, cy, across.isCensored || up.isCensored, 6));
+    });
   };
+
+  /** The ranks, problems and bounds under all conditions, so that the selector hides none. */
+  const notes = panel.views.flatMap(({ title, points }) => {
+    const remarks = points.map(({ text, badge }) => [text, badge].filter(Boolean).join('; '));
+    return [...new Set(remarks)].filter(Boolean).map(remark => {
+      const names = points.filter((_, i) => remarks[i] === remark).map(one => described(scenario, one.label, 0));
+      return `${names.join(' and ')}${title && ` (${title})`}: ${remark}`;
+    });
+  });
 
   /** @param {HTMLElement} host */
   const draw = host => {
     const { width, height } = roomIn(host,
-      selector('Condition', panel.conditions, chosen.there, at => { chosen.there = at; }),
-      ...(panel.metrics.length <= 2 ? []
-        : [selector('Vertical axis', panel.metrics, chosen.up, at => { chosen.up = at; }),
-        selector('Horizontal axis', panel.metrics, chosen.across, at => { chosen.across = at; })]));
-    const shown = panel.points.flatMap(point => {
-      const [across, up] = [point.there[chosen.there][chosen.across], point.there[chosen.there][chosen.up]];
-      return across && up ? [{ point, across, up }] : [];
-    });
-    const left = 58, bottom = height - axisHeight, chart = chartOf(width, height, 'Trade-off between the sets');
-    const x = scaleOf(widened(shown.flatMap(one => one.across), chosen.across), left, width - 14, 0.12);
-    const y = scaleOf(widened(shown.flatMap(one => one.up), chosen.up), bottom, 8, 0.12);
-    chart.dataset.subject = panel.conditions[chosen.there];
-    chart.append(xAxis(x, y.to, bottom, panel.metrics[chosen.across], width),
-      yAxis(y, left, x.to, panel.metrics[chosen.up]));
-    const taken = shown.map(({ across, up }) =>
-      ({ from: x.at(across[0]) - 6, to: x.at(across[0]) + 6, y: y.at(up[0]) }));
-    // The best set's label is placed first, and its point drawn on top.
-    for (const { point, across, up } of shown.toSorted((a, b) => Number(b.point.isTaken) - Number(a.point.isTaken))) {
-      const cx = x.at(across[0]), cy = y.at(up[0]);
-      const name = point.set + (point.isTaken ? ' ★ best' : '')
-        + (point.isCensored?.[chosen.there] ? ' (censored)' : '');
-      const wide = widthOf(name, 14, true), story = `${point.set}: ${point.told}`;
-      const places = [-14, 14, -30, 30, -46, 46].flatMap(dy => [cx + 12, cx - 12 - wide]
-        .map(from => ({ from, to: from + wide, y: cy + dy })))
-        .filter(one => one.from >= left && one.to <= width && one.y > 6 && one.y < bottom - 6);
-      const place = places.find(one =>
-        taken.every(other => one.to < other.from || one.from > other.to || Math.abs(one.y - other.y) >= 14))
-          ?? places[0];
-      if (place) taken.push(place);
-      chart.insertBefore(pressable(point.isTaken ? 'good' : colourOf(scenario, point.set), story,
-        () => tell(story, commandOf(scenario, point.set)),
-        shape('path', { class: 'ring',
-          d: `M${x.at(across[1])} ${cy}H${x.at(across[2])}M${cx} ${y.at(up[1])}V${y.at(up[2])}` }),
-        ...(point.isTaken ? [shape('circle', { cx, cy, r: 11, class: 'ring' })] : []),
-        marker(Math.max(0, scenario.sets.indexOf(point.set)), cx, cy, point.isBeaten, 6),
-        ...(place ? [shape('text', { x: place.from, y: place.y + 5, class: 'name halo' }, name)] : [])),
-      chart.querySelector('.mark'));
-    }
-    host.append(chart);
+      selector('Condition', conditions, chosen.there, at => { chosen.there = at; }));
+    const view = panel.views[chosen.there], { across, up } = view, chart = chartOf(width, height, panel.title);
+    const marks = [...across.rows, ...up.rows].flatMap(row => row.marks);
+    const legend = legendOf([...bandKeys([across, up]), ...censoredKeys(marks)], width);
+    const x = scaleFor(across, left, width - 14), y = scaleFor(up, height - axisHeight, legend.height + 8);
+    chart.dataset.subject = view.title;
+    chart.append(legend.group, ...allowedArea(x, y, across.band, up.band),
+      xAxis(x, y.to, y.from, across.axis, width), yAxis(y, left, x.to, up.axis), ...pointsOf(view, x, y));
+    host.append(chart, ...chartNotes(notes));
   };
 
-  return [{ title: 'Trade-off', heading: 'Trade-off: median, 90% CI; hollow: beaten or ruled out',
-    hint: 'Click a point for its parameter values.', draw }];
+  return [{ title: panel.name, heading: panel.title, draw,
+    hint: 'Click a point for its values and the command that repeats it.' }];
+};
+
+/**
+ * The trade-off as release 0.7.0 and its API store it. `there` holds, by condition and metric, a value and its ends.
+ * @param {{ metrics: string[], conditions: string[], points: { set: string, told: string, isTaken: boolean,
+ *   isBeaten: boolean, isCensored?: boolean[], there: (number[] | null)[][] }[] }} panel
+ * @param {Scenario} scenario
+ */
+kinds.trades = ({ metrics, conditions, points }, scenario) => {
+  const series = points.map((point, colour) => ({ name: point.set, colour }));
+  const rows = points.map(({ set, isTaken, isBeaten }) =>
+    ({ label: set, text: '', tone: 0, badge: isTaken ? '★ best' : isBeaten ? 'beaten or ruled out' : '' }));
+  /** @type {(condition: number, metric: number) => object} */
+  const facetOf = (condition, metric) => ({ axis: metrics[metric], rows: points.map((point, i) => {
+    const [value, low, high] = point.there[condition][metric] ?? [], { set, told } = point;
+    const mark = { series: i, value, low, high, runs: [], set, story: `${set}: ${told}` };
+    return { marks: value === undefined ? [] : [{ ...mark, isCensored: point.isCensored?.[condition] }] };
+  }) });
+  return metrics.slice(1).flatMap((_, other) => kinds.tradeoff({
+    name: 'Trade-off', title: 'Trade-off: median, 90% CI', series,
+    views: conditions.map((title, i) => ({ title, across: facetOf(i, 0), up: facetOf(i, other + 1), points: rows })),
+  }, scenario));
 };

@@ -4,29 +4,42 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Symptoms in a few words, for cards, charts and plots. Mere consequences are left out.</summary>
+/// <summary>Symptoms in a few words, for cards, charts and plots. Mere consequences are left out, but a crash
+/// loop never is, as it takes a node out of service.</summary>
 internal static class SymptomLabel
 {
-    /// <summary>Each kind under the first condition that has it: <c>halts 9/15, EFM 2/15 under outage</c>.</summary>
-    public static string Of(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", Primary(symptoms)
+    /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
+    public static string Of(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
         .DistinctBy(one => one.Symptom.Kind).Select(one =>
-            Invariant($"{SymptomText.Noun(one.Symptom)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
+            Invariant($"{NounOf(one.Symptom)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
             + (one.Scope.Condition is { } condition ? $" under {condition}" : "")));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(one => !one.Symptom.IsImplied);
 
-    /// <summary>A symptom's name where nothing else explains an abbreviation.</summary>
-    public static string InFull(SymptomKind kind) =>
-        kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(kind);
-
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
-    public static IEnumerable<ScopedSymptom> Behind(ScenarioResult result, string metric, string set, string condition)
+    public static string Behind(ScenarioResult result, string metric, string set, string condition)
     {
-        string[] conditions = condition is JudgedThere.Calm && Digits.IsWeighted(result, metric)
-            ? [.. result.Downtime!.Chances.Select(one => one.Condition)]
-            : [condition];
-        return Primary(result.SymptomsOf(set))
-            .Where(one => conditions.Contains(one.Scope.Condition ?? result.Conditions[0], StringComparer.Ordinal));
+        if (condition is not JudgedThere.Calm || !Digits.IsWeighted(result, metric)) return In(result, set, condition);
+        return Of(result.SymptomsOf(set)
+            .Where(one => result.Downtime!.Chances.Any(chance => IsIn(result, one, chance.Condition))));
     }
+
+    /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
+    public static string In(ScenarioResult result, string set, string condition) =>
+        Of(result.SymptomsOf(set).Where(one => IsIn(result, one, condition))
+            .Select(one => one with { Scope = one.Scope with { Condition = null } }));
+
+    /// <summary>What a chart must say beside a set's values: that they are no test, or else its symptoms.</summary>
+    public static string Remark(ScenarioResult result, string set, string condition) =>
+        result.IsCancelled(set, condition) ? ContrastText.NotTested : In(result, set, condition);
+
+    public static bool IsNamed(ScopedSymptom one) =>
+        !one.Symptom.IsImplied || one.Symptom.Kind is SymptomKind.CrashLoop;
+
+    private static bool IsIn(ScenarioResult result, ScopedSymptom symptom, string condition) =>
+        Strings.Same(symptom.Scope.Condition ?? result.Conditions[0], condition);
+
+    private static string NounOf(SharedSymptom symptom) =>
+        symptom.Kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(symptom);
 }

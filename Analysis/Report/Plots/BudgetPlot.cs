@@ -3,9 +3,9 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>The time to seal by stage: a stacked bar per set, above a key to its numbered segments.</summary>
-internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
+internal sealed record BudgetPlot(StageChart Chart) : ChartPicture
 {
-    private const double Edge = 24, BarHeight = 72, Row = 36, Swatch = 44, Column = (Width - 2 * Edge) / 2;
+    private const double BarHeight = 72, Row = 36, Swatch = 44, Column = (Width - 2 * Edge) / 2;
 
     /// <summary>The colours of each <see cref="StageKind"/>, which also differ in greyscale.</summary>
     private static readonly (Color Fill, Color Ink)[] Styles =
@@ -14,17 +14,13 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
         (Color.FromHex("#1b2330"), Colors.White),
     ];
 
-    public override int Height => PlotCanvas.HeightOf(Paint);
-
-    private protected override IEnumerable<string> Footnotes => Chart.Bars.Any(bar => bar.Unsealed > 0)
+    internal override IEnumerable<string> Footnotes => Chart.Bars.Any(bar => bar.Unsealed > 0)
         ? [.. Chart.Notes, "Red arrow: transactions that were not sealed. Its part of the bar's height is their share."]
         : Chart.Notes;
 
-    protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Paint);
-
-    private int Paint(PlotCanvas canvas)
+    private protected override double Paint(PlotCanvas canvas)
     {
-        double y = Paragraph(canvas, $"{Scenario}: {Chart.Title}", Edge) + Edge / 2, x = Edge;
+        double y = Paragraph(canvas, Chart.Title, 8) + Edge / 2, x = Edge;
         foreach ((int kind, string name) in Chart.Kinds.Index())
         {
             Segment(canvas, (StageKind)kind, "", (x, y, Swatch, Row - 4));
@@ -34,7 +30,7 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
 
         y += Row + Edge;
         foreach (StageBar bar in Chart.Bars) y = PaintBar(canvas, bar, y) + Edge;
-        return (int)(PaintKey(canvas, Paragraph(canvas, Chart.KeyTitle, y) + 8) + Edge / 2);
+        return PaintKey(canvas, Paragraph(canvas, Chart.KeyTitle, y) + 8) + Edge / 2;
     }
 
     private double PaintBar(PlotCanvas canvas, StageBar bar, double top)
@@ -77,7 +73,7 @@ internal sealed record BudgetPlot(string Scenario, StageChart Chart) : Picture
     private static string NumberOf(int index) => (index + 1).ToString(CultureInfo.InvariantCulture);
 
     private static double Paragraph(PlotCanvas canvas, string text, double top) =>
-        canvas.Write(PlotCanvas.Wrap(text, 2 * Column), Edge, top, Alignment.UpperLeft);
+        canvas.Paragraph(text, Edge, top, Across);
 
     private static void Segment(
         PlotCanvas canvas, StageKind kind, string number, (double X, double Y, double Wide, double High) box)

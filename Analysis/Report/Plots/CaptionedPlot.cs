@@ -5,19 +5,30 @@ using SkiaSharp;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Renders a plot above a caption. The caption adds to the height, so it covers and moves nothing.</summary>
-internal sealed class CaptionedPlot(Plot plot, int height, IEnumerable<string> caption)
+/// <summary>Renders a plot between a heading and a caption. Both add to the height, so they are never cut.</summary>
+internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string> heading, string[] caption)
 {
-    private const int Edge = 24, LineHeight = (int)PlotCanvas.LineHeight;
+    private const int Edge = 24;
 
-    private readonly string[] lines = [.. caption.SelectMany(text => PlotCanvas.Wrap(text, Picture.Width - 2 * Edge))];
+    private const float TitleSize = 32, Leading = 1.3f;
 
-    private int Height => height + (lines.Length == 0 ? 0 : lines.Length * LineHeight + Edge);
+    /// <summary>A higher PNG is scaled down, as viewers refuse it.</summary>
+    private const float MostPixels = 30_000;
+
+    private readonly (string Text, float Size)[] above =
+        [.. heading.SelectMany((text, i) => LinesOf(text, i == 0 ? TitleSize : PlotCanvas.TextSize))];
+
+    private readonly (string Text, float Size)[] below =
+        [.. caption.SelectMany(one => LinesOf(one, PlotCanvas.TextSize))];
+
+    private int Height => HeightOf(above) + height + HeightOf(below);
 
     public byte[] Png()
     {
-        using var surface =
-            SKSurface.Create(new SKImageInfo(Picture.Width, Height, SKColorType.Rgba8888, SKAlphaType.Premul));
+        float zoom = Math.Min(1, MostPixels / Height);
+        using var surface = SKSurface.Create(new SKImageInfo(
+            (int)Math.Ceiling(zoom * Picture.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
+        surface.Canvas.Scale(zoom);
         Render(surface.Canvas);
         using Image image = new(surface);
         return image.GetImageBytes(ImageFormat.Png);
@@ -27,20 +38,35 @@ internal sealed class CaptionedPlot(Plot plot, int height, IEnumerable<string> c
     {
         using MemoryStream stream = new();
         // ScottPlot repeats a plot's first rendering, which would double the SVG.
-        plot.RenderInMemory(Picture.Width, height);
-        plot.RenderManager.ClearCanvasBeforeEachRender = false;
+        using (SKNoDrawCanvas trial = new(Picture.Width, Height)) Render(trial);
         using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Picture.Width, Height), stream)) Render(canvas);
         return Encoding.UTF8.GetString(stream.ToArray());
     }
 
+    private static IEnumerable<(string, float)> LinesOf(string text, float size) =>
+        PlotCanvas.Wrap(text, (Picture.Width - 2 * Edge) * PlotCanvas.TextSize / size).Select(line => (line, size));
+
+    private static int HeightOf((string Text, float Size)[] lines) =>
+        lines is [] ? 0 : Edge + (int)lines.Sum(line => Leading * line.Size);
+
+    private static void Write(SKCanvas canvas, (string Text, float Size)[] lines, float y)
+    {
+        using SKPaint ink = new() { IsAntialias = true };
+        foreach ((string text, float size) in lines)
+        {
+            using SKFont font = EmbeddedFont.At(size);
+            canvas.DrawText(text, Edge, y += Leading * size, font, ink);
+        }
+    }
+
     private void Render(SKCanvas canvas)
     {
-        plot.Render(canvas, Picture.Width, height);
-        if (lines.Length == 0) return;
-        using SKFont font = EmbeddedFont.At(PlotCanvas.TextSize);
-        using SKPaint paper = new() { Color = SKColors.White }, ink = new() { IsAntialias = true };
-        canvas.DrawRect(0, height, Picture.Width, Height - height, paper);
-        foreach ((int i, string line) in lines.Index())
-            canvas.DrawText(line, Edge, height + (i + 1) * LineHeight, font, ink);
+        using SKPaint paper = new() { Color = SKColors.White };
+        canvas.DrawRect(0, 0, Picture.Width, Height, paper);
+        int top = HeightOf(above);
+        Write(canvas, above, Edge / 2f);
+        plot.RenderManager.ClearCanvasBeforeEachRender = false;
+        plot.Render(canvas, new PixelRect(0, Picture.Width, top + height, top));
+        Write(canvas, below, top + height);
     }
 }

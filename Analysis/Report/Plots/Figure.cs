@@ -30,7 +30,8 @@ public sealed record CurvePlot(
         for (int i = 0; i < Curves.Count; i++) DrawBand(plot, Curves[i], styleOf(i));
         for (int i = 0; i < Curves.Count; i++) DrawCurve(plot, Curves[i], i, styleOf(i));
         bool isEmpty = Curves.All(curve => curve.Points.Count == 0);
-        PlotFrame.Apply(plot, Title, isEmpty ? $"{Subtitle}: nothing measured" : Subtitle, XLabel, YLabel);
+        string subtitle = isEmpty ? $"{Subtitle}: nothing measured" : Subtitle;
+        PlotFrame.Apply(plot, Heading is [] ? Title : "", subtitle, XLabel, YLabel);
         if (isEmpty) plot.Axes.SetLimits(0, 1, 0, 1);
         PlotFrame.AddLegend(plot, Curves.Select((curve, i) => (Described(curve.Set), styleOf(i))));
         return plot;
@@ -93,7 +94,7 @@ public static class PlotFrame
     /// <summary>Sets the titles, axis labels and margins.</summary>
     public static void Apply(Plot plot, string title, string subtitle, string xLabel, string yLabel)
     {
-        plot.Title($"{title}\n{subtitle}", TitleSize);
+        plot.Title($"{title}\n{subtitle}".TrimStart(), TitleSize);
         plot.XLabel(xLabel, LabelSize);
         plot.YLabel(yLabel, LabelSize);
         foreach (IAxis axis in plot.Axes.GetAxes())
@@ -180,17 +181,6 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
     /// <summary>The style of the i-th set; combinations repeat only after 35 sets.</summary>
     public static SetStyle Of(int index) => new(Colors[index == 0 ? 0 : 1 + (index - 1) % (Colors.Length - 1)],
         Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
-
-    /// <summary>The style of the i-th set's confidence intervals.</summary>
-    internal static SetStyle Solid(int index) => Of(index) with { Pattern = LinePattern.Solid };
-
-    /// <summary>Draws an estimate on its horizontal confidence interval.</summary>
-    internal void Draw(Plot plot, double low, double value, double high, double y)
-    {
-        LinePlot interval = plot.Add.Line(low, y, high, y);
-        (interval.LineColor, interval.LineWidth) = (Color, LineWidth);
-        plot.Add.Marker(value, y).MarkerStyle = MarkerStyle;
-    }
 }
 
 /// <summary>A set's label in plots. Plots are shown without the report's warnings, so it carries symptoms.</summary>
@@ -198,11 +188,11 @@ internal static class SetLabel
 {
     /// <summary>Builds a label such as <c>steep (halts 3/10)</c>.</summary>
     /// <param name="runs">May include other sets' runs.</param>
-    public static string Of(string set, IEnumerable<Measurement> runs, string? name = null)
+    public static string Of(string set, IEnumerable<Measurement> runs)
     {
         ScopedRuns own = new(new FindingScope(set),
             [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))]);
-        return (name ?? set) + (own.Symptoms.Count == 0 ? "" : $" ({SymptomText.Cell(own)})");
+        return set + (own.Symptoms.Count == 0 ? "" : $" ({SymptomText.Cell(own)})");
     }
 }
 

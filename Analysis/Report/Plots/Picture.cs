@@ -1,5 +1,4 @@
 using System.IO;
-using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
@@ -19,22 +18,25 @@ public abstract record Picture
 
     internal SetDescriptions? Descriptions { get; init; }
 
-    /// <summary>The caption's sentences on the period that the plot's latencies cover.</summary>
-    internal IReadOnlyList<string> Periods { get; init; } = [];
+    /// <summary>The study's question, followed by its size and any errors; empty if they are not known.</summary>
+    internal IReadOnlyList<string> Heading { get; init; } = [];
+
+    /// <summary>The caption's sentences on the study, such as the period that its latencies cover.</summary>
+    internal IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The caption's explanations of signs.</summary>
-    private protected virtual IEnumerable<string> Footnotes => [];
+    internal virtual IEnumerable<string> Footnotes => [];
 
     public void WritePng(Stream stream)
     {
         using Plot plot = Draw(isSvg: false);
-        stream.Write(new CaptionedPlot(plot, Height, Caption()).Png());
+        stream.Write(Captioned(plot).Png());
     }
 
     public void WriteSvg(Stream stream)
     {
         using Plot plot = Draw(isSvg: true);
-        stream.Write(Encoding.UTF8.GetBytes(Mended(SvgIds.Renumber(new CaptionedPlot(plot, Height, Caption()).Svg()))));
+        stream.Write(Encoding.UTF8.GetBytes(Mended(SvgIds.Renumber(Captioned(plot).Svg()))));
     }
 
     /// <summary>Draws the plot. SVG output loses line patterns, which <see cref="Mended"/> restores.</summary>
@@ -45,13 +47,15 @@ public abstract record Picture
     /// <inheritdoc cref="SetDescriptions.InLegend"/>
     private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
 
-    /// <inheritdoc cref="SetDescriptions.Caption"/>
-    private IEnumerable<string> Caption()
+    /// <summary>Adds the heading, and a caption that describes the sets and explains the signs that occur.</summary>
+    private CaptionedPlot Captioned(Plot plot)
     {
-        if (Descriptions is not { ByName.Count: > 0 }) return Footnotes.Concat(Periods);
-        using Plot trial = Draw(isSvg: true);
-        string labels = WebUtility.HtmlDecode(Regex.Replace(trial.GetSvgXml(Width, Height), "<.*?>", ""));
-        return Footnotes.Concat(Periods).Concat(Descriptions.Caption(labels));
+        IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText)
+            .Concat(plot.Legend.ManualItems.Select(item => item.LabelText));
+        // A long name is wrapped after a hyphen.
+        string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
+        string notes = string.Join(' ', Footnotes.Union(Notes, StringComparer.Ordinal));
+        return new CaptionedPlot(plot, Height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
     }
 }
 
@@ -112,6 +116,13 @@ public sealed class EmbeddedFont : IFontResolver
     {
         using SKFont font = At(size);
         return font.MeasureText(text);
+    }
+
+    /// <summary>How many letters of a text fit into a width.</summary>
+    internal static int Fitting(string text, float size, double width)
+    {
+        using SKFont font = At(size);
+        return font.BreakText(text, (float)width);
     }
 
     internal static SKFont At(float size) => new(Measured, size);

@@ -12,16 +12,31 @@ internal sealed class PlotCanvas(Plot plot)
     /// <summary>ScottPlot sets this font higher than its alignment says.</summary>
     private const double Drop = 5;
 
+    /// <summary>No other line has these widths.</summary>
+    public const float MarkOutline = 2.25f, WhiskerWidth = 2.75f;
+
+    /// <summary>Square, circle, diamond and two triangles as in the HTML report, then three stars.</summary>
+    private static readonly (int Corners, double Turn, double Radius, double Waist)[] Markers =
+    [
+        (4, 0.5, 11, 1), (16, 0, 9, 1), (4, 0, 11, 1), (3, 0, 12, 1), (3, 0.5, 12, 1), (10, 0, 13, 0.45),
+        (8, 1, 14, 0.3), (8, 0, 14, 0.3),
+    ];
+
+    public static Color ColorOf(int series) => SetStyle.Of(StyleOf(series)).Color;
+
+    /// <summary>No figure has both sets and other series, so they share their styles.</summary>
+    private static int StyleOf(int series) => series < 0 ? -series - 1 : series;
+
     public static double WidthOf(string text) => EmbeddedFont.WidthOf(text, TextSize);
 
     /// <summary>Breaks text into lines, after a space or inside a key's path where possible.</summary>
     public static string[] Wrap(string text, double width)
     {
         List<string> lines = [];
+        text = string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
         while (text.Length > 1 && WidthOf(text) > width)
         {
-            int fits = 1;
-            while (WidthOf(text[..(fits + 1)]) <= width) fits++;
+            int fits = Math.Clamp(EmbeddedFont.Fitting(text, TextSize, width), 1, text.Length - 1);
             int end = text.LastIndexOf(' ', fits);
             if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fits - 1) + 1;
             if (end < 1) end = fits;
@@ -63,6 +78,34 @@ internal sealed class PlotCanvas(Plot plot)
         plot.Add.ScatterLine(Array.ConvertAll(points, one => new Coordinates(one.X, -one.Y)), color).LineWidth = width;
     }
 
+    /// <summary>Draws a line in the pattern of its series. ScottPlot's own patterns are missing from an SVG.</summary>
+    public void Curve((double X, double Y)[] points, int series)
+    {
+        float[] lengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] own ? own : [float.MaxValue];
+        List<(double X, double Y)> piece = [.. points.Take(1)];
+        (int index, double left) = (0, lengths[0]);
+        foreach ((double x, double y) in points.Skip(1))
+        {
+            double distance = double.Hypot(x - piece[^1].X, y - piece[^1].Y);
+            for (; distance > left; left = lengths[++index % lengths.Length])
+            {
+                piece.Add((double.Lerp(piece[^1].X, x, left / distance), double.Lerp(piece[^1].Y, y, left / distance)));
+                DrawIfDash();
+                (piece, distance) = ([piece[^1]], distance - left);
+            }
+
+            left -= distance;
+            piece.Add((x, y));
+        }
+
+        DrawIfDash();
+
+        void DrawIfDash()
+        {
+            if (index % 2 == 0) Path([.. piece], ColorOf(series), 3);
+        }
+    }
+
     /// <summary>Fills a rectangle that is wide enough to see.</summary>
     public void Box(double left, double right, double top, double bottom, Color color)
     {
@@ -79,22 +122,43 @@ internal sealed class PlotCanvas(Plot plot)
     public void Ring(double x, double y, double radius, Color color, float width) =>
         plot.Add.Marker(x, -y, MarkerShape.OpenCircle, (float)(2 * radius), color).MarkerLineWidth = width;
 
+    /// <summary>Draws an estimate with a shape that tells its series without colour.</summary>
+    /// <param name="series">A <see cref="Page.Series.Colour"/>.</param>
     public void Mark(double x, double y, int series, bool isHollow = false)
     {
-        MarkerShape shape = SetStyle.Of(series).Marker;
-        float size = shape is MarkerShape.FilledSquare or MarkerShape.FilledCircle ? 17 : 22;
-        plot.Add.Marker(x, -y, shape, size, SetStyle.Of(series).Color);
-        if (isHollow) plot.Add.Marker(x, -y, shape, 0.6f * size, Colors.White);
+        (int corners, double turn, double radius, double waist) = Markers[StyleOf(series) % Markers.Length];
+        Shape([.. Enumerable.Range(0, corners).Select(Corner)], isHollow ? Colors.White : ColorOf(series),
+            ColorOf(series), MarkOutline);
+
+        (double, double) Corner(int i)
+        {
+            double angle = Math.Tau * (i + turn) / corners, reach = i % 2 == 0 ? radius : radius * waist;
+            return (x + reach * Math.Sin(angle), y - reach * Math.Cos(angle));
+        }
     }
+
+    /// <summary>Draws a confidence interval with a cap at each end.</summary>
+    public void Whisker(double x, double y, double toX, double toY, Color color)
+    {
+        if ((x, y) == (toX, toY)) return;
+        (double wide, double high) = y == toY ? (0, 7) : (7, 0);
+        Line(x, y, toX, toY, color, WhiskerWidth);
+        Line(x - wide, y - high, x + wide, y + high, color, 2);
+        Line(toX - wide, toY - high, toX + wide, toY + high, color, 2);
+    }
+
+    /// <summary>Writes a text from its top left corner, and returns where it ends.</summary>
+    public double Paragraph(string text, double x, double y, double width, Color? color = null) =>
+        Write(Wrap(text, width), x, y, Alignment.UpperLeft, color);
 
     public Text Write(
         string text, double x, double y, Alignment alignment, float size = TextSize, Color? color = null) =>
         plot.Write(text, x, -y - Drop * size / TextSize, size, alignment, color);
 
     /// <summary>Writes lines from <paramref name="y"/> down, and returns where they end.</summary>
-    public double Write(string[] lines, double x, double y, Alignment alignment)
+    public double Write(string[] lines, double x, double y, Alignment alignment, Color? color = null)
     {
-        foreach ((int i, string line) in lines.Index()) Write(line, x, y + i * LineHeight, alignment);
+        foreach ((int i, string line) in lines.Index()) Write(line, x, y + i * LineHeight, alignment, color: color);
         return y + lines.Length * LineHeight;
     }
 }

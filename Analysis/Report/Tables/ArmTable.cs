@@ -103,7 +103,7 @@ internal static class ArmTable
     public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition) =>
         PrintedRates.ArmOf(result, set, condition);
 
-    private static Figure FigureOf(Contrast contrast)
+    public static Figure FigureOf(Contrast contrast)
     {
         IntervalEstimate difference = contrast.Difference!;
         Notation notation = MetricCatalogue.Named(contrast.Metric) switch

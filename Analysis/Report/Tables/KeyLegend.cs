@@ -23,9 +23,10 @@ internal static class KeyLegend
         string text = string.Join('\n', table.Columns
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
-        IEnumerable<string> used =
-            Entries.Where(entry => text.Contains(entry.Mark, StringComparison.Ordinal)).Select(entry => entry.Meaning);
         IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
-        return table with { Notes = [.. used.Union(own, StringComparer.Ordinal)] };
+        return table with { Notes = [.. Of(text).Union(own, StringComparer.Ordinal)] };
     }
+
+    public static IEnumerable<string> Of(string text) =>
+        Entries.Where(entry => text.Contains(entry.Mark, StringComparison.Ordinal)).Select(entry => entry.Meaning);
 }

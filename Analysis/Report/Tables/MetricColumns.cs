@@ -54,8 +54,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     {
         MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
             .OfType<MetricEstimate>()];
-        // Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
-        bool isCompared = result.Sets.Count > 1 || !result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
+        bool isCompared = ResultTables.IsCompared(result, metric);
         double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
         Digits names = new(metric, []);

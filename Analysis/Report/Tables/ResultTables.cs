@@ -266,4 +266,9 @@ internal static class ResultTables
             && shown.Any(one => one.Metric.StartsWith("wait-to-", StringComparison.Ordinal))) yield return TwoClocks;
         if (result.Limits.Count > 0) yield return LimitText.Rule(result);
     }
+
+    /// <summary>Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
+    /// </summary>
+    public static bool IsCompared(ScenarioResult result, string metric) =>
+        result.Sets.Count > 1 || !result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
 }

@@ -106,6 +106,9 @@ internal sealed class StageBudget
 
     public string NameOf(SampleBudget set) => set.Set + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
 
+    /// <inheritdoc cref="SymptomLabel.Remark"/>
+    public string RemarkOn(SampleBudget set) => SymptomLabel.Remark(result, set.Set, Condition);
+
     /// <summary>How to read a table or chart that shows some of the sets.</summary>
     public IEnumerable<string> Notes(int shown)
     {

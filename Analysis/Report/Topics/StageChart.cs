@@ -32,7 +32,8 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
         StageBar BarOf(SampleBudget set) => new(budget.NameOf(set),
             set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])],
             StageBudget.Total(set).Text
-                + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} not sealed" : ""),
+                + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} not sealed" : "")
+                + (budget.RemarkOn(set) is { Length: > 0 } remark ? $"; {remark}" : ""),
             set.LeftOut ?? 0);
     }
 }

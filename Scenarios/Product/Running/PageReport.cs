@@ -113,8 +113,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
 
     private Panel?[] ChartsOf(ScenarioOutcome outcome, JudgedStudy? study) => study is null ? [] :
     [
-        outcome.Result.Tune is { } tune ? Trades.Of(study, tune) : null,
-        Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness), Lanes.Of(outcome.Runs), Journey.Of(study.Study),
+        Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness)?.With(outcome.Result),
+        Lanes.Of(outcome.Runs), Journey.Of(study.Study),
         outcome.Controller is { } single ? new Controller(single) : null, outcome.Cruise?.Overlaid(Subject),
     ];
 

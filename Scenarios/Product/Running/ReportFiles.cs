@@ -1,9 +1,7 @@
 using System.Text;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Plots;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
@@ -23,11 +21,12 @@ internal static class ReportFiles
     /// </summary>
     private static readonly string[] Unweighted =
     [
-        .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
-        ImpactCsv.File, DivergenceRatesCsv.GroupsFile, ArmsCsv.File, "sweep.png", "sweep.svg",
+        .. OfStarts, "scoreboard.csv", "divergence-rates.csv", ImpactCsv.File, DivergenceRatesCsv.GroupsFile,
+        ArmsCsv.File,
     ];
 
-    public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } = [Json, Markdown, Csv, Plots];
+    public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } =
+        [Json, Markdown, Csv, FigureFiles.Write];
 
     public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
         Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result]))));
@@ -94,7 +93,7 @@ internal static class ReportFiles
             reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.HaltRisk?.Estimated is [_, ..])
             reports.Text(HaltRiskSweep.File, text => HaltRiskSweep.Write(text, outcome.Result));
-        else reports.Delete([HaltRiskSweep.File, $"{HaltRiskSweep.Name}.png", $"{HaltRiskSweep.Name}.svg"]);
+        else reports.Delete(HaltRiskSweep.File);
         if (outcome.Result.RareCause is { } risks)
         {
             reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
@@ -129,58 +128,6 @@ internal static class ReportFiles
         reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, rates));
         reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, rates));
         reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, rates));
-    }
-
-    public static void Plots(ScenarioOutcome outcome, ReportFolder reports)
-    {
-        IReadOnlyList<Measurement> runs = outcome.Runs;
-        if (outcome.IsOfVariants) return;
-        reports.Descriptions = new SetDescriptions(outcome.Result);
-        if (outcome.On is not null && reports.Draws("run"))
-        {
-            if (new PlayedRuns(outcome).First is { Course: not null } played)
-                reports.Figure("run", () => new RunPlot(played));
-            else reports.Delete("run.png", "run.svg");
-        }
-
-        if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map) { Result = outcome.Result });
-        if (outcome.Result.HaltRisk?.Estimated is [_, ..])
-            reports.Figure(HaltRiskSweep.Name, () => SweepPlot.OfHaltRisk(outcome.Result));
-        if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
-            reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
-        else if (outcome.Rates.Result?.Divergence is { } rates)
-            reports.Figure("divergence", () => new DivergencePlot(rates) { Samples = outcome.Result.Samples });
-        if (outcome.Rates.Result?.Divergence is { } starts && RiskCurve.Of(starts) is [_, ..] curves)
-            reports.Figure(RiskPlot.Name, () => new RiskPlot(outcome.Result.Scenario, curves));
-        else reports.Delete($"{RiskPlot.Name}.png", $"{RiskPlot.Name}.svg");
-        if (reports.Draws(LatencyStagesCsv.Name) && StageChart.All(outcome.Result) is [var stages, ..])
-            reports.Figure(LatencyStagesCsv.Name, () => new BudgetPlot(outcome.Result.Scenario, stages));
-        else reports.Delete($"{LatencyStagesCsv.Name}.png", $"{LatencyStagesCsv.Name}.svg");
-        if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
-        if (outcome is { Map: null, On: not null } && SweepPlot.Of(outcome.Result) is { } sweep)
-            reports.Figure("sweep", () => sweep with { Judged = judged });
-        reports.Figure("decides", () => DecidesPlot.Of(judged, runs) with
-        {
-            Periods = [.. PeriodText.Notes(outcome.Result,
-                [outcome.Result.PrimaryMetrics.FirstOrDefault(ArrivalObserver.FinalP50.Name)]).Select(note =>
-                    note.Text)],
-        });
-        string[] periods = [.. PeriodText.Notes(outcome.Result, [ArrivalObserver.FinalP50.Name], judged.Condition)
-            .Select(note => note.Text)];
-        if (outcome.Controller is { } single) reports.Figure("controller", () => new ControllerPlot(single));
-        if (outcome.Report is ReportKind.Summary)
-        {
-            reports.Figure("view-duration", () => ScenarioPlots.ViewDuration(runs));
-            reports.Figure("controller-error", () => ScenarioPlots.ControllerError(runs));
-            reports.Figure("finality", () => ScenarioPlots.Finality(runs) with { Periods = periods });
-        }
-        else if (outcome is { Report: ReportKind.Compare, Tables: null, Result.Committees: null })
-        {
-            HashSet<MetricDefinition> drawn = outcome.Shown is { } isShown
-                ? [.. Listed(judged).Where(isShown.Invoke)]
-                : [.. AnswerTable.Shown(judged, outcome.On!.ExpectedMetrics).Select(metric => metric.Metric)];
-            reports.Figure("compare", () => ForestPlot.Of(judged, drawn.Contains, runs) with { Periods = periods });
-        }
     }
 
     /// <summary>The table of all metrics that some set measured.</summary>

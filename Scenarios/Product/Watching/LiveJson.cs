@@ -61,7 +61,7 @@ internal static class LiveJson
     /// <summary>A comment for each symptom of a set, so that its flags are never copied without them.</summary>
     private static string FlagWarning(LiveState state, string set) =>
         state is not { IsCurrent: true, Screen.Result: { } result } ? "" : string.Concat(
-            SymptomLabel.Primary(result.SymptomsOf(set))
+            result.SymptomsOf(set).Where(SymptomLabel.IsNamed)
                 .Select(one => $"# Warning: {SymptomText.InRuns(result, one)}\n"));
 
     private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)

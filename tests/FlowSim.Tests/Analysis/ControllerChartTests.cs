@@ -122,15 +122,9 @@ public sealed class ControllerChartTests
     [TestCase("0 1 1000", "0 1 2", "not to scale")]
     public void The_plot_of_a_swept_study_places_levels_by_their_values(string levels, string places, string scale)
     {
-        var judged = JudgedStudy.Of([Noisy("a", 1, 0)],
-            new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>(StringComparer.Ordinal)));
-        SweepPlot plot = new(SetEvaluation.Of(judged) with
-        {
-            Arms = [.. Numbers(levels).Select(level =>
-                new StudyArm("a", "hcu", "hcu") { Factors = [new FactorLevel("over", $"{level}s", level)] })],
-        });
-        Assert.That(plot.Axis.Places, Is.EqualTo(Numbers(places)).Within(0.001));
-        Assert.That(plot.Axis.Scale, Is.EqualTo(scale));
+        LevelAxis axis = new(Numbers(levels).Select(level => new FactorLevel("over", $"{level}s", level)), 1);
+        Assert.That(axis.Places, Is.EqualTo(Numbers(places)).Within(0.001));
+        Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over (s)" : $"over (s, {scale})"));
 
         static double[] Numbers(string text) =>
             [.. text.Split(' ').Select(one => double.Parse(one, CultureInfo.InvariantCulture))];

@@ -30,10 +30,9 @@ public sealed class SweepPlotTests
     [TestCase(2.61, 2.64)]
     public void The_vertical_axis_holds_every_interval(double low, double high)
     {
-        MetricAxis axis = new(new Digits(Latency, []),
-            [new IntervalEstimate(low, Statistic.Median, 5) { High = high }]);
-        Assert.That(((double[])[low, high]).Select(axis.PlaceOf), Has.All.InRange(-1e-6, 1 + 1e-6));
-        Assert.That(axis.Labels, Is.Unique.And.Length.InRange(3, 8));
+        Scale axis = new([low, high], 400, 0);
+        Assert.That(((double[])[low, high]).Select(axis.At), Has.All.InRange(1, 399));
+        Assert.That(axis.Ticks(50).Select(Scale.TextOf).ToArray(), Is.Unique.And.Length.InRange(3, 8));
     }
 
     [Test]
@@ -46,17 +45,17 @@ public sealed class SweepPlotTests
     public void The_caption_explains_exactly_the_marks_that_occur()
     {
         IntervalEstimate exact = new(2, Statistic.Median, 5) { Low = 1, High = 3, Level = 0.9 };
-        Assert.That(CaptionOf(exact), Is.EqualTo("Medians over 5 seeds; bars are 90% confidence intervals."));
-        Assert.That(CaptionOf(exact with { High = null, Censoring = Bound.AtLeast }),
-            Does.Contain("≥: a lower bound").And.Contain("open-ended"));
+        Assert.That(CaptionOf(exact), Does.Contain("(median, 90% CI)").And.Not.Match("bound|Hollow|open|problems"));
+        Assert.That(CaptionOf(exact with { Censoring = Bound.AtLeast }), Does.Contain("≥ Lower bound"));
+        Assert.That(CaptionOf(exact with { High = null }), Does.Contain("open-ended"));
         Measurement run = StudyTests.Run("b", 1, 0.1);
         Assert.That(CaptionOf(exact, run, run with { Health = new Health { Fallback = 100, Stuck = ["access-001"] } }),
-            Does.EndWith("intervals. In one or more runs: § epoch fallback mode; ¶ stuck nodes."));
+            Does.EndWith("Runs with problems: [1] epoch fallback mode 1/2, stuck nodes 1/2."));
     }
 
     [Long]
     [TestCase("", "sealing")]
-    [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "Means over 10 seeds; bars are 95%")]
+    [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "(mean, 95% CI)")]
     public void The_figure_shows_the_metric_and_the_intervals_of_the_answer(string keys, string shown)
     {
         using Tiny tiny = new($$"""
@@ -101,7 +100,7 @@ public sealed class SweepPlotTests
         string[] texts = [.. XDocument.Load(Path.Combine(tiny.Derived, "sweep.svg")).Descendants()
             .Where(element => element.Name.LocalName is "text").Select(element => element.Value.Trim())];
         Assert.That(texts, Has.Exactly(2).EqualTo("Target view time (ms)").And.One.EndsWith(" 0.06")
-            .And.One.EqualTo("(b)"));
+            .And.One.StartsWith("Block rate by"));
     }
 
     private static string CaptionOf(IntervalEstimate estimate, params Measurement[] runs)
@@ -121,10 +120,10 @@ public sealed class SweepPlotTests
             Samples = [.. ScopedRuns.Of(runs, null)],
             Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, JudgedThere.Calm, estimate))],
         };
-        SweepPlot plot = SweepPlot.Of(result with
+        SweepPlot plot = new(result with
         {
             Levels = [.. sets.Select(set => (set, new FactorLevel("x", set, null)))],
-        })!;
-        return string.Join(' ', plot.Caption(plot.Panels()));
+        });
+        return Generated.ExportedFigure.Of(plot).Text;
     }
 }

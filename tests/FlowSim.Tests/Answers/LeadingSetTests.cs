@@ -50,7 +50,7 @@ public sealed class LeadingSetTests
         JudgedStudy judged = calm with { Conditions = [new JudgedThere("offline", calm)] };
         Series[] all = [.. Overview.Of(SetEvaluation.Of(judged), judged, []).Charts.OfType<Intervals>()
             .SelectMany(chart => chart.Series).Distinct()];
-        Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["a", "base case", "offline"]));
+        Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["today", "a"]));
         Assert.That(all.Select(one => one.Colour), Is.Unique);
     }
 

@@ -20,6 +20,7 @@ internal sealed class SimulatedStudy
     {
         using Tiny tiny = new(study.Yaml);
         if (study.ComparesFormats) outputs = RunOutput.Of(tiny);
+        if (Shared.Contains(study) && study.Command is "run") ChartAgreement.Request(tiny);
         using StringWriter output = new();
         using StringWriter error = new();
         int code = CommandLine.Run([study.Command, tiny.Scenario, "--out", tiny.Results, "--workers", "1"],
@@ -33,6 +34,7 @@ internal sealed class SimulatedStudy
         string proposals = Path.Combine(tiny.Results, "s", "tiny-proposals.yaml");
         AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
         if (!Shared.Contains(study)) return;
+        if (study.Command is "run") Figures = ChartAgreement.Of(tiny);
         string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
         rendered = RenderedStudy.Read(tiny.Results, Answer, details);
     }
@@ -42,6 +44,9 @@ internal sealed class SimulatedStudy
 
     /// <summary>The parts of that answer.</summary>
     public PageAnswer Shown { get; }
+
+    /// <summary>Its exported figures, each with the charts of the report that it must show.</summary>
+    public ChartAgreement[] Figures { get; } = [];
 
     /// <summary>The scenario in result.json.</summary>
     public JsonElement Result { get; }

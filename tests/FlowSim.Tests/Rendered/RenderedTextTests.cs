@@ -32,12 +32,23 @@ public sealed class RenderedTextTests
     }
 
     [Test]
+    public void An_exported_figure_has_every_label_and_mark_of_its_chart()
+    {
+        var all = Seeds.SelectMany(seed => SimulatedStudy.Of(AnyStudy.Of(seed)).Figures, (seed, one) => (seed, one));
+        string[] faults =
+            [.. all.SelectMany(at => at.one.Faults(), (at, fault) => $"{at.seed} {at.one.Name}: {fault}")];
+        Assert.That(faults, Is.Empty, string.Join('\n', faults));
+    }
+
+    [Test]
     public void The_usual_seeds_have_every_kind_of_study_and_of_table()
     {
         SimulatedStudy[] all = [.. AnyStudy.Usual.Select(AnyStudy.Of).Select(SimulatedStudy.Of)];
         Assert.That(Enum.GetValues<AnswerSubject>().Except(all.Select(one => one.Subject)), Is.Empty);
         Assert.That(all.Select(one => one.Result.Text("kind")),
             Is.SupersetOf(Enum.GetValues<FlowSim.Analysis.Result.StudyKind>().Select(kind => Strings.NameOf(kind))));
+
+        Assert.That(all.SelectMany(one => one.Figures).Select(one => one.Name), Is.SupersetOf(ChartAgreement.Names));
 
         (string Name, Func<RenderedStudy, bool> IsIn)[] features =
         [

@@ -31,7 +31,8 @@ public sealed class StoreyTests
         ["FlowSim.Analysis.Comparison"],
         ["FlowSim.Analysis.Result"],
         ["FlowSim.Analysis.Report"],
-        ["FlowSim.Analysis.Report.Page", "FlowSim.Analysis.Report.Plots"],
+        ["FlowSim.Analysis.Report.Page"],
+        ["FlowSim.Analysis.Report.Plots"],
     ];
 
     private static readonly string[][] ScenariosStoreys =

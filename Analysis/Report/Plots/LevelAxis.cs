@@ -18,9 +18,9 @@ internal sealed class LevelAxis
             .OrderBy(level => level.Value ?? double.PositiveInfinity)];
         double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
         (string Name, double Size)? unit = UnitOf(values);
-        Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? MetricAxis.TextOf(value) : stop.Text)];
-        (Places, Scale) = Spread(values, columns);
-        string[] remarks = [.. ((string[])[unit?.Name ?? "", Scale]).Where(remark => remark.Length > 0)];
+        Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? Scale.TextOf(value) : stop.Text)];
+        (Places, string scale) = Spread(values, columns);
+        string[] remarks = [.. ((string[])[unit?.Name ?? "", scale]).Where(remark => remark.Length > 0)];
         Title = Stops[0].Label + (remarks.Length > 0 ? $" ({string.Join(", ", remarks)})" : "");
     }
 
@@ -33,13 +33,9 @@ internal sealed class LevelAxis
     /// <summary>The stops' positions, from 0 to their count minus one.</summary>
     public double[] Places { get; }
 
-    /// <summary>The name of the scale; empty if it is linear.</summary>
-    public string Scale { get; }
-
     public string Title { get; }
 
-    public int IndexOf(FactorLevel level) =>
-        Array.FindIndex(Stops, stop => stop.Text.Equals(level.Text, StringComparison.Ordinal));
+    public int IndexOf(string level) => Array.FindIndex(Stops, stop => Strings.Same(stop.Text, level));
 
     /// <summary>Percent, or the largest unit of time in which all levels are whole; null for plain numbers.</summary>
     private (string Name, double Size)? UnitOf(double[] values)
@@ -72,37 +68,4 @@ internal sealed class LevelAxis
                 : null;
         }
     }
-}
-
-/// <summary>The vertical axis that a metric's panels share.</summary>
-internal sealed class MetricAxis
-{
-    private readonly double scale;
-
-    public MetricAxis(Digits metric, IEnumerable<IntervalEstimate> estimates)
-    {
-        scale = metric.Scale;
-        double[] values = [.. estimates.SelectMany(one => (double?[])[one.Value, one.Low, one.High]).OfType<double>()
-            .Where(double.IsFinite).Select(value => scale * value).DefaultIfEmpty()];
-        (double least, double most) = (values.Min(), values.Max());
-        // Zero is left out only where it would flatten the curves.
-        if (metric.IsOfWindow || least < most / 2 || most - least < 1e-6 * most)
-            (least, most) = (Math.Min(0, least), Math.Max(0, most));
-        if (most == least) most = 1;
-        double power = Math.Pow(10, Math.Floor(Math.Log10((most - least) / 6)));
-        double step = power * ((double[])[1, 2, 5, 10]).First(size => 6.000001 * size * power >= most - least);
-        int first = (int)Math.Floor(least / step + 1e-9), last = (int)Math.Ceiling(most / step - 1e-9);
-        Ticks = [.. Enumerable.Range(first, last - first + 1).Select(i => i * step)];
-        string format = FormattableString.Invariant($"F{Math.Max(0, -(int)Math.Floor(Math.Log10(step) + 1e-9))}");
-        Labels = [.. Ticks.Select(tick => tick.ToString(format, CultureInfo.InvariantCulture))];
-    }
-
-    public double[] Ticks { get; }
-
-    public string[] Labels { get; }
-
-    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
-
-    /// <summary>The position of a metric's value: 0 at the first tick, and 1 at the last.</summary>
-    public double PlaceOf(double value) => (scale * value - Ticks[0]) / (Ticks[^1] - Ticks[0]);
 }

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
+// Released API, replaced by TradeOff.
 /// <summary>A trade-off scatter plot of sets by two primary metrics.</summary>
 /// <param name="Metrics">The metrics with their units.</param>
 /// <param name="Margins">Each metric's equivalence margin; null for none.</param>

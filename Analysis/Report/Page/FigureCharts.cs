@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>Selects the charts of estimates that both the HTML report and the exported figures draw.</summary>
+/// <param name="judged">The compared runs; null without parameter sets.</param>
+internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
+{
+    public SetOverview Sets { get; } = new(result, judged);
+
+    /// <summary>Null without an upgrade.</summary>
+    public DivergenceOverview? Rates { get; } = result.Divergence is null ? null : new DivergenceOverview(result);
+
+    /// <summary>The values of Results; null if there are none, or the chart of divergence has them.</summary>
+    public Intervals? Values => field ??= ValuesOfResults();
+
+    public TradeOff[] TradeOffs => field ??=
+        HasSets && result.Subject is not AnswerSubject.Price ? new ValueCharts(result, judged).TradeOffs() : [];
+
+    /// <summary>A chart for each metric of a sweep; none without one.</summary>
+    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Of(result, judged, Swept()) : [];
+
+    public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
+
+    public IEnumerable<Panel?> All => [.. Sweep, Values, .. TradeOffs, Rates?.Headline, Latency];
+
+    private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
+
+    /// <summary>The metrics of an upgrade study's Answer.</summary>
+    private IEnumerable<string> OfStudy => result.Subject switch
+    {
+        AnswerSubject.Price => PriceText.Metrics(result),
+        AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
+            .Except([WindowMetrics.Diverged.Name], StringComparer.Ordinal),
+        _ => result.Decides,
+    };
+
+    private Intervals? ValuesOfResults()
+    {
+        if (!HasSets) return null;
+        if (result.Arms is []) return Sets.Values;
+        bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary, StringComparer.Ordinal) || !OfStudy.Any();
+        return isUsual ? null : new ValueCharts(result, judged).Values(OfStudy);
+    }
+
+    private IEnumerable<string> Swept()
+    {
+        IEnumerable<string> limited = judged?.Shortlist?.Limits.Where(one => !one.Limit.IsOnSymptoms())
+            .Select(one => one.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
+        if (result.Arms is [])
+        {
+            return result.Decides.Concat(limited)
+                .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name));
+        }
+
+        // The sweep's tables have halts only if there are any.
+        IEnumerable<string> tabled = result.Decides is [] ? [] : SweepText.Metrics(result);
+        return OfStudy.Take(1).Concat(tabled)
+            .Concat(OfStudy.Concat(limited).Except([WindowMetrics.Halted.Name], StringComparer.Ordinal));
+    }
+}

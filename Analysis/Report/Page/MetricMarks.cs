@@ -1,0 +1,179 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>One metric's estimates for any chart: as Results gives them, with the problems of their runs.</summary>
+/// <param name="judged">The runs and limits; null if only the result is known.</param>
+internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, string asked)
+{
+    /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
+    private const int MostDots = 200;
+
+    private readonly string metric = result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, asked) : asked;
+
+    public string Called => (IsAbsolute ? Names.Absolute : "") + Names.Called;
+
+    /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
+    public string Summary => StatisticName + (All.Max(one => one.Level) is { } level && result.Seeds > 1
+        ? Invariant($", {100 * level:0}% CI")
+        : "");
+
+    public string Axis => Quantity + CompressionText.ClockOf(result, metric) + PeriodText.Over(result, metric);
+
+    public bool IsMeasured => All.Length > 0;
+
+    /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
+    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue);
+
+    public bool IsWeighted => Digits.IsWeighted(result, metric);
+
+    private Digits Names => field ??= new(metric, []);
+
+    private bool IsAbsolute => Names.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
+
+    private string StatisticName => All.FirstOrDefault()?.Statistic switch
+    {
+        Statistic.Share => "share over all runs",
+        Statistic.Mean => "mean",
+        _ => "median",
+    };
+
+    private IntervalEstimate[] All => field ??=
+        [.. Conditions.SelectMany(_ => result.Sets, (one, set) => EstimateOf(set, one)).OfType<IntervalEstimate>()];
+
+    /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
+    private string? StallUnit => !Same(metric, WindowMetrics.FinalizationStall.Name) ? null
+        : Notation.ForDuration(All.Select(one => one.Value).DefaultIfEmpty().Max()).Unit.Trim();
+
+    private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
+
+    private int? Nodes =>
+        Same(metric, ExposureMetrics.Diverged.Name) ? ExposureFigures.CommonNodes(result.Divergence) : null;
+
+    private string Quantity
+    {
+        get
+        {
+            if (StallUnit is { } unit) return $"{Called} ({unit})";
+            return Nodes is { } nodes ? Invariant($"{Called} (of {nodes})")
+                : (IsAbsolute ? Names.Absolute : "") + Names.Axis;
+        }
+    }
+
+    /// <summary>Widens the axis to an equivalence margin on either side, so that negligible differences look small.
+    /// </summary>
+    private double[] Spans
+    {
+        get
+        {
+            if (Names.IsOfWindow || All is []) return [0];
+            (double least, double most) = (All.Min(one => one.Value), All.Max(one => one.Value));
+            double margin = judged?.Metrics.FirstOrDefault(one => Same(one.Metric.Name, metric))?.Margin ?? 0;
+            double middle = (least + most) / 2, from = least < 0 ? middle - margin : Math.Max(0, middle - margin);
+            return [Scale * from, Scale * (middle + margin)];
+        }
+    }
+
+    /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
+    public static string SummaryOf(IEnumerable<MetricMarks> metrics)
+    {
+        var kinds = metrics.GroupBy(one => one.Summary, one => one.Called, StringComparer.Ordinal).ToArray();
+        return kinds is [var only] ? only.Key
+            : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
+    }
+
+    /// <summary>Gives some rows the title, axis and limit that hold under a condition.</summary>
+    public Facet FacetOf(string condition, IEnumerable<ChartRow> rows)
+    {
+        string title = IsWeighted ? "all conditions, by their chances" : BugTable.Heading(result, condition);
+        return new Facet(result.Conditions is [JudgedThere.Calm] ? "" : title, Axis, [.. rows])
+        {
+            Band = Allowed(condition) ?? Expected(condition),
+            Spans = Spans,
+        };
+    }
+
+    /// <summary>A set's value under a condition, with its problems there.</summary>
+    public ChartRow RowOf(int series, string set, string condition)
+    {
+        string label = Series.LabelOf(result, set);
+        if (result.IsCancelled(set, condition)) return new ChartRow(label, "", []) { Badge = OverrideText.NotTested };
+        string problems = SymptomLabel.Behind(result, metric, set, condition);
+        ChartRow row = new ChartRow(label, "not measured", []).With(problems);
+        if (EstimateOf(set, condition) is not { } estimate) return row;
+
+        Figure figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
+        string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
+        string story = $"{SweepLabels.Of(result, set)?.Whole ?? label}{Digits.Under(condition, result)}, {Called}: "
+            + text + (figure.Interval() is { } interval ? $" ({interval.Text})." : ".");
+        Mark mark = Mark.Of(series, estimate with { Low = figure.Low, High = figure.High }, Scale, story) with
+        {
+            Set = set,
+            Scenario = Same(condition, result.Conditions[0]) ? null : $"{result.Scenario}@{condition}",
+            Symptoms = problems,
+        };
+        bool lacksRuns = !Names.IsOfWindow && estimate.Runs != result.Seeds;
+        return row with { Text = text + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
+    }
+
+    /// <summary>The values of the single runs behind an estimate; none for a rate, or if there are too many.</summary>
+    public double[] RunsOf(string set, string condition)
+    {
+        if (Names.IsOfWindow) return [];
+        double[] values = [.. KeyMetricText.RunsOf(result, set, condition).Select(run => run[metric]).OfType<double>()];
+        return values.Length is < 2 or > MostDots ? []
+            : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
+    }
+
+    private bool IsZeroByConstruction(IntervalEstimate estimate) =>
+        estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
+
+    private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? Figure.Of(metric, estimate)
+        : new Digits(metric, [estimate.Value]).Of(estimate);
+
+    private IntervalEstimate? EstimateOf(string set, string condition)
+    {
+        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } own) return null;
+        return LimitedCount(set, condition) ?? (IsAbsolute ? own.Compared : own.Estimate);
+    }
+
+    /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
+    private IntervalEstimate? LimitedCount(string set, string condition) => (
+        from limit in LimitsIn(condition)
+        where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsOfWindow: false } }
+        from world in judged!.Worlds
+        where Same(world.Name, condition)
+        select IntervalEstimate.OfLimited(
+            limit.EstimateOf(set, new RunsThere(condition, world.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
+
+    private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
+        one.Than is null && one.HoldsIn(condition) && (Same(one.Limit.Metric.Name, metric) || IsOnShare(one.Limit)));
+
+    /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
+    private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
+
+    private Zone? Allowed(string condition) => ZoneOf("within the limit", LimitsIn(condition).Select(one => one.Limit));
+
+    private Zone? Expected(string condition) => ZoneOf("expected",
+        from one in result.Expectations
+        where Same(one.Metric, metric) && Same(condition, result.Conditions[0])
+        where one.Set is null || result.Sets.Count == 1
+        select new Limit(MetricCatalogue.Named(metric), one.Min, one.Max));
+
+    /// <summary>The range that meets all limits. A limit on a signed value is no range of its absolute value.</summary>
+    private Zone? ZoneOf(string label, IEnumerable<Limit> limits)
+    {
+        Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsDistance)];
+        if (drawn is []) return null;
+        double? low = IsAbsolute ? null : drawn.Max(limit => limit.Min * ScaleOf(limit));
+        double? high = drawn.Min(limit => limit.Max * ScaleOf(limit));
+        return low > high ? null : new Zone(label, low, high);
+
+        double ScaleOf(Limit limit) => IsOnShare(limit) ? Nodes!.Value : Scale;
+    }
+}

@@ -1,0 +1,87 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The charts that have an estimate for each set and condition, with the sets' ranks.</summary>
+/// <param name="judged">The runs and limits; null if only the result is known.</param>
+internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
+{
+    /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
+    private const double LogRatio = 30;
+
+    private Series[] AllSeries =>
+        [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
+
+    /// <summary>A facet for each metric and condition, with a row for each set.</summary>
+    public Intervals Values(IEnumerable<string> metrics)
+    {
+        MetricMarks[] all = MarksOf(metrics);
+        string title = $"{(result.Sets.Count == 1 ? "Results" : "Each set")}: {MetricMarks.SummaryOf(all)}";
+        return new Intervals("Values", title, AllSeries, [.. all.SelectMany(metric => metric.Conditions, WithRuns)]);
+
+        Facet WithRuns(MetricMarks metric, string condition) => metric.FacetOf(condition,
+            RowsOf(metric, condition).Select(row => row with
+            {
+                Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
+            }));
+    }
+
+    /// <summary>The first primary metric against each other one; none for a single set.</summary>
+    public TradeOff[] TradeOffs()
+    {
+        MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
+        if (result.Sets.Count < 2 || all.Length < 2) return [];
+        TradeView[][] views = [.. result.Conditions.Select(condition => ViewsOf(all, condition))];
+        return [.. all.Skip(1).Select((other, i) => new TradeOff(
+            all.Length == 2 ? "Trade-off" : $"Trade-off: {other.Called}", $"Trade-off: {MetricMarks.SummaryOf(all)}",
+            AllSeries, [.. views.Select(there => there[i])]))];
+    }
+
+    private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
+        .Select(metric => new MetricMarks(result, judged, metric)).DistinctBy(one => one.Axis, StringComparer.Ordinal)];
+
+    private TradeView[] ViewsOf(MetricMarks[] metrics, string condition)
+    {
+        Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition))];
+        Facet own = axes[metrics[0].IsWeighted ? 1 : 0];
+        ChartRow[] points = [.. own.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
+        return [.. axes.Skip(1).Select(up => new TradeView(own.Title, axes[0], up, points))];
+
+        string Caveats(int set) => string.Join(", ",
+            from one in metrics.Zip(axes, (metric, axis) => (metric.Called, Row: axis.Rows[set]))
+            where one.Row is { Marks: [], Text: not "" } || KeyLegend.Of(one.Row.Text).Any()
+            select $"{one.Called} {one.Row.Text}");
+    }
+
+    private Facet AxisOf(MetricMarks metric, string condition)
+    {
+        if (metric.IsWeighted) condition = result.Conditions[0];
+        Facet facet = metric.FacetOf(condition, RowsOf(metric, condition));
+        if (metric.IsWeighted) facet = facet with { Axis = $"{facet.Axis}, {facet.Title}" };
+        Facet log = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
+        double[] values = [.. facet.Marks.Select(mark => mark.Value)];
+        bool isWide = values.Length > 2 && values.Max() > LogRatio * values.Min() && values.Max() >= facet.Spans.Max();
+        return isWide && log.Extent.Min() > 0 ? log : facet;
+    }
+
+    private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition) => result.Sets.Select((set, i) =>
+    {
+        ChartRow row = metric.RowOf(i, set, condition);
+        return Same(condition, result.Conditions[0]) ? SetBadge.Ranked(result, set, row) : row;
+    });
+}
+
+/// <summary>A labelled point for each set by two metrics, with both confidence intervals.</summary>
+/// <param name="Name">The tab label.</param>
+/// <param name="Series">The sets.</param>
+/// <param name="Views">One for each condition.</param>
+internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<TradeView> Views)
+    : Panel;
+
+/// <summary>A trade-off under one condition. Its three lists have a row for each set.</summary>
+/// <param name="Title">Empty without conditions.</param>
+/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would mislead.
+/// </param>
+internal sealed record TradeView(string Title, Facet Across, Facet Up, IReadOnlyList<ChartRow> Points);

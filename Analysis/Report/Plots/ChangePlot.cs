@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Report.Page;
+using ScottPlot;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>Latencies over time around a change, with a panel for each measure and condition.</summary>
+internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
+{
+    internal override IEnumerable<string> Footnotes =>
+        ["▼ and shading mark the change. A line has a gap where nothing completed."];
+
+    private protected override double Paint(PlotCanvas canvas)
+    {
+        const double Wide = (Across - Gap) / 2;
+        double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
+        foreach (ChangeCondition condition in Chart.Conditions)
+        {
+            if (Chart.Conditions is not [{ Name: "base case" }]) y = canvas.Paragraph(condition.Name, Edge, y, Across);
+            ChangeCurve[] all = [.. condition.Facets.SelectMany(facet => facet.Curves)];
+            y = DrawLegend(canvas, all.Select(curve => curve.Series).Distinct(), y, hasLines: true);
+            double end = all.Select(curve => (double)curve.Seconds * curve.Values.Count).DefaultIfEmpty().Max();
+            foreach (ChangeFacet[] row in condition.Facets.Chunk(2))
+            {
+                y = 8 + row.Select((facet, i) =>
+                    DrawPanel(canvas, facet, condition.Steps, end, (Edge + i * (Wide + Gap), y + 16, Wide))).Max();
+            }
+        }
+
+        return y;
+    }
+
+    private double DrawPanel(PlotCanvas canvas, ChangeFacet facet, IEnumerable<double[]> steps, double end,
+        (double Left, double Top, double Width) box)
+    {
+        Scale y = new(facet.Curves.SelectMany(curve => curve.Values).OfType<double>(), box.Top + 280, box.Top);
+        Scale x = new([0, end], box.Left + y.MarginFor(facet.Axis), box.Left + box.Width - 20, room: 0);
+        y.DrawUp(canvas, facet.Axis, x.From, x.To);
+        double bottom = x.DrawAcross(canvas, Chart.Axis, y.To, y.From, x.To - x.From);
+        foreach (double[] step in steps)
+        {
+            canvas.Box(x.At(step[0]), x.At(step[1]), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
+            canvas.Line(x.At(step[0]), y.To, x.At(step[0]), y.From, NodeGlyphs.Warn, 2);
+            canvas.Write("▼", x.At(step[0]), y.To - 12, Alignment.MiddleCenter, color: NodeGlyphs.Warn);
+        }
+
+        foreach (ChangeCurve curve in facet.Curves) DrawCurve(canvas, curve, x, y);
+        return bottom;
+    }
+
+    /// <summary>Draws each unbroken part, with the set's marker at its end.</summary>
+    private static void DrawCurve(PlotCanvas canvas, ChangeCurve curve, Scale x, Scale y)
+    {
+        List<(double X, double Y)> part = [];
+        foreach ((int i, double? value) in curve.Values.Append(null).Index())
+        {
+            if (value is { } known) part.Add((x.At((i + 0.5) * curve.Seconds), y.At(known)));
+            if (value is not null || part is []) continue;
+            canvas.Curve([.. part], curve.Series.Colour);
+            canvas.Mark(part[^1].X, part[^1].Y, curve.Series.Colour);
+            part.Clear();
+        }
+    }
+}

@@ -1,0 +1,127 @@
+using FlowSim.Analysis.Report.Page;
+using ScottPlot;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>Metrics against a sweep's first factor, with a panel for each facet.</summary>
+/// <param name="Charts">At least one. They have the same levels.</param>
+internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
+{
+    /// <summary>The problems that the marks refer to by their numbers.</summary>
+    private readonly string[] problems = [.. Charts.SelectMany(chart => chart.Facets).SelectMany(facet => facet.Marks)
+        .Select(mark => mark.Symptoms).Except([""], StringComparer.Ordinal)];
+
+    private IEnumerable<Facet> Facets => Charts.SelectMany(chart => chart.Facets);
+
+    internal override IEnumerable<string> Footnotes => KeysOf(Facets)
+        .Concat(KeyLegend.Of(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
+
+    private int Columns => Charts.Max(chart => chart.Facets.Count) switch
+    {
+        1 => Math.Min(Charts.Count, 2),
+        2 or 4 => 2,
+        _ => 3,
+    };
+
+    private protected override double Paint(PlotCanvas canvas)
+    {
+        double y = DrawLegend(canvas, Charts[0].Series, 8), width = (Across + Gap) / Columns - Gap;
+        if (Charts.All(chart => chart.Facets.Count == 1))
+        {
+            foreach (Curves[] row in Charts.Chunk(Columns))
+                y = DrawRow(canvas, [.. row.Select(chart => (chart, Titled(chart)))], y, width);
+        }
+        else
+        {
+            foreach (Curves chart in Charts)
+            {
+                y = canvas.Paragraph(chart.Title, Edge, y, Across) + 8;
+                foreach (Facet[] row in chart.Facets.Chunk(Columns))
+                    y = DrawRow(canvas, [.. row.Select(facet => (chart, facet))], y, width);
+            }
+        }
+
+        if (problems is []) return y;
+        string key = string.Join("  ", problems.Select((text, i) => Invariant($"[{i + 1}] {text}.")));
+        return canvas.Paragraph($"Runs with problems:  {key}", Edge, y, Across, NodeGlyphs.Bad) + 8;
+
+        static Facet Titled(Curves chart) =>
+            chart.Facets[0] with { Title = $"{chart.Title}, {chart.Facets[0].Title}".TrimEnd(',', ' ') };
+    }
+
+    /// <summary>Draws panels side by side, and returns where they end.</summary>
+    private double DrawRow(PlotCanvas canvas, (Curves Chart, Facet Facet)[] row, double y, double width)
+    {
+        double top = 10 + row.Select((one, i) => canvas.Paragraph(one.Facet.Title, Left(i), y, width)).Max();
+        return row.Select((one, i) => DrawPanel(canvas, one.Chart, one.Facet, Left(i), top, width)).Max() + 16;
+
+        double Left(int column) => Edge + column * (width + Gap);
+    }
+
+    private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double edge, double top, double width)
+    {
+        double[] extent = [.. chart.Facets.SelectMany(one => one.Extent).DefaultIfEmpty()];
+        // Zero is left out only where it would flatten the curves.
+        bool hasZero = extent.Min() < extent.Max() / 2;
+        Scale y = new(hasZero ? [0, .. extent] : extent, top + (Columns == 1 ? 560 : 400), top, room: 0.08);
+        double left = edge + y.MarginFor(facet.Axis), right = edge + width;
+        LevelAxis levels = new(Charts.SelectMany(one => one.Levels), Columns);
+        Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);
+        y.DrawUp(canvas, facet.Axis, left, right);
+        if (facet.Band is { } band && y.Between(band.Low, band.High) is var (from, to))
+            canvas.Box(left, right, to, from, Shade);
+        DrawMarks(canvas, chart, facet, levels, x, y);
+        double end = DrawLevels(canvas, levels, x, y.From);
+        return facet.Notes.Aggregate(end, (at, note) => canvas.Paragraph(note, edge, at, width, NodeGlyphs.Soft));
+    }
+
+    private static double DrawLevels(PlotCanvas canvas, LevelAxis levels, Scale x, double bottom)
+    {
+        double free = 0, end = bottom, width = x.To - x.From;
+        canvas.Line(x.From, bottom, x.To, bottom, Colors.Black, 1.5f);
+        foreach ((int i, string tick) in levels.Ticks.Index())
+        {
+            double at = x.At(levels.Places[i]);
+            canvas.Line(at, bottom, at, bottom + 7, Colors.Black, 1.5f);
+            bool isName = levels.Stops[i].Value is null;
+            string[] lines = isName ? PlotCanvas.Wrap(tick, width / levels.Stops.Length - 8) : [tick];
+            double half = lines.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max() / 2;
+            if (!isName && at - half < free) continue;
+            free = at + half + 6;
+            end = Math.Max(end, canvas.Write(lines, at, bottom + 10, Alignment.UpperCenter));
+        }
+
+        return canvas.Write(PlotCanvas.Wrap(levels.Title, width), x.From + width / 2, end + 4, Alignment.UpperCenter);
+    }
+
+    private void DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
+    {
+        // A level's marks are offset, so that equal values stay visible.
+        double nearest = levels.Places.Zip(levels.Places.Skip(1), (one, next) => next - one).DefaultIfEmpty(1).Min();
+        double aside = Math.Min(30, 0.6 * nearest * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
+        var points = (from row in facet.Rows
+                      let level = levels.IndexOf(row.Label)
+                      from mark in row.Marks
+                      let at = x.At(levels.Places[level]) + aside * (mark.Series - (chart.Series.Count - 1) / 2.0)
+                      select (Mark: mark, Level: level, X: at, Y: y.At(mark.Value))).ToArray();
+        foreach (var point in points)
+        {
+            Color color = PlotCanvas.ColorOf(chart.Series[point.Mark.Series].Colour);
+            if (y.IntervalOf(point.Mark) is var (low, high)) canvas.Whisker(point.X, low, point.X, high, color);
+            // Nothing lies between two names, so no line joins them.
+            if (levels.Stops[point.Level].Value is null) continue;
+            (int, int) previous = (point.Mark.Series, point.Level - 1);
+            foreach (var before in points.Where(one => (one.Mark.Series, one.Level) == previous))
+                canvas.Line(before.X, before.Y, point.X, point.Y, color, 3);
+        }
+
+        PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
+        foreach ((Mark mark, _, double across, double up) in points)
+        {
+            canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored);
+            string number = mark.Symptoms is "" ? "" : Invariant($"[{1 + Array.IndexOf(problems, mark.Symptoms)}]");
+            labels.Write(mark.Sign + number, across, up, number is "" ? Colors.Black : NodeGlyphs.Bad);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+using FlowSim.Analysis.Report.Page;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>Cumulative distributions of the finality latency.</summary>
+internal sealed record DistributionPlot(Distribution Chart) : ChartPicture
+{
+    internal override IEnumerable<string> Footnotes =>
+    [
+        "Marks: p10, p50, p90 and p99.",
+        .. Chart.Curves.Any(curve => curve.Seconds.Count < Chart.Shares.Count)
+            ? ["A curve ends where its values are censored or were not measured."]
+            : (string[])[],
+    ];
+
+    private protected override double Paint(PlotCanvas canvas)
+    {
+        double top = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
+        top = DrawLegend(canvas, Chart.Curves.Select(curve => curve.Series), top, hasLines: true);
+        Scale y = new([0, 100], top + 520, top, room: 0.03);
+        Scale x = new(Chart.Curves.SelectMany(curve => curve.Seconds), 130, Width - 50);
+        y.DrawUp(canvas, "percentile", x.From, x.To);
+        double end = x.DrawAcross(canvas, "finality latency (s)", top, y.From, Across);
+        foreach ((Series series, IReadOnlyList<double> seconds) in Chart.Curves)
+        {
+            (double X, double Y)[] points = [.. seconds.Zip(Chart.Shares, (at, p) => (x.At(at), y.At(100 * p)))];
+            canvas.Curve(points, series.Colour);
+            foreach (var at in points.Where((_, i) => Math.Round(1000 * Chart.Shares[i]) is 100 or 500 or 900 or 990))
+                canvas.Mark(at.X, at.Y, series.Colour);
+        }
+
+        return end + 8;
+    }
+}

@@ -1,0 +1,55 @@
+using FlowSim.Analysis.Report.Page;
+using ScottPlot;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>A heat map in which darker cells meet the outcome less often. Each cell also prints its figures.</summary>
+internal sealed record MapPlot(Map Chart) : ChartPicture
+{
+    internal override IEnumerable<string> Footnotes =>
+    [
+        $"Each cell: the runs that meet the outcome, the 95% CI of their share, the median of {Chart.Measured}, and "
+            + "the runs with problems.",
+        .. KeyLegend.Of(string.Join('\n', Chart.Cells.Select(cell => cell.Median))),
+    ];
+
+    private protected override double Paint(PlotCanvas canvas)
+    {
+        double labels = Math.Min(300, 1 + Chart.Ys.Append(Chart.YName).Max(PlotCanvas.WidthOf));
+        double left = Edge + labels + 16, width = (Width - Edge - left) / Chart.Xs.Count;
+        double y = canvas.Paragraph($"Runs in which {Chart.Title}", Edge, 8, Across) + 8;
+        y = canvas.Write(PlotCanvas.Wrap(Chart.XName, Across - labels), (left + Width - Edge) / 2, y,
+            Alignment.UpperCenter);
+        y = 8 + Chart.Xs.Select((level, i) =>
+                canvas.Write(PlotCanvas.Wrap(level, width - 8), left + (i + 0.5) * width, y, Alignment.UpperCenter))
+            .Append(canvas.Paragraph(Chart.YName, Edge, y, labels)).Max();
+        foreach ((string level, MapPlace[] cells) in Chart.Ys.Zip(Chart.Cells.Chunk(Chart.Xs.Count)))
+        {
+            string[] name = PlotCanvas.Wrap(level, labels);
+            double height = 24 + Line * Math.Max(name.Length, cells.Max(cell => LinesOf(cell, width).Length));
+            canvas.Write(name, Edge, y + (height - Line * name.Length) / 2, Alignment.UpperLeft);
+            foreach ((int i, MapPlace cell) in cells.Index())
+                DrawCell(canvas, cell, left + i * width, y, width, height);
+            y += height;
+        }
+
+        return y + 8;
+    }
+
+    private static string[] LinesOf(MapPlace cell, double width)
+    {
+        string[] figures = cell.Share is null ? ["no run"] : [cell.Met, cell.Range, cell.Median];
+        string halts = cell.Halted > 0 ? FormattableString.Invariant($"{cell.Halted} halted") : "";
+        return [.. figures.Append(cell.Symptoms is "" ? halts : cell.Symptoms)
+            .SelectMany(text => PlotCanvas.Wrap(text, width - 12))];
+    }
+
+    private static void DrawCell(PlotCanvas canvas, MapPlace cell, double x, double y, double width, double height)
+    {
+        byte shade = (byte)(60 + 195 * (cell.Share ?? 1));
+        canvas.Shape([(x, y), (x + width, y), (x + width, y + height), (x, y + height)],
+            new Color(shade, shade, shade), Colors.Black, 2);
+        canvas.Write(LinesOf(cell, width), x + width / 2, y + 12, Alignment.UpperCenter,
+            shade < 130 ? Colors.White : Colors.Black);
+    }
+}

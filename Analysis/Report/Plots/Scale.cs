@@ -1,0 +1,101 @@
+using FlowSim.Analysis.Report.Page;
+using ScottPlot;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>An axis of a figure, which maps values to the pixels between two ends.</summary>
+internal sealed class Scale
+{
+    private static readonly Color Grid = Color.FromHex("#dde1e7");
+
+    private readonly double low, high;
+    private readonly bool isLog;
+
+    /// <param name="from">The pixel of the low end.</param>
+    /// <param name="room">The share of the values' range that is added at each end.</param>
+    public Scale(IEnumerable<double> values, double from, double to, double room = 0.05, bool isLog = false)
+    {
+        (From, To, this.isLog) = (from, to, isLog);
+        double[] all = [.. values.Select(Bent).DefaultIfEmpty()];
+        (double least, double most) = (all.Min(), all.Max());
+        if (most - least <= 1e-9 * Math.Abs(most))
+            (least, most) = (Math.Min(0, least), most == 0 ? 1 : Math.Max(0, most));
+        (low, high) = (least - room * (most - least), most + room * (most - least));
+        IsSigned = least < 0;
+    }
+
+    public double From { get; }
+
+    public double To { get; }
+
+    private bool IsSigned { get; }
+
+    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
+
+    public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
+
+    /// <summary>The pixels of a range. An open end reaches the end of the axis.</summary>
+    public (double From, double To) Between(double? least, double? most) =>
+        (least is { } start ? At(start) : From, most is { } end ? At(end) : To);
+
+    /// <summary>The pixels of a mark's confidence interval; null without one.</summary>
+    public (double From, double To)? IntervalOf(Mark mark) =>
+        mark is { Low: null, High: null } ? null : Between(mark.Low, mark.High);
+
+    /// <summary>Round values that are at least some pixels apart, and at least two.</summary>
+    public double[] Ticks(double apart)
+    {
+        for (double count = Math.Abs(To - From) / apart; ; count++)
+        {
+            double[] ticks = isLog ? Powers(count)
+                : [.. ValueAxis.Round(IsSigned ? low : Math.Max(0, low), high, count)];
+            if (ticks.Length > 1 || isLog) return ticks;
+        }
+    }
+
+    /// <summary>Draws it as a horizontal axis with grid lines, and returns where its label ends.</summary>
+    /// <param name="width">The room for the label, around the middle of the axis.</param>
+    public double DrawAcross(PlotCanvas canvas, string label, double top, double bottom, double width)
+    {
+        foreach (double tick in Ticks(Math.Max(70, 24 + Ticks(70).Max(tick => PlotCanvas.WidthOf(TextOf(tick))))))
+        {
+            canvas.Line(At(tick), top, At(tick), bottom + 6, Grid, 1.5f);
+            canvas.Write(TextOf(tick), At(tick), bottom + 8, Alignment.UpperCenter);
+        }
+
+        canvas.Line(From, bottom, To, bottom, Colors.Black, 1.5f);
+        return canvas.Write(PlotCanvas.Wrap(label, width), (From + To) / 2, bottom + 42, Alignment.UpperCenter);
+    }
+
+    /// <summary>The room that it needs to its left as a vertical axis.</summary>
+    public double MarginFor(string label) => PlotCanvas.Wrap(label, From - To).Length * PlotCanvas.LineHeight
+        + Ticks(50).Max(tick => PlotCanvas.WidthOf(TextOf(tick))) + 26;
+
+    /// <summary>Draws it as a vertical axis with grid lines.</summary>
+    public void DrawUp(PlotCanvas canvas, string label, double left, double right)
+    {
+        foreach (double tick in Ticks(50))
+        {
+            canvas.Line(left - 6, At(tick), right, At(tick), Grid, 1.5f);
+            canvas.Write(TextOf(tick), left - 12, At(tick), Alignment.MiddleRight);
+        }
+
+        canvas.Line(left, From, left, To, Colors.Black, 1.5f);
+        foreach ((int i, string line) in PlotCanvas.Wrap(label, From - To).Index())
+        {
+            double x = left - MarginFor(label) + i * PlotCanvas.LineHeight;
+            canvas.Write(line, x, (From + To) / 2, Alignment.UpperCenter).LabelRotation = -90;
+        }
+    }
+
+    private double[] Powers(double count)
+    {
+        int[] decades = [.. Enumerable.Range((int)Math.Floor(low), 2 + (int)(high - low))];
+        double[] factors = high - low < 3 ? [1, 3] : [1];
+        return [.. decades.Where(decade => decade % Math.Ceiling((high - low) / count) == 0)
+            .SelectMany(_ => factors, (decade, factor) => factor * Math.Pow(10, decade))
+            .Where(tick => Bent(tick) >= low && Bent(tick) <= high)];
+    }
+
+    private double Bent(double value) => isLog ? Math.Log10(value) : value;
+}

@@ -1,0 +1,104 @@
+using FlowSim.Analysis.Report.Page;
+using ScottPlot;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>A panel for each pair of metrics and each condition. What a point cannot show is listed below it.</summary>
+/// <param name="Charts">At least one.</param>
+internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPicture
+{
+    /// <summary>More points are numbered, as their names would hide them.</summary>
+    private const int MostNamed = 9;
+
+    private TradeView[] Views =>
+        [.. Charts[0].Views.SelectMany((_, condition) => Charts.Select(chart => chart.Views[condition]))];
+
+    private bool IsNumbered => Charts[0].Series.Count > MostNamed;
+
+    internal override IEnumerable<string> Footnotes => KeysOf(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
+        .Concat(KeyLegend.Of(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
+
+    private protected override double Paint(PlotCanvas canvas)
+    {
+        double width = Views.Length == 1 ? Across : (Across - Gap) / 2;
+        double y = canvas.Paragraph(Charts[0].Title, Edge, 8, Across);
+        // Two conditions stand side by side, unless each has several panels.
+        foreach (TradeView[] group in Views.Chunk(Math.Max(2, Charts.Count)))
+        {
+            foreach (TradeView[] row in group.Chunk(2))
+            {
+                double top = 10 + row.Select((view, i) => canvas.Paragraph(view.Title, Left(i), y + 8, width)).Max();
+                y = 8 + row.Select((view, i) => DrawView(canvas, view, Left(i), top, width)).Max();
+            }
+
+            y = Charts.Count > 1 ? WriteNotes(canvas, group[0], Edge, y, Across)
+                : group.Select((view, i) => WriteNotes(canvas, view, Left(i), y, width)).Max();
+        }
+
+        if (!IsNumbered) return y;
+        IEnumerable<string> names =
+            Views[0].Points.Select((point, set) => $"{NameOf(point, set)} {Described(point.Label)}");
+        return canvas.Paragraph(string.Join("   ", names), Edge, y, Across) + 8;
+
+        double Left(int column) => Edge + column * (width + Gap);
+    }
+
+    private string NameOf(ChartRow point, int set) =>
+        IsNumbered ? Invariant($"[{set + 1}]") : Descriptions?.ByFactors(point.Label) ?? point.Label;
+
+    private double DrawView(PlotCanvas canvas, TradeView view, double edge, double top, double width)
+    {
+        Scale y = new(view.Up.Extent, top + 480, top, room: 0.1, view.Up.IsLog);
+        Scale x = new(view.Across.Extent, edge + y.MarginFor(view.Up.Axis), edge + width - 20, 0.1, view.Across.IsLog);
+        y.DrawUp(canvas, view.Up.Axis, x.From, x.To);
+        double end = x.DrawAcross(canvas, view.Across.Axis, top, y.From, x.To - x.From);
+        DrawLimits(canvas, view.Across.Band, view.Up.Band, x, y);
+        DrawPoints(canvas, view, x, y);
+        return end;
+    }
+
+    private double WriteNotes(PlotCanvas canvas, TradeView view, double edge, double top, double width)
+    {
+        double end = top + 4;
+        foreach (var same in view.Points.Index().Where(one => one.Item.Caption.Length > 0)
+            .GroupBy(one => (one.Item.Caption, one.Item.Tone), one => NameOf(one.Item, one.Index)))
+        {
+            string note = $"{SignOf(same.Key.Tone)}{Strings.Joined(same.ToArray(), "and")}: {same.Key.Caption}";
+            end = canvas.Paragraph(note, edge, end, width, InkOf(same.Key.Tone));
+        }
+
+        return end + 4;
+    }
+
+    private static void DrawLimits(PlotCanvas canvas, Zone? across, Zone? up, Scale x, Scale y)
+    {
+        if (across is null && up is null) return;
+        (double left, double right) = x.Between(across?.Low, across?.High);
+        (double bottom, double top) = y.Between(up?.Low, up?.High);
+        canvas.Shape([(left, top), (right, top), (right, bottom), (left, bottom)], Shade, Colors.Gray, 1.5f);
+    }
+
+    private void DrawPoints(PlotCanvas canvas, TradeView view, Scale x, Scale y)
+    {
+        var points = (from set in Enumerable.Range(0, view.Points.Count)
+                      from across in view.Across.Rows[set].Marks
+                      from up in view.Up.Rows[set].Marks
+                      select (Set: set, Across: across, Up: up, X: x.At(across.Value), Y: y.At(up.Value))).ToArray();
+        PointLabels labels = new(canvas, x, y, points.Select(point => (point.X, point.Y)));
+        foreach (var point in points)
+        {
+            Color color = PlotCanvas.ColorOf(Charts[0].Series[point.Set].Colour);
+            if (x.IntervalOf(point.Across) is var (left, right)) labels.Whisker(left, point.Y, right, point.Y, color);
+            if (y.IntervalOf(point.Up) is var (low, high)) labels.Whisker(point.X, low, point.X, high, color);
+        }
+
+        foreach (var point in points)
+        {
+            ChartRow row = view.Points[point.Set];
+            labels.Write(SignOf(row.Tone) + NameOf(row, point.Set), point.X, point.Y, InkOf(row.Tone));
+            bool isCensored = point.Across.IsCensored || point.Up.IsCensored;
+            canvas.Mark(point.X, point.Y, Charts[0].Series[point.Set].Colour, isCensored);
+        }
+    }
+}

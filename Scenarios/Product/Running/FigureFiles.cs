@@ -1,0 +1,137 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Gives each exported figure its chart, and the heading and notes that let it stand alone.</summary>
+internal sealed class FigureFiles
+{
+    private readonly ScenarioOutcome outcome;
+    private readonly ScenarioResult result;
+    private readonly FigureCharts charts;
+
+    private FigureFiles(ScenarioOutcome outcome)
+    {
+        this.outcome = outcome;
+        // The released API passes the runs without their result.
+        result = outcome is { Result.Sets: [], Judged: { } judged } ? SetEvaluation.Of(judged) : outcome.Result;
+        charts = new FigureCharts(result, outcome.Judged);
+    }
+
+    private bool HasSets => outcome.Judged is not null && result.Arms is [];
+
+    private string[] Heading => field ??= HeadingOf(result);
+
+    /// <summary>The figures that this command answers for. One that the study does not have is null.</summary>
+    private IEnumerable<(string Name, Func<Picture?> Draw)> All()
+    {
+        if (outcome.On is not null) yield return ("run", Run);
+        yield return ("map", Map);
+        yield return (HaltRiskSweep.Name, () => Curves(HaltRiskOverview.Charts(result)));
+        yield return ("sweep", () => Curves(charts.Sweep));
+        yield return ("divergence", Divergence);
+        yield return ("risk-per-start", Risk);
+        yield return (LatencyStagesCsv.Name, Budget);
+        yield return (ChangeChart.Name, () => ChangeChart.Of(result) is { } chart ? new ChangePlot(chart) : null);
+        yield return ("decides", () => Rows(charts.Values ?? (HasSets ? Intervals.Empty : null)));
+        yield return ("trade-off", () => charts.TradeOffs is [] ? null : Noted(new TradeOffPlot(charts.TradeOffs)));
+        if (!HasSets) yield break;
+        if (outcome is { Report: ReportKind.Compare, Tables: null }) yield return ("compare", Differences);
+        yield return ("controller", () => outcome.Controller is { } runs ? Partial(new ControllerPlot(runs)) : null);
+        if (outcome.Report is not ReportKind.Summary) yield break;
+        yield return ("view-duration", () => OfBaseCase(ScenarioPlots.ViewDuration(outcome.Runs)));
+        yield return ("controller-error", () => OfBaseCase(ScenarioPlots.ControllerError(outcome.Runs)));
+        yield return ("finality", Finality);
+    }
+
+    public static void Write(ScenarioOutcome outcome, ReportFolder reports)
+    {
+        if (outcome.IsOfVariants) return;
+        FigureFiles figures = new(outcome);
+        reports.Descriptions = new SetDescriptions(outcome.Result);
+        foreach ((string name, Func<Picture?> draw) in figures.All().Where(figure => reports.Draws(figure.Name)))
+        {
+            if (draw() is { } picture) reports.Figure(name, () => picture with { Heading = figures.Heading });
+            else reports.Delete($"{name}.png", $"{name}.svg");
+        }
+    }
+
+    private static string[] HeadingOf(ScenarioResult result)
+    {
+        if (result.Runs == 0) return [result.Scenario];
+        Statement statement = ResultText.Of(result);
+        return [result.Question, $"{result.Scenario}: {statement.Size}", .. statement.Parts.Errors];
+    }
+
+    private RunPlot? Run() => new PlayedRuns(outcome).First is { Course: not null } played ? new(played) : null;
+
+    private Picture? Budget() => StageChart.All(result) is [var first, ..] ? Partial(new BudgetPlot(first)) : null;
+
+    private MapPlot? Map() => outcome.Map is not { } map ? null
+        : new(Analysis.Report.Page.Map.Of(map, [.. map.Cells.Select(cell => cell.Set)]).With(result));
+
+    private Picture? Divergence()
+    {
+        if (charts.Rates is { } own) return Rows(own.Headline);
+        return outcome.Rates.Result is { Divergence: not null } all ? Rows(new DivergenceOverview(all).Headline) : null;
+    }
+
+    private RiskPlot? Risk()
+    {
+        if (outcome.Rates.Result is not { } all || RiskChart.Of(all) is not { } chart) return null;
+        IEnumerable<string> rates =
+            RiskCurve.Of(all.Divergence!).Select(curve => Notation.ChunkRate.Text(curve.ChunksPerSecond).Text);
+        return new(chart)
+        { Notes = [$"The formula takes {string.Join(", ", rates.Distinct(StringComparer.Ordinal))}."] };
+    }
+
+    private Picture? Differences()
+    {
+        if (result.Committees is not null) return null;
+        if (outcome.Shown is not { } isShown) return Rows(charts.Sets.Differences ?? Intervals.Empty);
+        string[] chosen = [.. outcome.Judged!.Metrics.Where(one => isShown(one.Metric)).Select(one => one.Metric.Name)];
+        ScenarioResult wider = result with { Estimates = SetEvaluation.Of(outcome.Judged, chosen).Estimates };
+        return Rows(DifferenceChart.Of(wider, "", chosen) ?? Intervals.Empty);
+    }
+
+    private Picture? Finality() => charts.Latency is { } chart
+        ? Partial(new DistributionPlot(chart) { Notes = [.. Periods([ArrivalObserver.FinalP50.Name])] })
+        : Rows(Intervals.Empty);
+
+    private Picture? Rows(Intervals? chart) => chart is null ? null : Noted(new IntervalsPlot(chart));
+
+    private Picture? Curves(Curves[] all) => all is [] ? null : Noted(new CurvesPlot(all));
+
+    private Picture OfBaseCase(Picture picture) =>
+        Partial(picture with { Notes = result.Conditions.Count > 1 ? ["This shows only the base case."] : [] });
+
+    /// <summary>Adds what a picture of one condition would leave out: the problems under the conditions.</summary>
+    private Picture Partial(Picture picture)
+    {
+        IEnumerable<string> remarks =
+            from condition in result.Conditions.Where(_ => result.Conditions.Count > 1)
+            from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition), StringComparer.Ordinal)
+            where same.Key.Length > 0
+            let sets = OverrideText.Named(same.Select(set => Series.LabelOf(result, set)))
+            select $"⚠ {sets}{Digits.Under(condition, result)}: {same.Key}.";
+        return picture with { Notes = [.. picture.Notes, .. remarks] };
+    }
+
+    private IEnumerable<string> Periods(IEnumerable<string> metrics) =>
+        PeriodText.Notes(result, metrics).Select(note => note.Text);
+
+    /// <summary>Adds what the estimates depend on.</summary>
+    private Picture Noted(Picture picture)
+    {
+        List<string> notes = [.. Periods(result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name))];
+        if (outcome.Judged?.Shortlist is { Limits: [_, ..] limits })
+            notes.Add($"Limits: {string.Join("; ", limits.Select(limit => limit.TextOf(inPercent: true)))}.");
+        if (result.HaltRisk?.Estimated is [_, ..] estimated) notes.Add(HaltRiskText.Assumptions(estimated));
+        if (CompressionText.Hidden(result, WindowMetrics.FinalizationStall.Name) is { } hidden)
+            notes.Add($"{Digits.Capitalized(hidden)}.");
+        return picture with { Notes = notes };
+    }
+}

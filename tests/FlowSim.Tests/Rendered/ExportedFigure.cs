@@ -1,0 +1,54 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The texts and marks of an SVG, in the order in which they are drawn.</summary>
+internal sealed class ExportedFigure(string svg)
+{
+    private readonly XElement root = XElement.Parse(svg);
+
+    public string Svg => svg;
+
+    public string Text => field ??= Regex.Replace(string.Join(' ', Texts.Select(one => one.Value)), @"\s+", " ").Trim();
+
+    /// <summary>The centres of the estimates, and of the legend's symbols before them.</summary>
+    public (double X, double Y, bool IsHollow)[] Marks =>
+    [
+        .. from outline in Stroked(PlotCanvas.MarkOutline)
+           let corners = PointsOf(outline)
+           let fill = (string?)outline.ElementsBeforeSelf().Last().Attribute("fill")
+           select (corners.Average(at => at.X), corners.Average(at => at.Y), fill is "white"),
+    ];
+
+    /// <summary>The two ends of each confidence interval.</summary>
+    public (double X, double Y)[][] Whiskers => [.. Stroked(PlotCanvas.WhiskerWidth).Select(PointsOf)];
+
+    private IEnumerable<XElement> Texts => root.Descendants().Where(one => one.Name.LocalName is "text");
+
+    public static ExportedFigure Of(Picture picture)
+    {
+        using MemoryStream stream = new();
+        picture.WriteSvg(stream);
+        return new ExportedFigure(Encoding.UTF8.GetString(stream.ToArray()));
+    }
+
+    /// <summary>Whether it has a text, wherever that is wrapped.</summary>
+    public bool Has(string text) => Packed(Text).Contains(Packed(text), StringComparison.Ordinal);
+
+    /// <summary>The horizontal centre of a tick's label.</summary>
+    public double TickAt(string label) => PointsIn(
+        Texts.First(one => Strings.Same(one.Value.Trim(), label)).Attribute("transform")!.Value)[0].X;
+
+    private static string Packed(string text) => text.Replace(" ", "", StringComparison.Ordinal);
+
+    private static (double X, double Y)[] PointsOf(XElement path) => PointsIn(path.Attribute("d")!.Value);
+
+    private static (double X, double Y)[] PointsIn(string text) => [.. Regex.Matches(text, @"-?[\d.]+")
+        .Select(one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Chunk(2)
+        .Select(pair => (pair[0], pair[1])).Distinct()];
+
+    private IEnumerable<XElement> Stroked(float width) =>
+        root.Descendants().Where(one => (float?)one.Attribute("stroke-width") == width);
+}

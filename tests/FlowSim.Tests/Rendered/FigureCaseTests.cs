@@ -1,0 +1,104 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>Small studies whose figures could mislead if shown without the answer.</summary>
+[Long]
+public sealed class FigureCaseTests
+{
+    private const string Consensus = "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }";
+    private const string Network = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }";
+    private const string Epoch = "epoch: { views: 2000, target-view-time: 800ms }";
+    private const string Idle = "pipeline: { workload: { rate: 0 } }";
+    private const string Latencies = "decides: [wait-to-finality-p50, wait-to-finality-p99]";
+
+    [Test]
+    public void Halts_are_marked_under_the_condition_that_has_them()
+    {
+        var figures = Draw("compare", Network, Idle, Epoch, "duration: 150s", "seeds: 1..2", "may-halt: true",
+            Latencies, "sets: [{ name: shipped }, { name: faster, epoch: { target-view-time: 600ms } }]",
+            "conditions: [{ name: outage, faults: [{ crash: { role: execution, count: 2 }, during: 20s.. }] }]");
+
+        Assert.That(figures["decides"].Figure.Text,
+            Does.Contain("faster ⚠ ruled out overall shipped ⚠ halts 2/2 faster ⚠ halts 2/2"));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("⚠ shipped and faster: halts 2/2"));
+        Assert.That(figures["compare"].Figure.Text, Does.Contain("shipped ⚠ halts 2/2"));
+    }
+
+    [Test]
+    public void A_set_that_a_condition_does_not_reach_has_no_mark_there()
+    {
+        var figures = Draw("run", Consensus, Epoch, "duration: 100s", "warmup-views: 5", "seeds: 1..2", Latencies,
+            "sets: [{ name: shipped }, { name: fast-disk, processing: { persist: 1ms } }]",
+            "conditions: [{ name: slow-disks, processing: { persist: 400ms } }]");
+
+        Assert.That(figures["decides"].Figure.Text, Does.Contain("fast-disk (not tested)"));
+        Assert.That(figures["decides"].Figure.Marks, Has.Length.EqualTo(2 * 3));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("fast-disk: not tested"));
+        Assert.That(figures["trade-off"].Figure.Marks, Has.Length.EqualTo(3));
+    }
+
+    [Test]
+    public void Diverged_nodes_have_the_unit_of_the_answer_and_the_problems_of_their_condition()
+    {
+        ExportedFigure figure = Draw("run", Network, Idle, "seeds: 1..2",
+            "upgrade-study: { strategies: [protocol-version], rollout: { over: 1m } }",
+            "conditions: [{ name: faulty, upgrade-study: { change: { bug: { chunks-affected: 10% } } } }]")
+            ["divergence"].Figure;
+
+        Assert.That(figure.Text, Does.Contain("nodes per upgrade (of 3)").And.Match(@"⚠ incorrect seals \d/2"));
+        Assert.That(figure.Marks.Select(mark => mark.X),
+            Is.EqualTo((double[])[figure.TickAt("0"), figure.TickAt("3")]).Within(1));
+    }
+
+    [Test]
+    public void A_rate_that_decides_is_drawn_instead_of_the_diverged_nodes()
+    {
+        var figures = Draw("run", Network, Idle, "seeds: 1..2",
+            "decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]",
+            "upgrade-study: { strategies: [hcu, protocol-version], change: { chunks-affected: 30% }, "
+                + "rollout: { over: 1m }, restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }");
+
+        Assert.That(figures["divergence"].Figure.Text,
+            Does.Match(@"per rejoin \(%\).* 2/2 ").And.Not.Contain("(of 3)"));
+        Assert.That(figures["trade-off"].Figure.Text.Split("divergence per rejoin (%)"), Has.Length.EqualTo(1 + 2));
+    }
+
+    [Test]
+    public void A_trade_off_has_the_values_of_results_with_both_intervals_and_the_limit()
+    {
+        var figures = Draw("run", Consensus, "epoch: { views: 150, target-view-time: 800ms }", "seeds: 1..6",
+            "duration: { epochs: 1 }", "warmup-views: 5", "decides: [wait-to-finality-p50, epoch-end-error]",
+            "limits: [{ metric: epoch-end-error, within: 2s }]", "sets: [{ name: shipped }, "
+                + "{ name: gentle, constants: { KI: 0.06 } }, { name: early, cruise-ctl-max-view-duration: 600ms }]");
+        ChartAgreement plot = figures["trade-off"];
+
+        Assert.That((plot.Figure.Marks.Length, plot.Figure.Whiskers.Length), Is.EqualTo((3, 6)));
+        Assert.That(plot.Figure.Text, Does.StartWith("What happens? tiny: 4 nodes, 3 sets x 6 seeds")
+            .And.Contain("absolute epoch end error (s), log scale").And.Contain("early: breaks limit")
+            .And.Contain("gentle: KI 0.06 early: cruise-ctl-max-view-duration 600ms Shaded: within the limit."));
+        int column = Array.FindIndex(
+            plot.Page.Items("parts.results.columns"), one => one.Text("heading")!.Says("epoch end error"));
+        IEnumerable<string> printed = plot.Page.Items("parts.results.rows")
+            .Select(row => row.Items("cells")[column].Text("text")!.Split(" (")[0]);
+        Assert.That(figures["decides"].Figure.Text, Does.Contain(string.Join(' ', printed)));
+
+        foreach ((string right, string wrong) in new[] { ("gentle", "x"), ("\"2.25", "\"2"), ("\"2.75", "\"2") })
+        {
+            ExportedFigure damaged = new(plot.Figure.Svg.Replace(right, wrong, StringComparison.Ordinal));
+            Assert.That((plot with { Figure = damaged }).Faults(), Is.Not.Empty, right);
+        }
+    }
+
+    private static Dictionary<string, ChartAgreement> Draw(string command, params string[] keys)
+    {
+        using Tiny tiny = new(AnyStudy.FileOf(keys));
+        ChartAgreement.Request(tiny);
+        File.WriteAllText(Path.Combine(tiny.Derived, "compare.svg"), "");
+        (int code, _, string error) = tiny.AsTyped(command, "--workers", "1");
+        Assert.That(code, Is.Zero, error);
+        ChartAgreement[] all = ChartAgreement.Of(tiny);
+        Assert.That(all.SelectMany(one => one.Faults(), (one, fault) => $"{one.Name} {fault}"), Is.Empty);
+        return all.ToDictionary(one => one.Name, StringComparer.Ordinal);
+    }
+}
