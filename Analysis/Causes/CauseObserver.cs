@@ -136,7 +136,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         Height before = seals.Sealed;
         Course.Finalized(block, at);
         finality.Finalized(block);
-        seals.Finalized(block);
+        seals.Finalized(block, at);
         epochs.Finalized(block, at);
         collections.Finalized(block, at);
         backlog?.Finalized(Course.ExecutedHeight, at);

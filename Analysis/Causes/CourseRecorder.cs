@@ -46,6 +46,8 @@ internal sealed class CourseRecorder
     /// <summary>Whether a node has yet to finalize the highest block that another one did.</summary>
     public bool Trails(int node) => nodes[node].Finalized < course.Finalized.Last;
 
+    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(course) : null;
+
     public byte[] Pack(SimTime end)
     {
         course.EndedAt = end;
@@ -164,6 +166,7 @@ internal sealed class CourseRecorder
         Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
         Notice.Skipped skipped => (Kind.Skipped, (long)skipped.Reason, default),
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
+        Notice.ConfigSet set => (Kind.ConfigSet, RunCourse.ValueOf(set), new Height((ulong)set.Change)),
         Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
         Notice.ProcedureReached one => (Kind.ProcedureReached, (long)one.Stage, new Height((ulong)one.Rollout)),
         _ => null,

@@ -45,6 +45,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>The work on the last sealed block; null for none.</summary>
     private List<Work>? sealedWork;
 
+    private readonly ApprovalNeeds needs = new(spec);
     private SimTime windowEnd;
     private Seal? lastSeal;
     private Obstacle? fork;
@@ -62,19 +63,17 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     private SimDuration LongestLoad =>
         new(spec.LoadTimes.Concat(spec.LoadTimesWith(spec.Processing)).Max(time => time.Body[^1]));
 
-    /// <summary>The fewest approvals that a recent leader required, of those that sealed nothing. A more lenient node
-    /// does not help until it leads.</summary>
-    private int RequiredApprovals => spec.Pipeline!.OfNodes.Count == 0 ? spec.Pipeline.Sealing.RequiredApprovals
-        : unsealed.TakeLast(RecentBlocks).Reverse()
-            .TakeWhile(block => block.Payload is Payload.Main { Seals.Count: 0 } && !block.IsSporkRoot())
-            .Select(block => nodes.SwitchesOf(block.Proposer.Index)).DefaultIfEmpty(spec.Pipeline)
-            .Min(own => own.Sealing.RequiredApprovals);
+    /// <summary>The recent leaders that sealed nothing. A more lenient node does not help until it leads.</summary>
+    private IEnumerable<int> IdleLeaders => unsealed.TakeLast(RecentBlocks).Reverse()
+        .TakeWhile(block => block.Payload is Payload.Main { Seals.Count: 0 } && !block.IsSporkRoot())
+        .Select(block => block.Proposer.Index);
 
     public void CaughtUpFurther(int node, SimTime at) => activeAt[node] = at;
 
-    public void Finalized(Block block)
+    public void Finalized(Block block, SimTime at)
     {
         if (block.Payload is not Payload.Main payload) return;
+        needs.Finalized(block.Height, at);
         unsealed.Enqueue(block);
         lastSeal = payload.LastSeal;
         while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= Sealed)
@@ -101,6 +100,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 
     public void On(int node, Notice notice, SimTime at)
     {
+        needs.On(node, notice, at);
         switch (notice)
         {
             case Notice.ChunkFault fault:
@@ -247,20 +247,32 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     private Obstacle? OfApprovals(ExecutionResult result, Work[] executions, SimTime at)
     {
         if (Including(result) is not { } including || !Assignments.ArePossible(result)) return null;
+        int required = needs.Fewest(IdleLeaders, including);
         return Assignments.Verifiers(including.Id, result)
-            .Select((verifiers, chunk) => OfChunk(result, chunk, verifiers, executions, at) is { } found
+            .Select((verifiers, chunk) => OfChunk(result, chunk, verifiers, required, executions, at) is { } found
                 ? found with { Index = chunk }
                 : null)
-            .OfType<Obstacle>().MinBy(found => found.Cause);
+            .OfType<Obstacle>().MinBy(found => found.Cause) ?? OfDroppedApprovals(result, including);
     }
 
-    private Obstacle? OfChunk(ExecutionResult result, int chunk, NodeId[] verifiers, Work[] executions, SimTime at)
+    private Obstacle? OfDroppedApprovals(ExecutionResult result, Block including)
+    {
+        if (spec.LiveChanges.Count == 0) return null;
+        int[] dropping = [.. Roster.Of(Role.Consensus).Select(node => node.Index)
+            .Where(node => needs.HasDropped(node, including))];
+        if (!IdleLeaders.Any() || IdleLeaders.Except(dropping).Any()) return null;
+        return new Obstacle(StallCause.DroppedApprovals, result.Height.Value,
+            [.. dropping.Select(node => nodes.Named(node, Involvement.DropsApprovals))]);
+    }
+
+    private Obstacle? OfChunk(
+        ExecutionResult result, int chunk, NodeId[] verifiers, int required, Work[] executions, SimTime at)
     {
         List<Work> done = WorkOn(result.BlockId);
         int[] owing = [.. verifiers.Select(node => node.Index).Order().Except(done.Where(one =>
             one.Notice is Notice.Approved { Approval: var given } && (given.ResultId, given.Chunk) == (result.Id, chunk)
             && Absence(one.Node, at) is not Involvement.CutOff).Select(one => one.Node))];
-        int spare = verifiers.Length - RequiredApprovals;
+        int spare = verifiers.Length - required;
         if (owing.Length <= spare) return null;
         Work[] refusals = [.. done.Where(one => owing.Contains(one.Node) && one.Notice is Notice.ChunkFault fault
             && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk)).DistinctBy(one => one.Node)];

@@ -119,6 +119,9 @@ internal enum StallCause : byte
 
     /// <summary>All chunk workers are occupied, mostly by verifying.</summary>
     SlowVerification,
+
+    /// <summary>After a live change to no approvals, consensus nodes drop those that earlier results need.</summary>
+    DroppedApprovals,
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>
@@ -149,6 +152,8 @@ internal enum Involvement : byte
 
     /// <summary>An execution node computed a result that no other node has.</summary>
     OwnResult,
+
+    DropsApprovals,
 }
 
 /// <summary>A node's part in a disruption.</summary>

@@ -26,6 +26,9 @@ internal enum LandmarkKind : byte
 
     // The first seal of a leader that requires no approvals.
     UnapprovedSeal,
+
+    // The notice of the same name, with the live change's index as the block.
+    ConfigSet,
 }
 
 /// <summary>A rare event of a run.</summary>
@@ -93,6 +96,12 @@ internal sealed class RunCourse
 
     public static Notice.PausePlanned PauseOf(Landmark entry) =>
         new((int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
+
+    /// <summary>A live value's fate as a landmark's value: the setting, and the outcome in the lowest byte.</summary>
+    public static long ValueOf(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;
+
+    public static (LiveSetting Setting, ConfigOutcome Outcome) ConfigOf(Landmark entry) =>
+        ((LiveSetting)(entry.Value >> 8), (ConfigOutcome)(entry.Value & 0xFF));
 
     public byte[] Pack()
     {

@@ -61,6 +61,9 @@ internal static class StallCauses
                 CauseTrait.Accumulates | CauseTrait.BlocksSeal),
             StallCause.UnavailableVerifiers =>
                 new("unavailable verifiers", $"the verifiers of {chunk} were unavailable"),
+            StallCause.DroppedApprovals => new("approvals dropped after a live change to 0",
+                $"a live change to 0 approvals made consensus nodes drop those that {block} still needed",
+                CauseTrait.BlocksSeal),
             StallCause.MissingChunkData => new("missing chunk data", $"no execution node could serve {chunk}"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
             StallCause.TooFewExecutionNodes =>

@@ -54,6 +54,9 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         if (CarrierOf(result) is null) (carriers ??= new(1)).Add((result, carrier.Id, carrier.Published));
     }
 
+    /// <summary>When the first block with a result was published; if that is unknown, when this one was.</summary>
+    public SimTime CarriedAt(ResultId result) => CarrierOf(result)?.Published ?? Published;
+
     public void ChunkAssigned(SimTime at, NodeId verifier, ResultId result, int chunk, BlockId within)
     {
         chunks ??= new Assignment?[collections + 1];

@@ -155,10 +155,10 @@ public sealed class ConsensusObserver : IMeter
                 drift.Heard(node, entry.Notice, entry.At);
                 shares.Heard(node, entry.Notice);
                 fork.Heard(node, entry.Notice, entry.At);
-                controller.Heard(node, entry.Notice);
+                controller.Heard(node, entry.Notice, entry.At);
                 break;
             case Notice.Runs or Notice.ParametersAgreed or Notice.ConfigSet:
-                controller.Heard(node, entry.Notice);
+                controller.Heard(node, entry.Notice, entry.At);
                 drift.Heard(node, entry.Notice, entry.At);
                 break;
         }

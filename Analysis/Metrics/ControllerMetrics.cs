@@ -151,7 +151,7 @@ public sealed class ControllerLimits(ObservedCommittee committee)
 
     public void Report(MetricSheet sheet)
     {
-        if (observations == 0 || !committee.CruiseControl.Enabled) return;
+        if (observations == 0) return;
         sheet.Put(Target, targetSeconds / observations);
         sheet.Put(AtMax, atMax / (double)observations);
         sheet.Put(AtMin, atMin / (double)observations);

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.HotStuff;
 using FlowSim.Oracles;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
@@ -12,6 +13,7 @@ internal sealed class ControllerRecorder
     private readonly Cast cast;
     private readonly ViewWindow window;
     private readonly CruiseControlConfig[] configs;
+    private readonly NodeSettings nodes;
     private readonly bool[] isOffline;
     private readonly bool[] hasOwnRule;
     private readonly List<ControllerSetting> settings = [];
@@ -22,6 +24,7 @@ internal sealed class ControllerRecorder
     {
         (this.cast, this.window, newest) = (cast, window, committee.FirstView);
         configs = new CruiseControlConfig[committee.Population];
+        nodes = new NodeSettings(cast.Spec);
         isOffline = new bool[committee.Population];
         hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
@@ -72,25 +75,11 @@ internal sealed class ControllerRecorder
         if (last is null || now != last with { View = now.View }) settings.Add(now);
     }
 
-    public void Heard(int node, Notice notice)
+    public void Heard(int node, Notice notice, SimTime at)
     {
-        switch (notice)
-        {
-            case Notice.Started or Notice.Stopped:
-                SetOffline(node, notice is Notice.Stopped);
-                break;
-            case Notice.Runs runs:
-                configs[node] = cast.Spec.ParametersOf(runs.Image).CruiseControl;
-                break;
-            case Notice.ParametersAgreed agreed:
-                CruiseControlConfig limits = cast.Spec.AgreedParameters[agreed.Number].CruiseControl;
-                configs[node] = configs[node] with
-                {
-                    MinViewDuration = limits.MinViewDuration,
-                    MaxViewDuration = limits.MaxViewDuration,
-                };
-                break;
-        }
+        if (notice is Notice.Started or Notice.Stopped) SetOffline(node, notice is Notice.Stopped);
+        nodes.On(node, notice, at);
+        configs[node] = nodes.CruiseControlOf(node);
     }
 
     private void SetOffline(int node, bool isNow)

@@ -57,8 +57,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
             _ when spec.SwitchesOf(Role.Consensus).Any(own => own.HasEmergencySealing) => "emergency sealing",
-            _ when spec.SwitchesOf(Role.Consensus).DistinctBy(own => own.Sealing.RequiredApprovals).Skip(1).Any() =>
-                "required approvals that differ between nodes",
+            _ when spec.AllRequiredApprovals.Skip(1).Any() => "required approvals that differ between nodes or change",
             { Upgrade: { Runbook.TriesEmergencySealing: true } or { Drain.AutoUpgrades: > 0 } } => "emergency sealing",
             { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
             _ when upgrade.RealTime is not null => "time compression",

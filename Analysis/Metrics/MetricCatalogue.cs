@@ -150,6 +150,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
             Course = meters.OfType<CauseObserver>().Single().Course.Pack(end),
+            ChangeGaps = meters.OfType<CauseObserver>().Single().Course.ChangeGaps,
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],

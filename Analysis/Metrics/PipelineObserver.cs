@@ -41,7 +41,7 @@ public sealed class PipelineObserver : IMeter
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
         transactions = new TransactionTimes(loads);
         Stages = new StageTimes(spec);
-        unverifiedSeals = spec.SwitchesOf(Role.Consensus).Any(own => own.Sealing.RequiredApprovals == 0) ? 0 : null;
+        unverifiedSeals = spec.AllRequiredApprovals.Contains(0) ? 0 : null;
         collections = spec.Pipeline is { Clusters: var clusters, Access: var access }
             && spec.Nodes.Any(node => node.Role is Role.Collection)
             ? new CollectionWatch(clusters.Count, ulong.Min(access.GreatestAge, clusters.TransactionExpiry

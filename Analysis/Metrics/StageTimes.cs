@@ -9,11 +9,8 @@ namespace FlowSim.Analysis.Metrics;
 /// </remarks>
 internal sealed class StageTimes(RunSpec spec) : IStageProbe
 {
-    private readonly int mostApprovals =
-        spec.SwitchesOf(Role.Consensus).Select(own => own.Sealing.RequiredApprovals).DefaultIfEmpty().Max();
-
-    /// <summary>The image that each node runs, which may have its own sealing rules.</summary>
-    private readonly string?[] images = new string?[spec.Nodes.Count];
+    private readonly int mostApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
+    private readonly NodeSettings settings = new(spec);
     private readonly Queue<Life> young = new();
     private readonly Queue<Life> late = new();
     private readonly Queue<BlockPath> unsealed = new();
@@ -63,8 +60,8 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
             case Notice.Published published:
                 Track(published.Block, SimTime.Min(published.Ready, entry.At), entry.At);
                 break;
-            case Notice.Runs runs:
-                images[entry.Node.Index] = spec.Upgrade?.Images[runs.Image].Name;
+            case Notice.Runs or Notice.Stopped or Notice.ConfigSet:
+                settings.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
     }
@@ -154,11 +151,20 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
         foreach (Seal seal in payload.Seals.Items())
         {
             if (block.IsSporkRoot() || blocks.Find(seal.BlockId.Value) is not { } done) continue;
-            int proposer = block.Proposer.Index;
-            sealable = done.Sealed(seal, path, spec.Pipeline!.Of(proposer, images[proposer]).Sealing, sealable);
+            sealable = done.Sealed(seal, path, RulesFor(seal, done, block.Proposer.Index), sealable);
         }
 
         while (unsealed.TryPeek(out BlockPath? oldest) && oldest.Height <= payload.LastSeal.Height) ForgetOldestBlock();
+    }
+
+    /// <summary>The rules by which a leader made a seal. A result keeps the approvals required when it was new.
+    /// </summary>
+    private Sealing.SealingSpec RulesFor(Seal seal, BlockPath done, int leader)
+    {
+        Sealing.SealingSpec rules = settings.SwitchesOf(leader).Sealing;
+        if (spec.LiveChanges.Count == 0) return rules;
+        int required = Math.Max(1, settings.ApprovalsAt(leader, done.CarriedAt(seal.Result.Id)));
+        return rules with { RequiredApprovals = seal.NeedsNoApprovals ? 0 : required };
     }
 
     /// <summary>Tracks a block whose publication no node reported. An equivocating leader sends it with the block

@@ -60,6 +60,9 @@ public enum ProblemKind
     /// <summary>A governance transaction was not sealed before the run ended, or a fault began after the window.
     /// </summary>
     ActionTooLate,
+
+    /// <summary>Some nodes missed or refused a live change, or lost it in a restart.</summary>
+    PartialChange,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>

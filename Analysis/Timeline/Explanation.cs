@@ -27,6 +27,7 @@ public sealed class Explanation
         lines.Add($"View {facts.View} starts at {TimeText.Absolute(start)}; later times are relative to that. "
             + Outcome() + Cause(start));
         lines.AddRange(ProposalText.Of(facts, start));
+        if (facts.LiveValues.Count > 0) lines.Add($"The leader has {LiveText.Of(facts.LiveValues)} from set-config.");
         lines.AddRange(VoteText.Of(facts, start));
         lines.AddRange(TimeoutText.Of(facts, start));
         Ending(start);

@@ -23,6 +23,8 @@ internal static class LiveText
     /// <summary>A setting and its value, as in <c>cruise-ctl-max-view-duration=700ms</c>.</summary>
     public static string Of(LiveValue value) => $"{NameOf(value.Setting)}={ValueOf(value)}";
 
+    public static string Of(IEnumerable<LiveValue> values) => string.Join(" and ", values.Select(Of));
+
     /// <summary>Formats the notice as a sentence without its subject, the node.</summary>
     public static string Of(Notice.ConfigSet set) => set.Outcome switch
     {

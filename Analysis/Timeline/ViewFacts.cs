@@ -37,6 +37,9 @@ public sealed class ViewFacts
 
     public View View { get; }
 
+    /// <summary>The controller settings that the leader had from set-config when it built its block.</summary>
+    internal IReadOnlyList<LiveValue> LiveValues { get; set; } = [];
+
     internal VersionRangeText Versions { get; }
 
     /// <summary>The view's committee; known once a member has entered the view.</summary>

@@ -9,6 +9,8 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
     private readonly SignerSet[] gaveUp = System.Array.ConvertAll(
         new int[directory.Nodes], _ => new SignerSet(directory.Nodes));
 
+    private readonly LiveConfig?[] live = new LiveConfig?[directory.Nodes];
+
     public ViewFacts Facts { get; } = new(directory, view);
 
     public void On(in TraceEvent entry)
@@ -31,6 +33,10 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
                 break;
             case Notice.Stopped:
                 facts.Stopped(entry.At);
+                live[node] = null;
+                break;
+            case Notice.ConfigSet { Outcome: ConfigOutcome.Applied, Value.IsOfCruiseControl: true } set:
+                (live[node] ??= new LiveConfig()).Set(set.Value);
                 break;
             case Notice.Finalized finalized:
                 Facts.Versions.Finalized(finalized.Block);
@@ -105,6 +111,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
         switch (entry.Notice)
         {
             case Notice.Built built:
+                if (Facts.Built is null) Facts.LiveValues = [.. live[node]?.Values ?? []];
                 Facts.Built ??= (entry.At, built.Block, built.Target);
                 break;
             case Notice.Published published:

@@ -26,7 +26,11 @@ public sealed class ClusterChain : IChainListener
         History = disk.History;
         int epoch = commons.Plan.EpochOf(cluster);
         if (commons.EarlierLoad is { } load) scan = new DuplicateScan(commons.Spec, History, epoch == 0 ? load : 0);
-        Payloads = new CollectionPayloads(commons.Spec, epoch, main, mempool, tree, History) { Scan = scan };
+        Payloads = new CollectionPayloads(commons.Spec, epoch, main, mempool, tree, History)
+        {
+            Scan = scan,
+            Commons = commons,
+        };
         foreach (Message.Proposal proposal in disk.Chain.Proposals) tree.Add(proposal.Block);
     }
 
@@ -183,11 +187,16 @@ public sealed class CollectionPayloads(
     /// <summary>Counts the work of deduplication; null if it takes no time.</summary>
     internal DuplicateScan? Scan { get; init; }
 
+    /// <summary>Holds the node's current throttle, which flow-go reads for each collection; null if it is fixed.
+    /// </summary>
+    internal ClusterCommons? Commons { get; init; }
+
     public Payload? Build(View view, Block parent, Effects into)
     {
         tree.CollectAncestry(parent.Id, ancestry);
         List<Transaction> chosen = [];
-        CollectionLimit limit = Choose(spec.Throttle.Limit(main.SealingLag, spec.MaxCollectionSize), chosen);
+        SealingThrottle throttle = (Commons?.Spec ?? spec).Throttle;
+        CollectionLimit limit = Choose(throttle.Limit(main.SealingLag, spec.MaxCollectionSize), chosen);
         Block lowest = main.At(Newest) ?? main.Finalized;
         foreach (Transaction transaction in chosen)
         {

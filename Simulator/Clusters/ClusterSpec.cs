@@ -90,4 +90,14 @@ public sealed record SealingThrottle
         ulong steps = (lag - MinLag) / HalvingInterval;
         return int.Max(MinSize, steps >= sizeof(int) * 8 - 1 ? 0 : full >> (int)steps);
     }
+
+    /// <summary>The throttle after a live change.</summary>
+    internal SealingThrottle With(LiveValue value) => value.Setting switch
+    {
+        LiveSetting.MinSealingLag => this with { MinLag = (ulong)value.Value },
+        LiveSetting.MaxSealingLag => this with { MaxLag = (ulong)value.Value },
+        LiveSetting.HalvingInterval => this with { HalvingInterval = (ulong)value.Value },
+        LiveSetting.MinCollectionSize => this with { MinSize = (int)value.Value },
+        _ => this,
+    };
 }

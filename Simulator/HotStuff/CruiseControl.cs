@@ -111,6 +111,9 @@ public sealed class CruiseControl
         return observation;
     }
 
+    /// <summary>Applies a value of set-config. The timing of the last observed block stands.</summary>
+    internal void Set(LiveValue value) => config = config.With(value);
+
     /// <summary>Records the committed next epoch.</summary>
     /// <exception cref="InvariantViolation">The epoch does not directly follow the current one.</exception>
     public void EpochCommitted(EpochTiming next)
@@ -223,6 +226,16 @@ public sealed record CruiseControlConfig(
     public static readonly CruiseControlConfig Default = new(
         true, SimDuration.FromMilliseconds(125), SimDuration.FromMilliseconds(910),
         SimDuration.FromMilliseconds(250), 2.0, 0.6, 3.0, 5, 50);
+
+    /// <summary>The settings after a live change. flow-go checks none, so the minimum may exceed the maximum.</summary>
+    internal CruiseControlConfig With(LiveValue value) => value.Setting switch
+    {
+        LiveSetting.CruiseEnabled => this with { Enabled = value.Value != 0 },
+        LiveSetting.FallbackProposalDuration => this with { FallbackProposalDelay = new SimDuration(value.Value) },
+        LiveSetting.MinViewDuration => this with { MinViewDuration = new SimDuration(value.Value) },
+        LiveSetting.MaxViewDuration => this with { MaxViewDuration = new SimDuration(value.Value) },
+        _ => this,
+    };
 }
 
 /// <summary>Feeds a replica's block-time controller with blocks and epoch changes.</summary>
@@ -239,15 +252,21 @@ internal sealed class CruiseControlInputs
     /// <param name="epochs">The node's known epochs; the controller gets the current and the next one.</param>
     /// <param name="agreed">The source of view duration limits set by the protocol state; null if there are
     /// none.</param>
-    public CruiseControlInputs(
-        CruiseControlConfig config, View view, KnownEpochs epochs, IAgreedParameters? agreed = null)
+    /// <param name="live">The values of set-config, which take effect at the next observed block; null for
+    /// none.</param>
+    public CruiseControlInputs(CruiseControlConfig config, View view, KnownEpochs epochs,
+        IAgreedParameters? agreed = null, LiveConfig? live = null)
     {
         (this.epochs, this.agreed) = (epochs, agreed);
         observesConstruction = config.OwnBlock == OwnBlockObservation.AtConstruction;
         int current = 0;
         while (current + 1 < epochs.All.Count && view > epochs.All[current].Timing.FinalView) current++;
         EpochTiming timing = epochs.All[current].Timing;
+        // Two of the values from before the start decide the timing until the first observation.
+        CruiseControlConfig first = live?.Values.Aggregate(config, (own, value) => own.With(value)) ?? config;
+        config = config with { Enabled = first.Enabled, FallbackProposalDelay = first.FallbackProposalDelay };
         cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing);
+        live?.Register(cruise.Set);
     }
 
     /// <summary>Replaces the PID law with a user's rule; null restores it.</summary>

@@ -43,7 +43,8 @@ public sealed partial class Replica : ICore
         PacemakerConfig patience = start.Parameters.Pacemaker;
         pacemaker = new Pacemaker(patience, start.Disk.Recovered(patience), start.Agreed);
         safety = new SafetyRules(start.Disk.Safety, start.Constants);
-        cruise = new CruiseControlInputs(start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed);
+        cruise = new CruiseControlInputs(
+            start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed, start.Live);
         votes = new VoteAggregator(epochs);
         votes.PruneUpTo(start.Disk.Finalized.View);
         validator = new Validator(epochs) { Leaders = leaders };

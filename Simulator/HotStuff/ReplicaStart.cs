@@ -31,6 +31,9 @@ public sealed record ReplicaStart(
     /// Whether any node of the run has a leader rule, so that blocks must carry a history of failed leaders.
     /// </summary>
     internal bool RunChoosesLeaders { get; init; }
+
+    /// <summary>The values that the process gets by set-config; null in a run without live changes.</summary>
+    internal LiveConfig? Live { get; init; }
 }
 
 /// <summary>A node's persisted state. Writes are synchronous, so all survive a crash.</summary>

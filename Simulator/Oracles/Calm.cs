@@ -117,7 +117,7 @@ public sealed class Calm
 
     /// <summary>A timeout that no view with healthy leaders outlasts in a network without faults.</summary>
     internal static SimDuration AmpleTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
-        + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
+        + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters).SelectMany(spec.WithLiveExtremes)
             .Max(one => SimDuration.Max(one.CruiseControl.MaxViewDuration, one.CruiseControl.FallbackProposalDelay));
 
     /// <summary>Whether no fault could have made a node miss a message.</summary>

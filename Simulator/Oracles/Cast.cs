@@ -288,13 +288,21 @@ public class NodeDirectory
 /// <summary>Records each consensus node's current parameters. Checks nothing.</summary>
 internal sealed class ParameterRegister(Cast cast) : Watcher(cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Runs), typeof(Notice.ParametersAgreed)];
+    private readonly NodeSettings settings = new(cast.Spec);
+
+    public override IReadOnlyList<Type> Hears { get; } =
+        [typeof(Notice.Runs), typeof(Notice.ParametersAgreed), typeof(Notice.ConfigSet), typeof(Notice.Stopped)];
 
     public override void On(in TraceEvent entry)
     {
-        if (entry.Notice is Notice.Runs runs) Cast.Set(entry.Node, Cast.Spec.ParametersOf(runs.Image));
-        else if (entry.Notice is Notice.ParametersAgreed { Number: var number })
-            Cast.Set(entry.Node, Cast.Spec.AgreedParameters[number]);
+        settings.On(entry.Node.Index, entry.Notice, entry.At);
+        Parameters others = entry.Notice switch
+        {
+            Notice.Runs runs => Cast.Spec.ParametersOf(runs.Image),
+            Notice.ParametersAgreed agreed => Cast.Spec.AgreedParameters[agreed.Number],
+            _ => Cast.ParametersOf(entry.Node),
+        };
+        Cast.Set(entry.Node, others with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
     }
 }
 

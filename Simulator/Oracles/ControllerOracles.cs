@@ -209,7 +209,8 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 /// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
 /// counts from that observation; otherwise it is the build time. A disabled controller uses the build time plus its
 /// fallback delay. A node that is ever paused or has a clock offset is not checked, as its local time differs.
-/// Building late must not move the target, and must leave the lead time.
+/// Building late must not move the target, and must leave the lead time. A live change takes effect with the next
+/// observed block, so the settings before it are accepted for a parent that the leader may have observed earlier.
 /// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
@@ -221,10 +222,12 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
     private readonly long shortestLead = cast.Spec.AllRules.Select(rules => rules.BuildLead.Nanoseconds)
         .Where(lead => lead > 0).Append(long.MaxValue).Min();
 
+    private readonly ReplacedTimings replaced = new(cast);
+
     public override IReadOnlyList<Type> Hears { get; } =
     [
         typeof(Notice.Started), typeof(Notice.Incorporated), typeof(Notice.ControllerUpdated), typeof(Notice.Built),
-        typeof(Notice.Published),
+        typeof(Notice.Published), .. cast.Spec.LiveChanges.Count > 0 ? ReplacedTimings.Hears : [],
     ];
 
     public override void On(in TraceEvent entry)
@@ -250,6 +253,9 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
             case Notice.Published published when Cast.IsPunctual(entry.Node):
                 Judge(entry, published);
                 break;
+            default:
+                replaced.On(entry);
+                break;
         }
     }
 
@@ -257,17 +263,25 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
     {
         built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
         built.Prune(due.Block.View);
-        CruiseControlConfig own = Cast.ParametersOf(entry.Node).CruiseControl;
         SimTime couldBuild = entry.At - due.Wait;
-        SimTime expected = !own.Enabled ? couldBuild + own.FallbackProposalDelay
-            : due.Block.ParentId == observed[entry.Node.Index] ? target[entry.Node.Index]
-            : couldBuild;
+        SimTime expected = TargetUnder(Cast.ParametersOf(entry.Node).CruiseControl, entry.Node, due.Block, couldBuild);
+        foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, due.Block.Qc.View))
+        {
+            if (TargetUnder(earlier, entry.Node, due.Block, couldBuild) == due.Target) expected = due.Target;
+        }
+
         if (due.Wait > SimDuration.Zero && expected > couldBuild && (expected - entry.At).Nanoseconds < shortestLead)
             throw Broken(entry, due.Block.View, $"defers building until {entry.At.Nanoseconds} ns",
                 $"that leaves less than its lead time before the target of {expected.Nanoseconds} ns");
         if (due.Target != expected)
             throw Broken(entry, due.Block.View, $"schedules publication for {due.Target.Nanoseconds} ns",
                 $"the controller's target is {expected.Nanoseconds} ns");
+    }
+
+    private SimTime TargetUnder(CruiseControlConfig config, NodeId leader, Block block, SimTime couldBuild)
+    {
+        if (!config.Enabled) return couldBuild + config.FallbackProposalDelay;
+        return block.ParentId == observed[leader.Index] ? target[leader.Index] : couldBuild;
     }
 
     private void Judge(in TraceEvent entry, Notice.Published published)

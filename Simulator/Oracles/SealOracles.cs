@@ -1,4 +1,5 @@
 using FlowSim.Pipeline;
+using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
@@ -20,7 +21,8 @@ internal sealed class SealsAreEarned : Oracle
     private readonly HeightQueue<ResultId> meritsByHeight = new();
     private readonly Seal ofRoot;
     private readonly ChunkAssignments assignments;
-    private readonly string?[] images;
+    private readonly NodeSettings settings;
+    private readonly bool haveOwnSettings;
 
     /// <summary>The approvals that a block's builder required then, where they differ from the run's.</summary>
     private readonly Dictionary<BlockId, int> ownApprovals = [];
@@ -36,15 +38,16 @@ internal sealed class SealsAreEarned : Oracle
         ofRoot = Seal.OfRoot(cast.Root);
         blocks.At(cast.Root.Id.Value) = cast.Root;
         final = cast.Root;
-        images = new string?[cast.Nodes];
+        settings = new NodeSettings(cast.Spec);
+        haveOwnSettings = cast.Spec.Pipeline!.OfNodes.Count + cast.Spec.LiveChanges.Count > 0;
         assignments = new ChunkAssignments(new Roster(cast.Spec.Nodes, NodeSpec.Keys(cast.Spec.Nodes)),
-            cast.Spec.Pipeline!.Verification.PerChunk);
+            cast.Spec.Pipeline.Verification.PerChunk);
     }
 
     public override IReadOnlyList<Type> Hears { get; } =
     [
         typeof(Notice.Executed), typeof(Notice.Approved), typeof(Notice.Incorporated), typeof(Notice.Finalized),
-        typeof(Notice.Runs), typeof(Notice.Built),
+        typeof(Notice.Runs), typeof(Notice.Built), typeof(Notice.ConfigSet), typeof(Notice.Stopped),
     ];
 
     public override bool HearsLiars => true;
@@ -56,7 +59,7 @@ internal sealed class SealsAreEarned : Oracle
         switch (entry.Notice)
         {
             case Notice.Executed { Result: var result }:
-                if (MeritsOf(result.Id, result.Height)?.Executors is { } executors
+                if (MeritsOf(result.Id, result.Height, entry.At)?.Executors is { } executors
                     && !executors.Contains(Cast.IdentityOf(entry.Node))) executors.Add(Cast.IdentityOf(entry.Node));
                 break;
             case Notice.Approved { Approval: var approval }:
@@ -68,24 +71,32 @@ internal sealed class SealsAreEarned : Oracle
             case Notice.Finalized { Block: var block } when Cast.IsHonest(entry.Node):
                 if (block.Height > final.Height) Prune(block);
                 break;
-            case Notice.Runs runs:
-                images[entry.Node.Index] = Cast.Spec.Upgrade?.Images[runs.Image].Name;
+            case Notice.Built { Block: var block }:
+                if (haveOwnSettings) NoteOwnApprovals(entry.Node, block);
                 break;
-            case Notice.Built { Block: var block } when Cast.Spec.Pipeline is { OfNodes.Count: > 0 } pipeline:
-                int required = pipeline.Of(entry.Node.Index, images[entry.Node.Index]).Sealing.RequiredApprovals;
-                if (required != pipeline.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
+            case Notice.Runs or Notice.ConfigSet or Notice.Stopped:
+                settings.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
     }
 
+    /// <summary>A result keeps a number that the builder required at some time after it was computed.</summary>
+    private void NoteOwnApprovals(NodeId builder, Block block)
+    {
+        if (block.Payload is not Payload.Main { Seals: [var oldest, ..] }) return;
+        SimTime computed = merits.Find(oldest.Result.Id.Value)?.ComputedAt ?? SimTime.Zero;
+        int required = settings.FewestApprovalsSince(builder.Index, computed);
+        if (required != Cast.Spec.Pipeline!.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
+    }
+
     private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
 
-    private Merits? MeritsOf(ResultId id, Height height)
+    private Merits? MeritsOf(ResultId id, Height height, SimTime computedAt = default)
     {
         Merits? known = merits.Find(id.Value);
         if (height <= lastSealed || known is not null) return known;
         meritsByHeight.Add(height, id);
-        return merits.At(id.Value) = new Merits();
+        return merits.At(id.Value) = new Merits { ComputedAt = computedAt };
     }
 
     private void Take(in TraceEvent entry, Block block)
@@ -186,6 +197,8 @@ internal sealed class SealsAreEarned : Oracle
     /// <summary>A result's executors and approvals.</summary>
     private sealed class Merits
     {
+        public SimTime ComputedAt { get; init; }
+
         public List<NodeId> Executors { get; } = new(8);
 
         /// <summary>Chunk and verifier of each approval, in one number.</summary>

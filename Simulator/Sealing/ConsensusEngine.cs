@@ -41,6 +41,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     private ApprovalRequests approvals;
     private ExecutionForkEvidence? evidence;
     private Height withReceipts;
+    private bool dropsApprovals;
     private readonly bool isEmergency;
 
     /// <summary>Creates a consensus node's engine from its disk.</summary>
@@ -57,6 +58,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         tree = new BlockTree(disk?.Unsealed ?? start.Snapshot?.Segment ?? [start.Disk.Finalized],
             Seal.OfRoot(start.Root));
         core = new SealCandidates(start.Roster, spec, assignments, tree);
+        start.Live?.Register(Set);
         pool = new GuaranteePool(spec.GuaranteePool);
         rules = new PayloadRules(spec, tree, ledger);
         builder = new PayloadBuilder(spec, tree, rules, pool, ledger, core.Results);
@@ -81,6 +83,10 @@ public sealed class ConsensusEngine : IEngine, IPayloads
             return new SealingDisk(unsealed, evidence, isEmergency);
         }
     }
+
+    /// <summary>The fewest approvals per chunk with which the node would seal the lowest unsealed block.</summary>
+    internal int ApprovalsForNextSeal =>
+        core.Results.At(tree.SealedHeight.Next).ToArray().Min(one => one.RequiredApprovals) ?? core.RequiredApprovals;
 
     public void Start(SimTime now, Effects into)
     {
@@ -107,7 +113,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
                 alarm.Within(receipts.Deadline, into);
                 break;
             case Message.Pipeline.Approval { Signed: var approval, Nonce: var request }:
-                if (IsSealed(approval.BlockId)) break;
+                if (dropsApprovals || IsSealed(approval.BlockId)) break;
                 if (request != 0) approvals.Answered();
                 core.Receive(approval, into);
                 break;
@@ -119,6 +125,15 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         alarm.Fired();
         receipts.OnTimer(now, tree.Finalized.Block, into);
         alarm.Within(receipts.Deadline, into);
+    }
+
+    /// <summary>Applies a live change. At 0, flow-go drops every approval, even a requested one, although earlier
+    /// results still need theirs (sealing/engine.go).</summary>
+    private void Set(LiveValue value)
+    {
+        if (value.Setting is not LiveSetting.RequiredApprovals) return;
+        core.RequiredApprovals = (int)value.Value;
+        dropsApprovals = value.Value == 0;
     }
 
     private void Take(ExecutionReceipt receipt)

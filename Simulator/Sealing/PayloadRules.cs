@@ -123,7 +123,7 @@ internal sealed class PayloadBuilder(
             foreach (IncorporatedResult incorporated in result.Incorporations)
             {
                 if (!incorporated.IsSealable || !PayloadRules.MaySeal(incorporated, parent)) continue;
-                if (spec.RequiredApprovals == 0) return result.Seal with { NeedsNoApprovals = true };
+                if (result.RequiredApprovals == 0) return result.Seal with { NeedsNoApprovals = true };
                 return incorporated.IsApproved ? result.Seal : result.Seal with { IsEmergency = true };
             }
         }

@@ -114,6 +114,10 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>One entry for each block that is the first on its fork to include the result.</summary>
     public ReadOnlySpan<IncorporatedResult> Incorporations => incorporations.Items;
 
+    /// <summary>The approvals that each chunk needs: the node's setting when it first assigned verifiers, and null
+    /// until then. flow-go reads the setting once, as it makes the result's collector (sealing/core.go).</summary>
+    public int? RequiredApprovals { get; set; }
+
     /// <summary>Whether the result was ever sealable.</summary>
     public bool IsCandidate { get; set; }
 
@@ -191,11 +195,11 @@ internal sealed class KnownResult(ExecutionResult result)
 /// </summary>
 /// <remarks>flow-go engine/consensus/approvals: approval_collector.go, chunk_collector.go.</remarks>
 /// <param name="block">The first block of a fork with a receipt for it.</param>
-/// <param name="required">Approvals that each chunk needs.</param>
-internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int required)
+internal sealed class IncorporatedResult(KnownResult of, TreeBlock block)
 {
     private NodeId[][]? assigned;
     private int[] counts = [];
+    private int required;
     private int lacking;
 
     public KnownResult Of => of;
@@ -215,8 +219,10 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
     public bool IsSealable => IsApproved || IsEmergency;
 
     /// <summary>Sets the verifier assignment and counts earlier approvals.</summary>
-    public void Assign(NodeId[][] verifiers)
+    /// <param name="requiredNow">The approvals that the node requires of new results.</param>
+    public void Assign(NodeId[][] verifiers, int requiredNow)
     {
+        required = of.RequiredApprovals ??= requiredNow;
         assigned = verifiers;
         counts = new int[verifiers.Length];
         lacking = required > 0 ? verifiers.Length : 0;

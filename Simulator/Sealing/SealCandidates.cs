@@ -23,7 +23,11 @@ internal sealed class SealCandidates
         cache = new ApprovalsCache(spec.ApprovalsCache);
         Results = new ResultTree(tree.LastFinalSeal);
         Suppressor = new ForkSuppressor(spec, Results);
+        RequiredApprovals = spec.RequiredApprovals;
     }
+
+    /// <summary>The approvals that each chunk of a new result needs.</summary>
+    public int RequiredApprovals { get; set; }
 
     public ResultTree Results { get; }
 
@@ -126,7 +130,7 @@ internal sealed class SealCandidates
                 return;
             }
 
-            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Of.Result));
+            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Of.Result), RequiredApprovals);
             if (incorporated.IsApproved) Offer(incorporated, false, into);
         }
     }
@@ -142,7 +146,7 @@ internal sealed class SealCandidates
 
     private void Incorporate(KnownResult known, TreeBlock block, Effects into)
     {
-        var incorporated = new IncorporatedResult(known, block, spec.RequiredApprovals);
+        var incorporated = new IncorporatedResult(known, block);
         known.AddIncorporation(incorporated);
         block.Add(incorporated);
         if (cache.Take(known.Result.Id) is not { } cached) return;

@@ -1,4 +1,5 @@
 using FlowSim.Faults;
+using FlowSim.HotStuff;
 
 namespace FlowSim.Specs;
 
@@ -13,4 +14,19 @@ internal sealed record LiveChange(SimTime At, SimDuration Over, NodeSet Nodes, I
     public SimTime Until => At + Over;
 
     public bool ChangesCruiseControl => Values.Any(value => value.IsOfCruiseControl);
+
+    /// <summary>A controller's settings, and the extremes that any selection of some live values makes of them. A
+    /// minimum view duration is capped by the maximum, which prevails.</summary>
+    public static IEnumerable<CruiseControlConfig> Extremes(CruiseControlConfig flags, IEnumerable<LiveValue> values)
+    {
+        CruiseControlConfig[] all = [flags];
+        foreach (var same in values.Where(value => value.IsOfCruiseControl).GroupBy(value => value.Setting))
+        {
+            LiveValue[] ends = [same.MinBy(value => value.Value), same.MaxBy(value => value.Value)];
+            all = [.. all.Union(all.SelectMany(config => ends.Select(config.With)))];
+        }
+
+        return all.Select(config =>
+            config with { MinViewDuration = SimDuration.Min(config.MinViewDuration, config.MaxViewDuration) });
+    }
 }

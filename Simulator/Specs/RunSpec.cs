@@ -133,6 +133,22 @@ public sealed record RunSpec
              select Pipeline.Of(node, image?.Name),
     };
 
+    /// <summary>The values of all live changes.</summary>
+    internal IEnumerable<LiveValue> LiveValues => LiveChanges.SelectMany(change => change.Values);
+
+    /// <summary>The values that live changes give a setting.</summary>
+    internal IEnumerable<long> LiveValuesOf(LiveSetting setting) =>
+        LiveValues.Where(value => value.Setting == setting).Select(value => value.Value);
+
+    /// <summary>Every number of approvals that a consensus node may require; none without a pipeline.</summary>
+    internal IEnumerable<int> AllRequiredApprovals => SwitchesOf(Role.Consensus)
+        .Select(own => own.Sealing.RequiredApprovals)
+        .Union(LiveValuesOf(LiveSetting.RequiredApprovals).Select(value => (int)value));
+
+    /// <summary>Some parameters, and the extremes that the live changes may make of them.</summary>
+    internal IEnumerable<Parameters> WithLiveExtremes(Parameters flags) =>
+        LiveChange.Extremes(flags.CruiseControl, LiveValues).Select(cruise => flags with { CruiseControl = cruise });
+
     /// <summary>Whether blocks carry timestamps, which only timestamp-based forks need.</summary>
     public bool HasTimestamps => Upgrade?.Strategy is CompiledTimeUpgrade;
 

@@ -205,6 +205,9 @@ internal abstract record Order(ulong Number, int Image = 0)
     /// <summary>Repairs the disk of a stopped node.</summary>
     public sealed record Mend(Remedy What) : Order(10, (int)What);
 
+    /// <summary>Sends the values of a live change to the process.</summary>
+    public sealed record SetConfig(int Change) : Order(12);
+
     /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the order.</summary>
     /// <param name="Preparation">How much later the new epoch is scheduled to begin.</param>
     public sealed record BeginAnew(SimDuration Preparation) : Order(8);

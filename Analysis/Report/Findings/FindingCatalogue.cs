@@ -122,8 +122,8 @@ public static class FindingCatalogue
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
             + "causes leave the exit code alone. With `nodes-due-back`, `count` nodes [had not "
             + "returned](../divergence.md#nodes-that-are-due-back), and `value` is the `duration` in seconds that "
-            + "observes them. With `action-too-late`, a governance transaction was not yet sealed, or a fault began "
-            + "after a study's window."),
+            + "observes them. With `action-too-late`, a governance transaction was not yet sealed, a live change had "
+            + "not reached all its nodes, or a fault began after a study's window."),
         new("not-robust", null, Warning, ProblemFindings.Reversals, text => text.Each(),
             "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
             + "a verdict."),
@@ -196,6 +196,9 @@ public static class FindingCatalogue
         new("plan-deviation", "The plan was not completed", Warning,
             UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
             "A planned operator action did not happen. To see why, `explain` the run."),
+        new("partial-change", "A live change was missed or undone", Warning,
+            ProblemFindings.Of(ProblemKind.PartialChange), text => text.InRuns("A live change was missed or undone"),
+            "A node was offline at its `set-config`, refused the value, or returned to its flags in a restart."),
         new("procedure-overrun", "The procedure overran", Warning,
             ProcedureFindings.Overruns, ProcedureFindings.OverrunText,
             "Your procedure needed up to `value` seconds more than `within` allows. The run went on, but the "

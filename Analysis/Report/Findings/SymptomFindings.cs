@@ -77,7 +77,7 @@ internal static class SymptomFindings
 
     private static string WhyUnverified(IReadOnlyList<Measurement> runs)
     {
-        const string ByEmergency = ", by emergency sealing", NoneRequired = "required-construction-seal-approvals is 0";
+        const string ByEmergency = ", by emergency sealing", NoneRequired = "leaders required no approvals";
         double emergency = runs.Sum(run => run[Metrics.PipelineMetrics.EmergencySeals.Name] ?? 0);
         double all = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
         if (all <= emergency) return ByEmergency;

@@ -38,6 +38,7 @@ internal static class CauseText
         Involvement.SealPoolFull => "have exited with too many candidate seals",
         Involvement.SawFork => "have exited on conflicting seals",
         Involvement.NoBeaconKey => "have no beacon key",
+        Involvement.DropsApprovals => "dropped approvals",
         Involvement.CannotDecode => "cannot decode the message format",
         Involvement.RejectsProposals => "reject proposals",
         Involvement.WithholdsVotes => "withhold votes",

@@ -73,7 +73,11 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         StoryWords words = new(spec, clock);
         TroubleChapters troubles = new(spec, run, log, words);
         NodeChapters nodes = new(spec, run, log, words);
-        Chapter[] plan = [.. new PlanChapters(spec, run, log, words).All(), .. ProcedureChapters.Of(spec, log)];
+        Chapter[] plan =
+        [
+            .. new PlanChapters(spec, run, log, words).All(), .. ProcedureChapters.Of(spec, log),
+            .. LiveChapters.Of(spec, log, words),
+        ];
         Chapter[] problems = [.. troubles.All()];
         Chapter[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)

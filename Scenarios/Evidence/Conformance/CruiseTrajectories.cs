@@ -62,20 +62,20 @@ internal sealed class CruiseTrajectories(string name) : IRecordings
                 control.EpochExtended(step.Get("epoch").Epoch());
                 break;
             case "setEnabled":
-                control.Config = control.Config with { Enabled = step.Flag("enabled") };
+                SetConfig(control, LiveSetting.CruiseEnabled, step.Flag("enabled") ? 1 : 0);
                 break;
             case "setTiming":
-                control.Config = control.Config with
-                {
-                    MinViewDuration = step.Duration("minViewDuration_ns"),
-                    MaxViewDuration = step.Duration("maxViewDuration_ns"),
-                    FallbackProposalDelay = step.Duration("fallbackProposalDelay_ns"),
-                };
+                SetConfig(control, LiveSetting.MinViewDuration, step.Signed("minViewDuration_ns"));
+                SetConfig(control, LiveSetting.MaxViewDuration, step.Signed("maxViewDuration_ns"));
+                SetConfig(control, LiveSetting.FallbackProposalDuration, step.Signed("fallbackProposalDelay_ns"));
                 break;
             case var other:
                 throw new RecordingException($"unknown op {other}");
         }
     }
+
+    private static void SetConfig(CruiseControl control, LiveSetting setting, long value) =>
+        control.Set(new LiveValue(setting, value));
 
     private static void Observe(
         JsonElement step, CruiseControl control, ClosedLoop? loop, BlockId block, Comparison comparison)

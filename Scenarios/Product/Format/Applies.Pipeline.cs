@@ -55,7 +55,7 @@ internal static partial class Applies
     public static RunCondition WithApprovals => new("seals need approvals, or results may differ",
         "seals need no approvals", "write a 'required-construction-seal-approvals' above 0",
         use => use.Spec.Pipeline is not { Deviations: [] } || use.Run.AnyNode(own => own.Sealing.RequiredApprovals > 0)
-            || use.Spec.Upgrade is not null);
+            || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
     public static RunCondition WithBoundary => new("governance sets a version boundary", "there is no version boundary",
         "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",

@@ -65,6 +65,12 @@ internal static partial class Applies
     public static RunCondition WithEjection => new("governance ejects a node", "no node is ejected",
         "write 'eject' under 'protocol.governance'", use => use.Spec.MayEject || use.Run.Operations.AreUnplanned);
 
+    /// <summary>For a setting under <c>set-config</c>. A search may give the nodes any value.</summary>
+    public static RunCondition WithNewValue(LiveSetting setting) => new("a node may have another value",
+        "the nodes already have that value", "write another value",
+        use => IsTuned(use, use.Field.Key) || use.Spec.LiveValues.Any(value =>
+            value.Setting == setting && use.Run.DiffersFromFlags(value)));
+
     private static bool HasCruiseControl(KeyUse use) => IsTuned(use, ParameterFormat.Enabled.Key)
         || use.Run.ParametersWith(use.Image).Any(one => one.CruiseControl.Enabled);
 

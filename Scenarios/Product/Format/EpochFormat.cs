@@ -229,8 +229,7 @@ public sealed record Timeline(
         SimDuration time = length.Time!.Value;
         long wholeSeconds = ((time + extension).Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
         long covered = LeastSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
-        SimDuration fastest = SimDuration.Max(
-            ShortestView, cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay);
+        SimDuration fastest = SimDuration.Max(ShortestView, ShortestViewOf(cruise));
         long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
         if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
         // A run with a 'state' starts partway through its first epoch, so it needs one more epoch.
@@ -240,6 +239,13 @@ public sealed record Timeline(
         StopCondition end = new(new View(checked(plan.FirstViewOf((ulong)covered) - 1)), SimTime.Zero + time);
         return Build(plan, at, covered, end, plan.EpochOf(planned), planned);
     }
+
+    /// <summary>The controller settings with the shortest views that live changes can lead to.</summary>
+    internal static CruiseControlConfig Fastest(Parameters flags, IEnumerable<WrittenLiveChange> changes) =>
+        LiveChange.Extremes(flags.CruiseControl, changes.SelectMany(change => change.Values)).MinBy(ShortestViewOf)!;
+
+    private static SimDuration ShortestViewOf(CruiseControlConfig cruise) =>
+        cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay;
 
     private static void RefuseEndless(Place at, Int128 seconds)
     {

@@ -240,8 +240,10 @@ public static class Flags
             }
             else if (ParameterFormat.ConstantSettings.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
                 Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'constants'");
-            else if (name is PipelineSwitches.WhenCertified
-                || RoleSettings.Throttle.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
+            else if (RoleSettings.Throttle.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
+                Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'pipeline.switches', "
+                    + $"or under '{SetConfigFormat.Name}' to change it during the run");
+            else if (name is PipelineSwitches.WhenCertified)
                 Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'pipeline.switches'");
             else if (RoleFlag.Meant(name) is { } meant)
                 Warnings.Add($"unknown flag --{name} is ignored; did you mean --{meant.Name}?");

@@ -64,7 +64,7 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
             }
 
             // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
-            long shortest = AllParameters.Select(one => one.CruiseControl)
+            long shortest = ParametersWith(image: null).Select(one => one.CruiseControl)
                 .Min(one => one.Enabled ? one.MinViewDuration.Nanoseconds / 2 : one.FallbackProposalDelay.Nanoseconds);
             return spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0
                 ? ulong.MaxValue
@@ -74,7 +74,7 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
 
     /// <summary>Whether only the upgrade takes nodes offline, and no node is slower than the others.</summary>
     private bool IsUneventful => !HasFaults && spec.ImageProcessing is null && !spec.HasImageSwitches
-        && spec.Upgrade?.Operators is { Crashes: [], Restarts: null, Restores: null };
+        && spec.LiveChanges.Count == 0 && spec.Upgrade?.Operators is { Crashes: [], Restarts: null, Restores: null };
 
     private IEnumerable<Parameters> AllParameters =>
         spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters);
@@ -82,7 +82,16 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>The consensus parameters that an image's key, or with null any other key, can become part of.
     /// </summary>
     public IEnumerable<Parameters> ParametersWith(int? image) =>
-        image is { } own ? spec.AgreedParameters.Append(spec.ParametersOf(own)) : AllParameters;
+        (image is { } own ? spec.AgreedParameters.Append(spec.ParametersOf(own)) : AllParameters)
+            .SelectMany(spec.WithLiveExtremes);
+
+    /// <summary>Whether some node may have another value than a live one, from its flags or the protocol.</summary>
+    public bool DiffersFromFlags(LiveValue value)
+    {
+        if (value.IsOfThrottle) return AnyNode(own => own.Clusters.Throttle.With(value) != own.Clusters.Throttle);
+        if (!value.IsOfCruiseControl) return AnyNode(own => own.Sealing.RequiredApprovals != value.Value);
+        return AllParameters.Any(one => one.CruiseControl.With(value) != one.CruiseControl);
+    }
 
     /// <summary>Whether any node's pipeline settings may meet a test.</summary>
     public bool AnyNode(Func<PipelineSpec, bool> test) => spec.Pipeline?.Anywhere(test) is true;

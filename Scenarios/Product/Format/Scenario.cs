@@ -201,6 +201,9 @@ public sealed record Scenario
     /// <summary>Faults that apply to all sets.</summary>
     public required IReadOnlyList<WrittenFault> Faults { get; init; }
 
+    /// <summary>The live changes of the set that <see cref="In"/> has applied.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; private init; } = [];
+
     /// <summary>Random node outages; null for none.</summary>
     public WrittenOutage? Outages { get; init; }
 
@@ -253,12 +256,13 @@ public sealed record Scenario
     /// <summary>The scenario with a set's overrides applied.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
-            and { Pipeline: null }
+            and { Pipeline: null, LiveChanges.Count: 0 }
             ? this
             : this with
             {
                 Faults = [.. Faults, .. set.Faults],
                 Liars = [.. Liars, .. set.Liars],
+                LiveChanges = set.LiveChanges,
                 Processing = set.Processing ?? Processing,
                 Pipeline = set.Pipeline ?? Pipeline,
                 Protocol = set.Protocol ?? Protocol,
@@ -355,6 +359,9 @@ public sealed record ParameterSet(
 
     /// <summary>Additional Byzantine nodes of this set.</summary>
     public IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
+
+    /// <summary>All live changes of this set, including the scenario's and the model variant's.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
     /// <summary>This set's processing times; null for the scenario's.</summary>
     public ProcessingSpec? Processing { get; init; }

@@ -81,6 +81,9 @@ public sealed record WrittenScenario(
 
     internal IReadOnlyList<string> Tags { get; init; } = [];
 
+    /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
+
     public WrittenMap? Map { get; init; }
 
     public WrittenGrid? Grid { get; init; }
@@ -124,7 +127,8 @@ public static class ScenarioFormat
 
     private static readonly Field<long> Warmup = new("warmup-views", Applies.Always, Scalars.Whole(0, 1_000_000_000),
         "Initial views that are excluded from means. Default 10% of the views, at most 100, and at most half of the "
-        + "views before the first temporary fault or the first time that an upgrade takes nodes offline.");
+        + "views before the first temporary fault or live change, or the first time that an upgrade takes nodes "
+        + "offline.");
 
     private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets", Applies.Always,
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, 1_000),
@@ -194,7 +198,7 @@ public static class ScenarioFormat
         [Name, Question, Tags, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
             SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
-            DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
+            DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key, SetConfigFormat.Key],
         Build)
     {
         IsRefused = StudyConflicts.IsRefused,
@@ -238,6 +242,7 @@ public static class ScenarioFormat
             at.Or(Expect, []), at.Or(Faults, []), at.Or(Liars, []))
         {
             QuestionAt = at.Node(Question)!.At,
+            LiveChanges = at.Or(SetConfigFormat.Key, []),
             Tags = at.Or(Tags, []),
             Decides = at.Or(Decides, []),
             Criteria = new Criteria(

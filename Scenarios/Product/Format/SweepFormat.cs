@@ -114,6 +114,9 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Overrides of the scenario's <c>pipeline</c>, or null.</summary>
     internal YamlNode? Pipeline { get; init; }
 
+    /// <summary>The set's own <c>set-config</c>; null for the scenario's.</summary>
+    internal YamlNode? SetConfig { get; init; }
+
     /// <summary>The pasted flags that planning has yet to turn into keys, or null.</summary>
     internal YamlNode? RoleFlags { get; init; }
 
@@ -129,7 +132,12 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
         (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State),
-        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study)).With(Counts).With("flags", RoleFlags);
+        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study)).With(Counts).With("flags", RoleFlags)
+        .With(SetConfigFormat.Name, SetConfig);
+
+    /// <summary>The set's live changes, or else the scenario's.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChangesIn(WrittenScenario scenario) =>
+        SetConfig is null ? scenario.LiveChanges : SetConfigFormat.InSet.Read(SetConfig);
 
     /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
     internal WrittenSet With(YamlMapping sections) => this with
@@ -160,7 +168,8 @@ public static class SetFormat
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, Description, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, .. CountKey.Fields], Build)
+            WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, .. CountKey.Fields,
+            SetConfigFormat.InSet], Build)
     {
         KeyAdvice = KeyHints.InSet,
     };
@@ -193,6 +202,7 @@ public static class SetFormat
                 : null,
             Notes = [.. Flags.Notes(parameters)],
             RoleFlags = Flags.Remaining(parameters),
+            SetConfig = SetConfigFormat.Layer(at),
             State = at.Node(State),
             Counts = Yaml.Mapping([.. CountKey.All.Where(one => at.Or(one.Field, -1) >= 0)
                 .Select(one => (one.Key, (object?)at.Node(one.Field)))]),

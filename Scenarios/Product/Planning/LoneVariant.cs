@@ -27,7 +27,7 @@ internal static class LoneVariant
         }
 
         foreach (YamlEntry added in below.Concat(above).SelectMany(one => one.Additions))
-            written = written.With(added.Key.Text, Entries(written.Find(added.Key.Text)).Concat(Entries(added.Value)));
+            written = Extended(written, added);
         if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Sections)));
@@ -45,6 +45,16 @@ internal static class LoneVariant
     public static string NameOf(Scenario scenario) => scenario.World is null ? scenario.Name
         : string.Join('-', string.Concat(scenario.Name.EnumerateRunes().Take(LongestName))
             .Split(['@', '=', ',', '%', '-', '.', ' '], StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Appends entries to a scenario's list, and to those with which its sets replace it.</summary>
+    private static YamlMapping Extended(YamlMapping keys, YamlEntry added)
+    {
+        string key = added.Key.Text;
+        YamlMapping[] sets = [.. Entries(keys.Find("sets"))];
+        if (sets.Any(set => set.Find(key) is not null))
+            keys = keys.With("sets", sets.Select(set => set.Find(key) is null ? set : Extended(set, added)));
+        return keys.With(key, Entries(keys.Find(key)).Concat(Entries(added.Value)));
+    }
 
     private static IEnumerable<YamlMapping> Entries(YamlNode? list) => (list?.Each ?? []).OfType<YamlMapping>();
 }

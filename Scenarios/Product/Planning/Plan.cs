@@ -222,6 +222,7 @@ public static class Plan
         NodeFaults = resolved.NodeFaults,
         Outages = resolved.Outages,
         Liars = resolved.Liars,
+        LiveChanges = resolved.LiveChanges,
     };
 }
 

@@ -246,6 +246,8 @@ public static class PlanText
         if (scenario is { Grid: null, Arms.Count: 0 }) WriteOwn(to, scenario.In(set), set);
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));
         foreach (WrittenLiar liar in set.Liars) to.Write(Line($"    Byzantine: {liar.Written}"));
+        foreach (WrittenLiveChange change in set.LiveChanges)
+            to.Write(Line($"    {SetConfigFormat.Name}: {FlowText.Of(change.Source)}"));
         if (set.Epoch.BehindSeconds != 0)
             to.Write(Line($"    behind schedule by {set.Epoch.BehindSeconds} s"));
     }

@@ -37,6 +37,7 @@ public sealed class ResolvedScenario
         if (scenario.Pipeline?.EmergencySealers is { } sealers)
             EmergencySealers = cast.Members(sealers, Purpose("emergency sealing"));
         Pipeline = scenario.Pipeline is { } pipeline ? Resolved(pipeline) : null;
+        LiveChanges = [.. scenario.LiveChanges.SelectMany(Resolved)];
         Governance = Acts(scenario);
         Upgrade = scenario.Upgrade is { } upgrade
             ? new ResolvedUpgrade(scenario, upgrade, Nodes, cast, IsOfOneSeed) { Pipeline = Pipeline }.Spec()
@@ -80,6 +81,8 @@ public sealed class ResolvedScenario
     /// <summary>The pipeline with each node's behaviour and switches; null without one.</summary>
     internal PipelineSpec? Pipeline { get; }
 
+    internal IReadOnlyList<LiveChange> LiveChanges { get; }
+
     /// <summary>The governance calls to the system contracts.</summary>
     public IReadOnlyList<GovernanceAct> Governance { get; }
 
@@ -99,6 +102,30 @@ public sealed class ResolvedScenario
             [.. written.NodeSwitches.Select(entry => (cast.Of(entry.Of, Purpose("node switches")), entry.Switches))]);
         bool isSettled = IsOfOneSeed || !written.NodeSwitches.Any(entry => entry.Of.IsDrawn);
         return shared with { OfNodes = switches.Under(Scenario.Upgrade?.ImageTexts ?? [], isSettled) };
+    }
+
+    /// <summary>One change for each role with a simulated setting. All entries share one random stream, so that a later
+    /// one can take a change back, or extend it to more nodes.</summary>
+    private IEnumerable<LiveChange> Resolved(WrittenLiveChange change)
+    {
+        if (change.Of is { Names: not null, Role: null } named) RefuseOtherRoles(named, change.Values);
+        foreach (var values in change.Values.Where(value => value.IsOfCruiseControl || Pipeline is not null)
+            .GroupBy(value => value.Role))
+        {
+            NodeSet nodes = cast.Of(change.NodesOf(values.Key), "choice of nodes: set-config");
+            SimDuration over = nodes.Members.Length > 1 ? change.Over : SimDuration.Zero;
+            yield return new LiveChange(change.At, over, nodes, [.. values]);
+        }
+    }
+
+    private void RefuseOtherRoles(WrittenChoice named, IReadOnlyList<LiveValue> values)
+    {
+        foreach (int node in cast.Ranked(named, "").Ranked)
+        {
+            if (values.All(value => value.Role != Nodes[node].Role))
+                throw named.At.Error($"{Nodes[node].Name} has none of these settings; name "
+                    + $"{NodesFormat.NameOf(values[0].Role)} nodes");
+        }
     }
 
     private List<GovernanceAct> Acts(Scenario scenario)

@@ -210,7 +210,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             : text.Sets;
         text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
-            .. above.Select(other => other.World)]);
+            .. above.Select(other => other.World)])
+        { AddedChanges = [.. below.Concat(above).SelectMany(other => other.LiveChanges)] };
         WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
         bool isOwn = MatrixName.IsPath(network.Rtt.Text);
         RttMatrix matrix = Population.MatrixOf(network, files);
@@ -308,9 +309,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Seeds = text.Seeds,
             HasBareSeed = text.HasBareSeed,
             Length = text.Length,
-            WarmupViews = text.WarmupViews ?? UsualWarmup.Of(
-                [.. text.Faults, .. text.Conditions.SelectMany(condition => condition.Faults)],
-                upgrade, protocol, sets, pipeline),
+            WarmupViews = text.WarmupViews ?? UsualWarmup.Of(text, upgrade, protocol, sets, pipeline),
             Expectations = text.Expectations,
             Format = format,
             MayHalt = text.MayHalt ?? format.MayHalt,
@@ -374,11 +373,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
             };
             Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
-            Timeline timeline = Timeline.Of(epoch, text.Length, parameters.CruiseControl, text.At,
+            WrittenLiveChange[] live = [.. set.LiveChangesIn(text), .. world.AddedChanges];
+            Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At,
                 RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source)
                     ? Upgrades.Runbook.LongestExtension
                     : SimDuration.Zero);
-            ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline);
+            ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
             PlanRules.Refuse((text, made));
             sets.Add(made with
             {

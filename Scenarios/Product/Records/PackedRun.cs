@@ -29,6 +29,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Clamps = "clamps";
     private const string Saturated = "saturated_ms";
     private const string Budget = "budget";
+    private const string Gaps = "gaps";
     private const string Health = "health";
     private const string Change = "change";
     private const string Names = "names";
@@ -83,6 +84,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             Clamps = RuleClamps.Of(Integers(root, Clamps)),
             Saturation = Saturation.Of(Integers(root, Saturated)),
             Budget = LatencyBudget.Of(Integers(root, Budget)),
+            ChangeGaps = ChangeGaps.Of(Integers(root, Gaps)),
             Health = HealthJson.Read(root.TryGetProperty(Health, out JsonElement health) ? health : null, ended),
             Change = ChangeJson.Read(root.TryGetProperty(Change, out JsonElement change) ? change : null),
         };
@@ -124,6 +126,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (run.Saturation is { } views)
             text[Saturated] = new JsonArray([.. views.Numbers.Select(one => (JsonNode)one)]);
         if (run.Budget is { } budget) text[Budget] = new JsonArray([.. budget.Numbers.Select(one => (JsonNode)one)]);
+        if (run.ChangeGaps is { } gaps) text[Gaps] = new JsonArray([.. gaps.Numbers.Select(one => (JsonNode)one)]);
         if (HealthJson.Of(run.Health) is { } health) text[Health] = health;
         if (ChangeJson.Of(run.Change) is { } change) text[Change] = change;
         if (record.Names.Count > 0)

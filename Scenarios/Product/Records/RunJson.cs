@@ -40,6 +40,7 @@ internal sealed class RunJson
     public IReadOnlyList<long>? Clamps { get; init; }
     public IReadOnlyList<long>? SaturatedMs { get; init; }
     public IReadOnlyList<long>? Budget { get; init; }
+    public IReadOnlyList<long>? Gaps { get; init; }
     public byte[]? Course { get; init; }
     public JsonElement? Health { get; init; }
     public JsonElement? Change { get; init; }
@@ -79,6 +80,7 @@ internal sealed class RunJson
             Clamps = run.Clamps?.Numbers,
             SaturatedMs = run.Saturation?.Numbers,
             Budget = run.Budget?.Numbers,
+            Gaps = run.ChangeGaps?.Numbers,
             Course = run.Course,
             Health = Element(HealthJson.Of(run.Health)),
             Change = Element(ChangeJson.Of(run.Change)),
@@ -108,6 +110,7 @@ internal sealed class RunJson
             Clamps = RuleClamps.Of(Clamps),
             Saturation = Saturation.Of(SaturatedMs),
             Budget = LatencyBudget.Of(Budget),
+            ChangeGaps = ChangeGaps.Of(Gaps),
             Course = Course,
             Change = ChangeJson.Read(Change),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),

@@ -122,7 +122,7 @@ internal static class ProblemSearch
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
             .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
-            .. OverloadSearch.Of(records, arms),
+            .. OverloadSearch.Of(records, arms), .. LiveChangeSearch.Of(records),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
         ];

@@ -36,7 +36,8 @@ public static class Beginning
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
             .With("seeds", Yaml.List(run.Spec.Seed))
             .With("warmup-views", scenario.WarmupViews)
-            .With("sets", Yaml.List(Set(set, written.Find("sets"))))
+            .With("sets", Yaml.List(Set(set with { SetConfig = null }, written.Find("sets"))))
+            .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
             .With("expect", Expectations(written.Find("expect"), set.Name));
     }
 

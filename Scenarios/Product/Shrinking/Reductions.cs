@@ -11,7 +11,7 @@ internal static class Reductions
     /// Matches the YAML paths of possible failure causes. Other keys give the scenario's size and expectations.
     /// </summary>
     private static readonly Regex Cause = new(
-        @"^/((faults|liars)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
+        @"^/((faults|liars|set-config)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
     /// <summary>
@@ -22,7 +22,7 @@ internal static class Reductions
 
     /// <summary>Matches the YAML paths of values that the shrinker never reduces, because they are not sizes.</summary>
     private static readonly Regex NoSize = new(
-        @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
+        @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images|set-config\[\]/values)\b"
         + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
     private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");

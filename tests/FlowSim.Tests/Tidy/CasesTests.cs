@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace FlowSim.Tests.Tidy;
 
 /// <summary>Whoever adds a case to a closed family is told where it is not handled yet.</summary>
@@ -208,5 +210,6 @@ public sealed class CasesTests
         [.. CasesOf(family).SelectMany(type => type.IsAbstract ? LeavesOf(type) : [type])];
 
     private static Type[] CasesOf(Type family) =>
-        [.. family.GetNestedTypes().Where(type => type.IsSubclassOf(family))];
+        [.. family.GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(type => type.IsSubclassOf(family))];
 }

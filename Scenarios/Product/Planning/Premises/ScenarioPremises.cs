@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ScenarioPremises
 {
     private static readonly string[] Labels =
-        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "load", "schedule", "network"];
+        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "changes", "load", "schedule", "network"];
 
     /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
     private static readonly (string Key, string Label)[] Worded =
@@ -55,6 +55,7 @@ internal static class ScenarioPremises
         return
         [
             .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),
+            .. LivePremises.Of(scenario, sets).Under("changes"),
             .. Schedule(sets).Under("schedule"), new("network", Network(scenario, sets)),
             .. scenario.StudyPremises.Count > 0 ? scenario.StudyPremises : Scripted(scenario, sets),
         ];

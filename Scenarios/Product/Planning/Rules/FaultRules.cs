@@ -85,20 +85,23 @@ internal static class UsualWarmup
     private const ulong OneOf = 10;
 
     /// <summary>The warm-up length shared by all sets of a scenario.</summary>
-    /// <param name="faults">The faults common to all sets.</param>
+    /// <param name="text">The scenario, with the faults and live changes of all its conditions.</param>
     /// <param name="upgrade">The upgrade for sets without their own.</param>
     /// <param name="protocol">The protocol for sets without their own.</param>
     /// <param name="sets">The sets, with their own faults.</param>
     /// <param name="pipeline">The pipeline for sets without their own.</param>
-    public static ulong Of(IReadOnlyList<WrittenFault> faults, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
+    public static ulong Of(WrittenScenario text, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
         IReadOnlyList<ParameterSet> sets, WrittenPipeline? pipeline)
     {
         ulong views = ulong.Min(Most, sets.Min(set => set.Timeline.PlannedViews) / OneOf);
         SimDuration view = sets.Max(set => set.Epoch.TargetView);
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
+        WrittenFault[] faults = [.. text.Faults, .. text.Conditions.SelectMany(condition => condition.Faults)];
+        IEnumerable<WrittenLiveChange> changes = text.Sets.SelectMany(set => set.LiveChangesIn(text))
+            .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
         return sets.SelectMany(set => Faults([.. faults, .. set.Faults], end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
-            .Select(one => Before(one, view)).Append(views).Min();
+            .Concat(Changes(changes)).Select(one => Before(one, view)).Append(views).Min();
     }
 
     /// <summary>Warns about events that begin during the warm-up.</summary>
@@ -106,7 +109,7 @@ internal static class UsualWarmup
     {
         ulong views = run.Scenario.WarmupViews;
         return Faults(run.Met.Faults, run.Spec.Stop.Time).Concat(Upgrades(run.Met.Upgrade, run.Met.Protocol, run.Set))
-            .Concat(Steps(run.Met.Pipeline))
+            .Concat(Steps(run.Met.Pipeline)).Concat(Changes(run.Set.LiveChanges))
             .Where(one => one.From < PlannedLength.TimeOf(views, run.Set))
             .Select(one => new Note($"early {one.Name}",
                 $"the {one.Name} begins at {PlannedLength.Format(one.From)}, in the first "
@@ -117,6 +120,11 @@ internal static class UsualWarmup
 
     private static IEnumerable<Event> Steps(WrittenPipeline? pipeline) =>
         (pipeline?.Spec.Workload.Steps ?? []).Take(1).Select(step => new Event("step", "load step", step.During.From));
+
+    /// <summary>The live changes but those that all nodes have from the start.</summary>
+    private static IEnumerable<Event> Changes(IEnumerable<WrittenLiveChange> changes) => changes
+        .Where(change => change.At + change.Over > SimTime.Zero)
+        .Select(change => new Event("change", change.Name, change.At));
 
     /// <summary>The faults that shorten the warm-up: all but those that last the whole run.</summary>
     private static IEnumerable<Event> Faults(IEnumerable<WrittenFault> faults, SimTime end) => faults

@@ -100,9 +100,11 @@ internal static class MemberRules
 
     internal static IEnumerable<Note> NoApprovals(PlannedRun run)
     {
-        int[] required = [.. run.Spec.SwitchesOf(Role.Consensus).Select(own => own.Sealing.RequiredApprovals)];
+        int[] required = [.. run.Spec.AllRequiredApprovals];
         if (!required.Contains(0)) return [];
         string seals = required.Max() == 0 ? "seals" : "the seals of some consensus nodes";
+        if (run.Spec.SwitchesOf(Role.Consensus).All(own => own.Sealing.RequiredApprovals > 0))
+            seals = "after the live change to 0, the seals of new results";
         return [new Note("no approvals",
             $"{seals} need no approvals, so verification cannot stop an incorrect result")];
     }
@@ -218,7 +220,7 @@ internal static class MemberRules
             if (run.Spec.SwitchesOf(Role.Consensus).Any(own => own.HasEmergencySealing)) continue;
             int[] verifiers = MembersAt(run, Role.Verification, since);
             int away = verifiers.Count(IsAway);
-            int required = run.Spec.SwitchesOf(Role.Consensus).Min(own => own.Sealing.RequiredApprovals);
+            int required = run.Spec.AllRequiredApprovals.Min();
             double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, away, verifiers.Length);
             if (chunks > (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds) continue;
             string which = chunks < 1 + 1e-9

@@ -30,7 +30,7 @@ internal static class ParameterRules
     /// <summary>Warns if a set's timeout, view duration limits and target view time conflict.</summary>
     public static IEnumerable<Note> Limits(PlannedRun run) => LimitsOf(run.Set);
 
-    private static IEnumerable<Note> LimitsOf(ParameterSet set)
+    public static IEnumerable<Note> LimitsOf(ParameterSet set)
     {
         CruiseControlConfig cruise = set.Parameters.CruiseControl;
         SimDuration timeout = set.Parameters.Pacemaker.MinTimeout;

@@ -69,6 +69,7 @@ internal static class PlanRules
         new Refused<ResolvedScenario>(FaultRules.Crashes),
         new Refused<ResolvedScenario>(MemberRules.ThinEpochs),
         new Refused<ResolvedScenario>(NetworkRules.Unmeasured),
+        new Refused<ResolvedScenario>(LiveChangeRules.Values),
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
@@ -84,6 +85,9 @@ internal static class PlanRules
         new Noted<PlannedRun>(MemberRules.NoCollections),
         new Noted<PlannedRun>(NetworkRules.Oversized),
         new Noted<PlannedRun>(FaultRules.Late),
+        new Noted<PlannedRun>(LiveChangeRules.Late),
+        new Noted<PlannedRun>(LiveChangeRules.Limits),
+        new Noted<PlannedRun>(LiveChangeRules.ThrottleInImage),
         new Noted<PlannedRun>(LoadRules.Late) { Caveat = "step-after-the-end" },
         new Noted<PlannedRun>(LoadRules.Receipts),
         new Noted<PlannedRun>(UsualWarmup.EarlyEvents) { Caveat = "in-warm-up" },

@@ -82,7 +82,7 @@ internal sealed class ScheduleEstimator
     }
 
     /// <summary>Whether blocks and transactions come at their planned rates.</summary>
-    private static bool IsSteady(PlannedRun run) => run.Met is { Faults: [], Liars: [], Outages: null }
+    private static bool IsSteady(PlannedRun run) => run.Met is { Faults: [], Liars: [], Outages: null, LiveChanges: [] }
         && run.Set.Epoch.TargetView < run.Set.Parameters.Pacemaker.MinTimeout
         && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson, Steps: [] } load
         && load.From == SimTime.Zero && load.Until == SimTime.Never;

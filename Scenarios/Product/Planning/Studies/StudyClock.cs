@@ -54,6 +54,8 @@ internal sealed class StudyClock
         string? timed = text.Faults.Concat(text.Conditions.SelectMany(one => one.Faults)).Any() ? "faults"
             : text.Liars.Concat(text.Conditions.SelectMany(one => one.Liars)).Any() ? "liars"
             : text.Outages is not null ? "outages"
+            : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
+                || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
             : variants.Any(one => one.World.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
         if (timed is not null && written is ( > 1, var at))
             throw at.Error($"'{timed}' act on the protocol's clock and cannot be compressed; write "

@@ -1,0 +1,23 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>How many of a run's nodes missed a live change, refused one, or lost one in a restart.</summary>
+internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
+{
+    /// <summary>The counts as run records store them.</summary>
+    public long[] Numbers => [Missed, Refused, Undone];
+
+    /// <summary>Reads stored counts; null if there are none.</summary>
+    public static ChangeGaps? Of(IReadOnlyList<long>? numbers) =>
+        numbers is [var missed, var refused, var undone, ..] ? new((int)missed, (int)refused, (int)undone) : null;
+
+    /// <summary>Counts the nodes; null if all got and kept every change.</summary>
+    public static ChangeGaps? In(RunCourse course)
+    {
+        ChangeGaps gaps = new(Nodes(ConfigOutcome.Missed), Nodes(ConfigOutcome.Refused), Nodes(ConfigOutcome.Undone));
+        return gaps is (0, 0, 0) ? null : gaps;
+
+        int Nodes(ConfigOutcome outcome) => course.Events
+            .Where(one => one.Kind is LandmarkKind.ConfigSet && RunCourse.ConfigOf(one).Outcome == outcome)
+            .DistinctBy(one => one.Node).Count();
+    }
+}

@@ -1,0 +1,37 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Timeline;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
+internal static class LiveChapters
+{
+    public static IEnumerable<Chapter> Of(RunSpec spec, RunCourse log, StoryWords words) =>
+        from entry in log.Events
+        where entry.Kind is LandmarkKind.ConfigSet
+        group entry by (Change: (int)entry.Block, RunCourse.ConfigOf(entry).Outcome) into same
+        select Of(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
+
+    private static Chapter Of(LiveChange change, ConfigOutcome outcome, Landmark[] entries, StoryWords words)
+    {
+        string values = LiveText.Of(
+            change.Values.IntersectBy(entries.Select(one => RunCourse.ConfigOf(one).Setting), value => value.Setting));
+        string[] nodes = words.Names(entries.Select(one => one.Node));
+        string clause = words.Clause(nodes, outcome switch
+        {
+            ConfigOutcome.Applied => $"get {values} by set-config",
+            ConfigOutcome.Missed => $"fail to get {values} while offline",
+            ConfigOutcome.Refused => $"refuse {values}, as the minimum lag would exceed the maximum",
+            _ => $"lose {values} in a restart",
+        });
+        string last = entries[^1].At > entries[0].At ? $", the last at {words.Time(entries[^1].At)}" : "";
+        bool isApplied = outcome is ConfigOutcome.Applied;
+        return new Chapter(
+            entries[0].At, isApplied ? ChapterKind.Plan : ChapterKind.Trouble, StoryWords.Sentence(clause + last))
+        {
+            Nodes = nodes,
+            Series = new EventSeries(isApplied ? "live changes" : "missed or lost live changes"),
+        };
+    }
+}

@@ -1,0 +1,158 @@
+using FlowSim.Analysis.Timeline;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A parsed entry of <c>set-config</c> whose node selector is not yet resolved.</summary>
+/// <param name="Of">Null for all nodes.</param>
+/// <param name="Source">The entry as written.</param>
+internal sealed record WrittenLiveChange(
+    SimTime At, SimDuration Over, WrittenChoice? Of, IReadOnlyList<LiveValue> Values, YamlMapping Source)
+{
+    /// <summary>The change's name in messages.</summary>
+    public string Name => FormattableString.Invariant($"live change in line {Source.At.Line}");
+
+    /// <summary>The selector of the nodes that get a role's settings.</summary>
+    public WrittenChoice NodesOf(Role role) =>
+        (Of ?? new WrittenChoice(Source.At, null, null, null, null, null, null)) with { Role = role };
+
+    public Place PlaceOf(LiveSetting setting) =>
+        ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;
+}
+
+/// <summary>The key <c>set-config</c>: the settings that operators change on running nodes.</summary>
+internal static class SetConfigFormat
+{
+    public const string Name = "set-config";
+
+    private const int MostChanges = 1_000;
+    private const long MostBlocks = 1_000_000_000;
+
+    private static readonly Shape<SimDuration> Time =
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400));
+
+    private static readonly Shape<SimDuration> ViewTime =
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(86_400));
+
+    private static readonly (Field Field, Func<Values, LiveValue> Read)[] Settings =
+    [
+        Setting(LiveSetting.CruiseEnabled, null, Scalars.Truth, isOn => isOn ? 1 : 0,
+            "Switches cruise control on or off. The controller keeps its error terms while it is off."),
+        OfTime(LiveSetting.FallbackProposalDuration, Applies.WithoutCruiseControl,
+            "The new proposal delay while cruise control is disabled."),
+        OfTime(LiveSetting.MinViewDuration, Applies.WithCruiseControl,
+            "The new lower limit on the view duration. If it exceeds the upper limit, that one prevails."),
+        OfTime(LiveSetting.MaxViewDuration, Applies.WithCruiseControl, "The new upper limit on the view duration."),
+        OfPipeline(LiveSetting.MinSealingLag, 0, MostBlocks,
+            "The new sealing lag up to which collections have their full size; at most the maximum lag."),
+        OfPipeline(LiveSetting.MaxSealingLag, 0, MostBlocks,
+            "The new sealing lag from which collections have their minimum size."),
+        OfPipeline(LiveSetting.HalvingInterval, 1, MostBlocks,
+            "The new number of blocks of sealing lag that halve the collection size."),
+        OfPipeline(LiveSetting.MinCollectionSize, 0, MostBlocks,
+            "The new limit on a collection's transactions at the maximum sealing lag."),
+        OfPipeline(LiveSetting.RequiredApprovals, 0, 1_000,
+            "Approvals that each chunk of a new result needs; at most chunk-alpha. At 0, the node drops the approvals "
+            + "that earlier results still need."),
+    ];
+
+    private static readonly Field<SimDuration> At = new("at", Applies.Always, Time,
+        "When the first node gets the values, in simulated time. A change at 0s applies before nodes start.", true)
+    { Example = "3m", Synonyms = ["during", "time", "when", "from", "after"] };
+
+    private static readonly Field<SimDuration> Over = new("over", Applies.Always, Time,
+        "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.", "0s");
+
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+        "The nodes, among those of each setting's role. Entries with the same selector get the same nodes.",
+        "all nodes")
+    { Synonyms = ["nodes", "on"] };
+
+    private static readonly Field<LiveValue[]> NewValues = new("values", Applies.Always,
+        new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(one => one.Field)], ValuesOf)
+        { KeyAdvice = entry => AdviceOn(entry.Key.Text) },
+        "The settings, by the names that flow-go's admin command takes.", true)
+    { Example = "{ cruise-ctl-max-view-duration: 700ms }", Synonyms = ["data", "set", "parameters", "switches"] };
+
+    private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, Of, NewValues], Build)
+    {
+        KeyAdvice = entry => Keys.Contains(entry.Key.Text, StringComparer.Ordinal)
+            ? $"write 'values: {{ {entry.Key.Text}: {FlowText.Of(entry.Value)} }}'"
+            : null,
+    };
+
+    private static readonly ListShape<WrittenLiveChange> Entries = new("a list of live changes", Entry, 0, MostChanges);
+
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> Key = new(Name, Applies.Always, Entries,
+        "Settings that operators change on running nodes, as with flow-go's admin command. An offline node misses a "
+        + "change, and a restart undoes it.", Field.None);
+
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InWorld = new(Name, Applies.Always, Entries,
+        "Live changes in addition to those of the scenario or set.");
+
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InSet = new(Name, Applies.Always,
+        new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",
+            new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
+                Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
+            Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (one, _) => [one])),
+        "Replaces the scenario's 'set-config'; none for a set without live changes.");
+
+    private static string[] Keys => [.. Settings.Select(one => one.Field.Key)];
+
+    /// <summary>A set's checked list, or null to inherit. An empty one becomes a word, which merging keeps.</summary>
+    public static YamlNode? Layer(Values set)
+    {
+        if (set.Node(InSet) is not { } written) return null;
+        return set.Get(InSet).Count > 0 ? written : new YamlScalar(written.At, Field.None, IsQuoted: false);
+    }
+
+    private static WrittenLiveChange Build(Values at)
+    {
+        WrittenLiveChange change = new(SimTime.Zero + at.Get(At), at.Or(Over, SimDuration.Zero), at.Or(Of, null!),
+            at.Get(NewValues), at.Only(Entry.Fields));
+        foreach (LiveValue value in change.Values)
+        {
+            if (change.Of?.Role is { } role && role != value.Role)
+                throw change.Of.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
+                    + $"'{LiveText.NameOf(value.Setting)}'; remove 'role', or give that setting an entry of its own");
+        }
+
+        return change;
+    }
+
+    private static LiveValue[] ValuesOf(Values at)
+    {
+        LiveValue[] values = [.. Settings.Where(one => at.Has(one.Field)).Select(one => one.Read(at))];
+        return values.Length > 0 ? values
+            : throw at.At.Error($"this changes nothing; write for instance 'values: {NewValues.Example}'");
+    }
+
+    private static string AdviceOn(string key)
+    {
+        string name = key.TrimStart('-');
+        if (name is "required-construction-seal-approvals")
+            return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
+        string? meant = Array.Find(Keys,
+            own => Nearest.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
+        if (InputPath.All.All(input => !Nearest.IsSame(input.Field.Key, name))) meant ??= Nearest.Closest(name, Keys);
+        if (meant is not null) return $"did you mean '{meant}'?";
+        return "a running node can change only cruise control's four flags, the throttle and the required approvals. "
+            + "Any other setting needs a restart, so simulate a rollout of flags: "
+            + "'upgrade-study: { strategies: [rolling], change: { flags: --NAME=VALUE } }'";
+    }
+
+    private static (Field, Func<Values, LiveValue>) OfTime(LiveSetting setting, RunCondition applies, string text) =>
+        Setting(setting, applies, ViewTime, time => time.Nanoseconds, text);
+
+    private static (Field, Func<Values, LiveValue>) OfPipeline(
+        LiveSetting setting, long least, long most, string text) =>
+        Setting(setting, Applies.WithPipeline, Scalars.Whole(least, most), count => count, text);
+
+    private static (Field, Func<Values, LiveValue>) Setting<T>(
+        LiveSetting setting, RunCondition? applies, Shape<T> shape, Func<T, long> number, string description)
+    {
+        RunCondition isNew = Applies.WithNewValue(setting);
+        Field<T> field = new(LiveText.NameOf(setting), applies?.And(isNew) ?? isNew, shape, description);
+        return (field, at => new LiveValue(setting, number(at.Get(field))));
+    }
+}

@@ -1,0 +1,101 @@
+using FlowSim.Analysis.Timeline;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Plan rules for <c>set-config</c>.</summary>
+internal static class LiveChangeRules
+{
+    private static readonly SimDuration Room = SimDuration.FromSeconds(60);
+
+    /// <summary>Rejects a value that every node would refuse (module/updatable_configs/validation). A refusal that
+    /// depends on the node, or on its restarts, happens in the run.</summary>
+    public static void Values(ResolvedScenario world)
+    {
+        if (world.Pipeline is not { } pipeline) return;
+        foreach (WrittenLiveChange change in world.Scenario.LiveChanges)
+        {
+            int verifiers = pipeline.Verification.PerChunk;
+            if (ValuesOf(change, LiveSetting.RequiredApprovals).Any(required => required > verifiers))
+                throw change.PlaceOf(LiveSetting.RequiredApprovals).Error(
+                    Invariant($"flow-go refuses more required approvals than chunk-alpha; write at most {verifiers}"));
+            RefuseCrossedLags(change, world.Scenario.LiveChanges, pipeline);
+        }
+    }
+
+    /// <summary>Warns of changes that some nodes get only after the run's planned end.</summary>
+    public static IEnumerable<Note> Late(PlannedRun run) => EndingAfter(run, run.End)
+        .Select(change => new Note($"late {change.Name}", TooLate(change)));
+
+    /// <summary>The changes that have not reached all their nodes before a time.</summary>
+    public static IEnumerable<WrittenLiveChange> EndingAfter(PlannedRun run, SimTime end) =>
+        run.Set.LiveChanges.Where(change => change.At + change.Over >= end);
+
+    public static string TooLate(WrittenLiveChange change)
+    {
+        SimTime last = change.At + change.Over;
+        return $"the {change.Name} {(last > change.At ? "lasts until" : "is planned for")} "
+            + $"{PlannedLength.Format(last)}, when the run is over; write an earlier time, or "
+            + $"'duration: {{ time: {PlannedLength.Format(last + Room)} }}' or longer";
+    }
+
+    /// <summary>Warns if a change adds a timing conflict on a node that gets all changes.</summary>
+    public static IEnumerable<Note> Limits(PlannedRun run)
+    {
+        Parameters parameters = run.Set.Parameters;
+        HashSet<Note> told = [.. ParameterRules.LimitsOf(run.Set)];
+        foreach (var together in run.Set.LiveChanges.OrderBy(change => change.At).GroupBy(change => change.At))
+        {
+            CruiseControlConfig cruise = together.SelectMany(change => change.Values)
+                .Aggregate(parameters.CruiseControl, (config, value) => config.With(value));
+            parameters = parameters with { CruiseControl = cruise };
+            IEnumerable<Note> notes = cruise.MinViewDuration > cruise.MaxViewDuration
+                ? [CrossedLimits(cruise)]
+                : ParameterRules.LimitsOf(run.Set with { Parameters = parameters });
+            string name = together.Last().Name;
+            foreach (Note note in notes.Where(told.Add))
+                yield return new Note($"{note.Topic}: {name}", $"after the {name}, {note.Text}");
+        }
+    }
+
+    /// <summary>Warns of the throttle's keys in an image, as no release of flow-go can be given them.</summary>
+    public static IEnumerable<Note> ThrottleInImage(PlannedRun run) =>
+        from image in run.Met.Upgrade?.ImageTexts ?? []
+        where RoleSettings.Throttle.Any(setting => setting.Field.IsSetIn(image.Switches))
+        select new Note($"throttle in {image.Image.Name}", $"image '{image.Image.Name}' changes the throttle with a "
+            + "restart, but flow-go has no flags for it; to change it on running nodes, as operators do, write "
+            + $"'{SetConfigFormat.Name}'");
+
+    private static Note CrossedLimits(CruiseControlConfig cruise) => new("crossed limits",
+        "the minimum view duration exceeds the maximum. flow-go accepts that on a running node, and cruise control "
+        + $"then always aims at the maximum, {GoDuration.FormatFlag(cruise.MaxViewDuration)}");
+
+    private static void RefuseCrossedLags(
+        WrittenLiveChange change, IReadOnlyList<WrittenLiveChange> all, PipelineSpec pipeline)
+    {
+        LiveSetting[] written = [.. change.Values.Select(value => value.Setting)
+            .Intersect([LiveSetting.MinSealingLag, LiveSetting.MaxSealingLag])];
+        if (written.Length == 0) return;
+        long min = Possible(LiveSetting.MinSealingLag, own => own.Clusters.Throttle.MinLag).Min();
+        long max = Possible(LiveSetting.MaxSealingLag, own => own.Clusters.Throttle.MaxLag).Max();
+        if (min <= max) return;
+        throw change.PlaceOf(written[0]).Error(
+            Invariant($"flow-go refuses a '{LiveText.NameOf(LiveSetting.MinSealingLag)}' ({min}) above the ")
+            + Invariant($"'{LiveText.NameOf(LiveSetting.MaxSealingLag)}' ({max}); ")
+            + "give this entry both, with the maximum at or above the minimum");
+
+        IEnumerable<long> Possible(LiveSetting setting, Func<PipelineSpec, ulong> atStart)
+        {
+            if (written.Contains(setting)) return ValuesOf(change, setting);
+            return all.Where(other => other.At <= change.At + change.Over).SelectMany(other => ValuesOf(other, setting))
+                .Concat(pipeline.OfNodes.Select(own => own.Spec).Append(pipeline).Select(own => (long)atStart(own)));
+        }
+    }
+
+    private static IEnumerable<long> ValuesOf(WrittenLiveChange change, LiveSetting setting) =>
+        change.Values.Where(value => value.Setting == setting).Select(value => value.Value);
+}

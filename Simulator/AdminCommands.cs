@@ -1,0 +1,94 @@
+using FlowSim.Clusters;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>Carries out a run's live changes, and reports those that a node misses, refuses or loses.</summary>
+/// <remarks>Only the effects of a change enter the digest. So one that alters nothing leaves the run as it is.
+/// </remarks>
+internal sealed class AdminCommands(RunSpec spec, Fleet fleet, Observation observation)
+{
+    private readonly NodeSettings settings = new(spec);
+    private readonly LiveConfig?[] configs = new LiveConfig?[spec.Nodes.Count];
+
+    /// <summary>The latest change of each setting that a node got, until it restarts.</summary>
+    private readonly List<Notice.ConfigSet>[] applied = [.. spec.Nodes.Select(_ => new List<Notice.ConfigSet>())];
+
+    /// <summary>Whether a node has stopped since it got those changes.</summary>
+    private readonly bool[] hasStopped = new bool[spec.Nodes.Count];
+
+    /// <summary>The live values of a node's current process, or of its next one if it is down.</summary>
+    public LiveConfig ConfigOf(int node) => configs[node] ??= new LiveConfig();
+
+    /// <summary>Applies the changes at time zero before any node starts, and schedules the others.</summary>
+    public void Begin(Agenda agenda)
+    {
+        for (int change = 0; change < spec.LiveChanges.Count; change++)
+        {
+            foreach ((int node, SimTime at) in Turns(spec.LiveChanges[change]))
+            {
+                if (at == SimTime.Zero) Send(at, node, change);
+                else agenda.Push(at, EventClass.Order, node, -1, new Order.SetConfig(change));
+            }
+        }
+    }
+
+    public void Send(SimTime now, int node, int change)
+    {
+        IReadOnlyList<LiveValue> values = spec.LiveChanges[change].Values;
+        foreach (LiveValue value in values)
+        {
+            Notice.ConfigSet set = new(change, value, OutcomeOf(now, node, value, values));
+            if (set.Outcome is ConfigOutcome.Applied) Apply(now, node, set);
+            observation.Inform(new TraceEvent(now, new NodeId(node), set));
+        }
+    }
+
+    public void Stopped(SimTime now, int node)
+    {
+        (configs[node], hasStopped[node]) = (null, true);
+        settings.On(node, new Notice.Stopped(), now);
+    }
+
+    /// <summary>Reports the values that a restarted node had, and that its flags do not give it.</summary>
+    public void Started(SimTime now, int node, int image)
+    {
+        settings.On(node, new Notice.Runs(image, default), now);
+        if (!hasStopped[node]) return;
+        foreach (Notice.ConfigSet set in applied[node].Where(set => !settings.Has(node, set.Value)))
+            observation.Inform(new TraceEvent(now, new NodeId(node), set with { Outcome = ConfigOutcome.Undone }));
+        applied[node].Clear();
+    }
+
+    /// <summary>When each node gets a change: at equal intervals, in an order that the seed draws.</summary>
+    private IEnumerable<(int Node, SimTime At)> Turns(LiveChange change)
+    {
+        Luck.Purpose order = new Luck(spec.Seed).For("turn in a live change");
+        int[] nodes = change.Nodes.Members.ToArray();
+        return nodes.OrderBy(node => order.Draw(Mix64.OfText(spec.Nodes[node].Name)))
+            .Select((node, turn) => (node, change.At + change.Over.Times(turn, Math.Max(1, nodes.Length - 1))));
+    }
+
+    /// <param name="together">All values of the change. Operators send them in an order that the node accepts.</param>
+    private ConfigOutcome OutcomeOf(SimTime now, int node, LiveValue value, IReadOnlyList<LiveValue> together)
+    {
+        if (!IsReachable(now, node)) return ConfigOutcome.Missed;
+        if (value.Setting is not (LiveSetting.MinSealingLag or LiveSetting.MaxSealingLag)) return ConfigOutcome.Applied;
+        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node), (throttle, one) => throttle.With(one));
+        return wanted.MinLag > wanted.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
+    }
+
+    /// <summary>A joining node takes no admin commands while it waits for its snapshot.</summary>
+    private bool IsReachable(SimTime now, int node) => now == SimTime.Zero
+        ? !Orders.IsHeldDown(node, now, spec.NodeFaults)
+        : fleet.IsUp(node) && fleet.ChainOf(node) is not null;
+
+    private void Apply(SimTime now, int node, Notice.ConfigSet set)
+    {
+        ConfigOf(node).Set(set.Value);
+        settings.On(node, set, now);
+        applied[node].RemoveAll(earlier => earlier.Value.Setting == set.Value.Setting);
+        applied[node].Add(set);
+    }
+}

@@ -1,0 +1,32 @@
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Oracles;
+
+/// <summary>The controller settings that live changes replaced, each with the network's highest view at the time.
+/// </summary>
+internal sealed class ReplacedTimings(Cast cast)
+{
+    public static readonly Type[] Hears =
+        [typeof(Notice.ConfigSet), typeof(Notice.Runs), typeof(Notice.Stopped), typeof(Notice.EnteredView)];
+
+    private readonly NodeSettings settings = new(cast.Spec);
+    private readonly List<(View At, CruiseControlConfig Config)>?[] replaced =
+        new List<(View, CruiseControlConfig)>?[cast.Nodes];
+
+    private View highest = cast.FirstView;
+
+    public void On(in TraceEvent entry)
+    {
+        int node = entry.Node.Index;
+        if (entry.Notice is Notice.EnteredView entered) highest = View.Max(highest, entered.View);
+        if (entry.Notice is Notice.ConfigSet { Outcome: ConfigOutcome.Applied } && entry.At > SimTime.Zero)
+            (replaced[node] ??= []).Add((highest, settings.CruiseControlOf(node)));
+        settings.On(node, entry.Notice, entry.At);
+    }
+
+    /// <summary>A node's settings that were replaced in a view or later.</summary>
+    public CruiseControlConfig[] Since(NodeId node, View view) => replaced[node.Index] is { } own
+        ? [.. own.Where(one => one.At >= view).Select(one => one.Config)]
+        : [];
+}

@@ -1,0 +1,71 @@
+using FlowSim.Clusters;
+using FlowSim.HotStuff;
+
+namespace FlowSim.Specs;
+
+/// <summary>Follows a trace to know each node's changeable settings: its image's flags, overridden by whatever its
+/// process got from set-config or from the protocol state.</summary>
+internal sealed class NodeSettings(RunSpec spec)
+{
+    private readonly int?[] images = new int?[spec.Nodes.Count];
+    private readonly List<(SimTime At, LiveValue Value)>?[] changes = new List<(SimTime, LiveValue)>?[spec.Nodes.Count];
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.Stopped:
+                changes[node] = null;
+                break;
+            case Notice.Runs runs:
+                images[node] = runs.Image;
+                break;
+            case Notice.ConfigSet { Outcome: ConfigOutcome.Applied } set:
+                Add(node, at, set.Value);
+                break;
+            case Notice.ParametersAgreed agreed:
+                CruiseControlConfig limits = spec.AgreedParameters[agreed.Number].CruiseControl;
+                Add(node, at, new LiveValue(LiveSetting.MinViewDuration, limits.MinViewDuration.Nanoseconds));
+                Add(node, at, new LiveValue(LiveSetting.MaxViewDuration, limits.MaxViewDuration.Nanoseconds));
+                break;
+        }
+    }
+
+    public CruiseControlConfig CruiseControlOf(int node) => (changes[node] ?? [])
+        .Aggregate(spec.ParametersOf(ImageOf(node)).CruiseControl, (config, change) => config.With(change.Value));
+
+    public SealingThrottle ThrottleOf(int node) => (changes[node] ?? [])
+        .Aggregate(SwitchesOf(node).Clusters.Throttle, (throttle, change) => throttle.With(change.Value));
+
+    /// <summary>A node's pipeline settings without live changes.</summary>
+    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.Of(node, spec.Upgrade?.Images[ImageOf(node)].Name);
+
+    /// <summary>The approvals that a node's process requires of a result whose collector dates from a time.</summary>
+    public int ApprovalsAt(int node, SimTime at)
+    {
+        int required = SwitchesOf(node).Sealing.RequiredApprovals;
+        foreach ((SimTime since, LiveValue value) in changes[node].Items())
+        {
+            if (since <= at && value.Setting is LiveSetting.RequiredApprovals) required = (int)value.Value;
+        }
+
+        return required;
+    }
+
+    /// <summary>The fewest approvals that a node's process has required at a time or later.</summary>
+    public int FewestApprovalsSince(int node, SimTime at) => (changes[node] ?? [])
+        .Where(change => change.At > at).Select(change => change.At).Append(at).Min(time => ApprovalsAt(node, time));
+
+    /// <summary>Whether a node has a value now.</summary>
+    public bool Has(int node, LiveValue value)
+    {
+        if (value.IsOfCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);
+        if (value.IsOfThrottle) return ThrottleOf(node).With(value) == ThrottleOf(node);
+        return ApprovalsAt(node, SimTime.Never) == value.Value;
+    }
+
+    private int ImageOf(int node) =>
+        images[node] ?? (node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0);
+
+    private void Add(int node, SimTime at, LiveValue value) => (changes[node] ??= []).Add((at, value));
+}
