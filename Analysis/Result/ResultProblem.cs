@@ -61,8 +61,14 @@ public enum ProblemKind
     /// </summary>
     ActionTooLate,
 
-    /// <summary>Some nodes missed or refused a live change, or lost it in a restart.</summary>
-    PartialChange,
+    /// <summary>Nodes were offline when operators made a live change.</summary>
+    ChangeMissed,
+
+    /// <summary>Nodes lost a live change in a restart.</summary>
+    ChangeUndone,
+
+    /// <summary>Nodes refused a live change, as it conflicts with another of their settings.</summary>
+    ChangeRefused,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>

@@ -196,9 +196,9 @@ public static class FindingCatalogue
         new("plan-deviation", "The plan was not completed", Warning,
             UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
             "A planned operator action did not happen. To see why, `explain` the run."),
-        new("partial-change", "A live change was missed or undone", Warning,
-            ProblemFindings.Of(ProblemKind.PartialChange), text => text.InRuns("A live change was missed or undone"),
-            "A node was offline at its `set-config`, refused the value, or returned to its flags in a restart."),
+        new("partial-change", "Nodes lacked a live change", Warning, LiveChangeFindings.Of, LiveChangeFindings.Say,
+            "Up to `count` nodes per run [lacked a value](../live-changes.md#missed-and-undone-changes) of "
+            + "`set-config`. The `cause` is `change-missed`, `change-undone` or `change-refused`."),
         new("procedure-overrun", "The procedure overran", Warning,
             ProcedureFindings.Overruns, ProcedureFindings.OverrunText,
             "Your procedure needed up to `value` seconds more than `within` allows. The run went on, but the "

@@ -13,6 +13,13 @@ internal static class LiveChapters
         group entry by (Change: (int)entry.Block, RunCourse.ConfigOf(entry).Outcome) into same
         select Of(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
 
+    /// <summary>What to say of cruise control in a run that is off schedule.</summary>
+    public static string StateOfCruiseControl(RunSpec spec)
+    {
+        if (spec.LiveValuesOf(LiveSetting.CruiseEnabled).Any()) return "did not correct that after the live change";
+        return spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled";
+    }
+
     private static Chapter Of(LiveChange change, ConfigOutcome outcome, Landmark[] entries, StoryWords words)
     {
         string values = LiveText.Of(

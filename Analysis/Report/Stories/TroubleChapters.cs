@@ -184,7 +184,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
                 $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
                 $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
-                + $"cruise control {(spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled")}",
+                + $"cruise control {LiveChapters.StateOfCruiseControl(spec)}",
             (SymptomKind.OffSchedule, _) when one.Size?.Value * log.EndedAt.TotalSeconds is { } error => $"{clause}: "
                 + $"it was still {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
             _ => clause,

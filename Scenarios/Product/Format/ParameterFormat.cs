@@ -89,7 +89,7 @@ public static class ParameterFormat
         [.. FlagSettings.Fields(), Constants, RulesFormat.OfImage],
         at => parameters => Over(parameters, at, RulesFormat.OfImage));
 
-    /// <summary>The parameters that can change at run time.</summary>
+    /// <summary>The parameters that governance can set in the protocol state.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
         [.. FlagSettings.Where(setting => setting != Switch && setting != Fallback)];
 

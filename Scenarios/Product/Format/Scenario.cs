@@ -363,6 +363,8 @@ public sealed record ParameterSet(
     /// <summary>All live changes of this set, including the scenario's and the model variant's.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
+    internal IEnumerable<LiveValue> LiveValues => LiveChanges.SelectMany(change => change.Values);
+
     /// <summary>This set's processing times; null for the scenario's.</summary>
     public ProcessingSpec? Processing { get; init; }
 

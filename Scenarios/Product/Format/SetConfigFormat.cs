@@ -85,7 +85,8 @@ internal static class SetConfigFormat
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> Key = new(Name, Applies.Always, Entries,
         "Settings that operators change on running nodes, as with flow-go's admin command. An offline node misses a "
-        + "change, and a restart undoes it.", Field.None);
+        + "change, and a restart undoes it.", Field.None)
+    { Synonyms = ["events", "changes", "live-changes", "admin-commands"] };
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InWorld = new(Name, Applies.Always, Entries,
         "Live changes in addition to those of the scenario or set.");

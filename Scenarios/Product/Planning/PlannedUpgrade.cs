@@ -123,10 +123,9 @@ internal sealed record PlannedLength(SimTime End, View Last)
             return new PlannedLength(TimeOf(timeline.PlannedViews, set) + behind, timeline.Stop.View);
         }
 
-        // Without cruise control, views may be faster than their target, so take the last view from the stop condition
-        // instead of the plan.
-        return new PlannedLength(timeline.Stop.Time, set.Parameters.CruiseControl.Enabled
-            ? new View(timeline.PlannedViews)
-            : timeline.Stop.View);
+        // Without cruise control, or after a live change to it, views may be faster than their target. So take the last
+        // view from the stop condition instead of the plan.
+        bool isOnTarget = set.Parameters.CruiseControl.Enabled && !set.LiveValues.Any(one => one.IsOfCruiseControl);
+        return new PlannedLength(timeline.Stop.Time, isOnTarget ? new View(timeline.PlannedViews) : timeline.Stop.View);
     }
 }

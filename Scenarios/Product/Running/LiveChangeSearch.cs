@@ -15,24 +15,20 @@ internal static class LiveChangeSearch
         .SelectMany(set => Partial([.. set.Select(one => one.Record.Measurement)]).Concat(Late([.. set]))
             .Select(problem => problem with { Set = set.Key }));
 
-    private static IEnumerable<ResultProblem> Partial(Measurement[] runs)
-    {
-        RunKey[] affected = [.. runs.Where(run => run.ChangeGaps is not null).Select(run => run.Key)];
-        if (affected.Length == 0) return [];
-        ChangeGaps[] gaps = [.. runs.Select(run => run.ChangeGaps).OfType<ChangeGaps>()];
-        string?[] clauses =
-        [
-            Clause(gaps, one => one.Missed, "missed it while offline"),
-            Clause(gaps, one => one.Undone, "lost it in a restart"),
-            Clause(gaps, one => one.Refused, "refused a minimum sealing lag above the maximum"),
-        ];
-        return [Problem(ProblemKind.PartialChange, affected, runs.Length, Words.List([.. clauses.OfType<string>()]))];
-    }
+    private static IEnumerable<ResultProblem> Partial(Measurement[] runs) =>
+    [
+        .. Partial(ProblemKind.ChangeMissed, runs, run => run.ChangeGaps?.Missed ?? 0),
+        .. Partial(ProblemKind.ChangeUndone, runs, run => run.ChangeGaps?.Undone ?? 0),
+        .. Partial(ProblemKind.ChangeRefused, runs, run => run.ChangeGaps?.Refused ?? 0),
+    ];
 
-    private static string? Clause(ChangeGaps[] runs, Func<ChangeGaps, int> nodes, string predicate)
+    private static ResultProblem[] Partial(ProblemKind kind, Measurement[] runs, Func<Measurement, int> nodes)
     {
-        int most = runs.Max(nodes);
-        return most == 0 ? null : $"{(runs.Min(nodes) < most ? "up to " : "")}{Words.Count(most, "node")} {predicate}";
+        Measurement[] affected = [.. runs.Where(run => nodes(run) > 0)];
+        if (affected.Length == 0) return [];
+        int most = affected.Max(nodes);
+        string detail = (affected.Min(nodes) < most ? "up to " : "") + Words.Count(most, "node");
+        return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = most }];
     }
 
     private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) =>

@@ -60,6 +60,7 @@ internal static class ParameterControls
             Most = time is null ? null : LongestView,
             Stops = at => time is null ? stops : Milliseconds(time.In(at.Set.Parameters), stops),
             Disabled = at => setting.Field.IsOfCruiseControl && !at.Set.Parameters.CruiseControl.Enabled
+                && !at.Set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1))
                 ? "Cruise control is disabled in this set."
                 : null,
             Caveat = at => Overridden(at, setting.Field.Key),

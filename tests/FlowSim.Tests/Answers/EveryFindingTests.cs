@@ -77,6 +77,7 @@ public sealed partial class EveryFindingTests
         ["plan-deviation"] = () => Upgrade(Run([]) with { Values = [new(SkippedActions.Count.Name, 1)] }),
         ["procedure-overrun"] = () => Plain(run => run with { Values = [.. run.Values, new("procedure-overrun", 9)] }),
         ["message-too-large"] = () => With(ProblemKind.MessageTooLarge),
+        ["partial-change"] = () => With(ProblemKind.ChangeUndone),
         ["split-mesh"] = () => With(ProblemKind.MeshSplit),
         ["low-headroom"] = Tuned,
         ["few-outages"] = () => Plain() with { SeedsWithOutage = 4 },

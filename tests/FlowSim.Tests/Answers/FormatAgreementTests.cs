@@ -22,6 +22,9 @@ public sealed partial class FormatAgreementTests
         ["nodes-due-back"] = "[early-end]",
         ["action-too-late"] = "[early-end]",
         ["verdict-reversed"] = "[not-robust]",
+        ["change-missed"] = "[partial-change]",
+        ["change-undone"] = "[partial-change]",
+        ["change-refused"] = "[partial-change]",
         ["mesh-split"] = "[split-mesh]",
         ["divergence"] = "[divergence]",
     };

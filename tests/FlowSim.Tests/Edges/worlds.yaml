@@ -767,3 +767,28 @@ scenarios:
     seeds: 1
     duration: { time: 10s }
     sets: [ { name: base } ]
+
+  - name: retuned
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
+    pipeline: { clusters: 1, workload: { rate: 2 } }
+    set-config:
+      - at: 2s
+        over: 2s
+        of: { share: 70% }
+        values:
+          cruise-ctl-enabled: false
+          cruise-ctl-fallback-proposal-duration: 400ms
+          cruise-ctl-min-view-duration: 200ms
+          cruise-ctl-max-view-duration: 700ms
+          collection-builder-rate-limiter-min-sealing-lag: 2
+          collection-builder-rate-limiter-max-sealing-lag: 9
+          collection-builder-rate-limiter-halving-interval: 2
+          collection-builder-rate-limiter-min-collection-size: 1
+          consensus-required-approvals-for-sealing: 2
+    conditions: [ { name: back, set-config: [ { at: 6s, values: { cruise-ctl-enabled: true } } ] } ]
+    epoch: { views: 40, target-view-time: 800ms }
+    seeds: 1
+    duration: { time: 10s }
+    sets: [ { name: base }, { name: own, set-config: [ { at: 0s, values: { cruise-ctl-enabled: false } } ] } ]

@@ -48,7 +48,7 @@ internal sealed class GeneratedScenario
             _ => new GeneratedStudy(draw, Shape).Keys(),
         };
         Yaml = "format: 2\nscenarios:\n  - name: tiny\n    question: What happens?\n"
-            + string.Concat(keys.OfType<string>().Select(key => $"    {key}\n"));
+            + string.Concat(keys.Append(LiveChanges()).OfType<string>().Select(key => $"    {key}\n"));
     }
 
     public ScenarioShape Shape { get; }
@@ -112,6 +112,21 @@ internal sealed class GeneratedScenario
             "  " + draw.One("outcome", "{ metric: wait-to-finality-p99, max: 4 }", "{ metric: lost-views, max: 0 }",
                 "{ metric: epoch-end-error, within: 2s }"),
         ];
+    }
+
+    private string? LiveChanges()
+    {
+        if (Shape is not (ScenarioShape.Consensus or ScenarioShape.Map or ScenarioShape.ScriptedUpgrade)) return null;
+        string[] values =
+        [
+            "cruise-ctl-enabled: false, cruise-ctl-fallback-proposal-duration: 600ms", "cruise-ctl-enabled: true",
+            "cruise-ctl-max-view-duration: 700ms", "cruise-ctl-min-view-duration: 850ms",
+            "consensus-required-approvals-for-sealing: 0", "consensus-required-approvals-for-sealing: 2",
+            "collection-builder-rate-limiter-min-sealing-lag: 2, collection-builder-rate-limiter-halving-interval: 1",
+        ];
+        string Change() => Map(switches.One("at", "0s", "12s", "30s", "65s"), switches.Maybe(40, "over", "10s", "1m"),
+            switches.Maybe(30, "of", "{ count: 1 }"), $"values: {Map(switches.Pick(values))}");
+        return switches.Maybe(50, "set-config", List(Change()), List(Change(), Change(), Change()));
     }
 
     private string OwnSwitches() => switches.One("switches", "{ verify-when-certified: true }",

@@ -108,14 +108,17 @@ public sealed class MistakenFileTests
         string[] pieces = ["\t", "\n", " ", "-", "- ", "? ", ": ", "[", "]", "{", "}", "&a", "*a", "!", "!!x ",
             "|", ">", "'", "\"", "#", "%", "@", "`", ",", "0", "-1", "1e999", "\\", "\0", "\u2028", "😀", "---\n",
             "...\n", "<<: "];
+        const string Text = Written.Good + "\n    set-config:\n"
+            + "      - { at: 5s, over: 2s, of: { share: 30% }, values: { cruise-ctl-max-view-duration: 700ms } }";
+        Assert.That(Plan.Of(Written.Load(Text)), Is.Not.Empty);
         Gen<int> piece = Gen.Int[0, pieces.Length - 1];
-        Gen.Select(Gen.Int[0, Written.Good.Length], Gen.Int[0, 4], piece, piece)
+        Gen.Select(Gen.Int[0, Text.Length], Gen.Int[0, 4], piece, piece)
             .Sample((at, cut, first, second) =>
             {
-                int end = System.Math.Min(Written.Good.Length, at + cut);
+                int end = System.Math.Min(Text.Length, at + cut);
                 try
                 {
-                    Plan.Of(Written.Load(Written.Good[..at] + pieces[first] + pieces[second] + Written.Good[end..]));
+                    Plan.Of(Written.Load(Text[..at] + pieces[first] + pieces[second] + Text[end..]));
                 }
                 catch (ScenarioException mistake)
                 {

@@ -148,6 +148,8 @@ public sealed class ShortcutTests
         yield return "faults: [ { loss: 20%, during: 4s..9s } ]";
         yield return "faults: [ { slow-link: { extra: 11s }, from: { role: execution, count: 2 }, during: 2s..9s } ]";
         yield return "faults: [ { duplicate: { chance: 30%, after: 50ms }, during: 4s..9s } ]";
+        yield return "set-config: [ { at: 4s, over: 5s, values: { cruise-ctl-max-view-duration: 2s, "
+            + "cruise-ctl-min-view-duration: 1s, consensus-required-approvals-for-sealing: 0 } } ]";
         yield return "  node-switches: ["
             + "{ of: { role: consensus, share: 30% }, switches: { required-construction-seal-approvals: 0 } }, "
             + "{ of: { role: verification, share: 50% }, switches: { verify-when-certified: true } } ]";

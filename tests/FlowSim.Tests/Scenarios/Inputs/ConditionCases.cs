@@ -46,6 +46,8 @@ internal static class ConditionCases
             + "version: 0.41.0, parameters: { (hotstuff-min-timeout: 2s|) } } ] }",
         $"upgrade: {{ {Images}parameters: {{ rules: {{ <broadcast-qc: true> }} }} }} ], "
             + $"{To}(execution|consensus) }} }} ] }}; {Pipeline}",
+        "set-config: [ { at: 5s, values: { cruise-ctl-enabled: false, <cruise-ctl-fallback-proposal-duration: "
+            + $"(250ms|1s)> }} }} ]; {Consensus}",
         $"epoch: {{ <behind-schedule: 1h> }}; parameters: {{ cruise-ctl-enabled: (false|true) }}; {Consensus}",
         $"network: {{ broadcast: (direct|gossip), <gossip-hop: 100ms> }}; {Consensus}",
         $"network: {{ uplink: (unlimited|100Mbps), sizes: {{ <proposal: 4MB> }} }}; {Consensus}",

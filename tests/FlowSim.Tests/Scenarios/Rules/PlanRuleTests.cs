@@ -96,6 +96,14 @@ public sealed class PlanRuleTests
             "seals need no approvals"),
         ["SwitchRules.Unread"] = (World("pipeline: { clusters: 1, node-switches: [ { of: { role: access }, "
             + "switches: { chunk-workers: 1 } } ] }"), "only verification nodes read it"),
+        ["LiveChangeRules.Values"] = (
+            World("set-config: [ { at: 1m, values: { consensus-required-approvals-for-sealing: 9 } } ]"), "at most 3"),
+        ["LiveChangeRules.Late"] = (World("set-config: [ { at: 1h, values: { cruise-ctl-enabled: false } } ]"),
+            "when the run is over"),
+        ["LiveChangeRules.Limits"] = (World("set-config: [ { at: 1m, values: { cruise-ctl-max-view-duration: 2s } } ]"),
+            "healthy views can fail"),
+        ["LiveChangeRules.ThrottleInImage"] = (World("upgrade: { images: [ { name: old, version: 0.41.0, switches: "
+            + "{ collection-builder-rate-limiter-min-sealing-lag: 9 } } ] }"), "write 'set-config'"),
         ["FaultRules.Late"] = (Fault("loss: 1%", "400s..500s"), "the loss in line 5 begins at 6m40s"),
         ["UsualWarmup.EarlyEvents"] = (Fault("loss: 1%", "5s..9s", "warmup-views: 50"), "excluded from means"),
         ["ProtocolRules.ShortPhases"] = (AtHeight("dkg-phase-views: 15", "dkg-phase-views: 5"), "below 12s"),

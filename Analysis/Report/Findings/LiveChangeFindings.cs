@@ -1,0 +1,29 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The finding on live changes that some nodes did not get or did not keep.</summary>
+internal static class LiveChangeFindings
+{
+    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+        from problem in result.Problems
+        let label = LabelOf(problem.Kind)
+        where label is not null
+        let one = ProblemFindings.Of(problem)
+        select one with
+        {
+            Label = label,
+            Evidence = one.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.Nodes },
+        };
+
+    public static Prose Say(FindingText text) => Prose.Join(" ",
+        text.All.GroupBy(one => one.Label!, StringComparer.Ordinal).Select(same => text.Of(same).InRuns(same.Key)));
+
+    private static string? LabelOf(ProblemKind kind) => kind switch
+    {
+        ProblemKind.ChangeMissed => "An offline node missed a live change",
+        ProblemKind.ChangeUndone => "A restart undid a live change",
+        ProblemKind.ChangeRefused => "A node refused a minimum sealing lag above its maximum",
+        _ => null,
+    };
+}
