@@ -29,7 +29,7 @@ public sealed class LiveChangeTests
     [TestCase(Faster), TestCase(Off), TestCase($"{Approvals}: 0"), TestCase($"{MinLag}: 1, {MaxLag}: 2")]
     public void A_run_equals_its_control_until_the_change(string values)
     {
-        RunSpec changed = Planned($"{Set(At("10s", values))}; {Short}").Spec, control = Planned(Short).Spec;
+        RunSpec changed = Planned($"{Set(At("10.001s", values))}; {Short}").Spec, control = Planned(Short).Spec;
         static string Until(RunSpec spec, int seconds) =>
             Simulation.Run(spec with { Stop = spec.Stop with { Time = SimTime.FromSeconds(seconds) } }, []).Digest;
 
@@ -143,17 +143,20 @@ public sealed class LiveChangeTests
         Assert.That(live.Run.Values, Is.SupersetOf(flag.Run.Values));
     }
 
+    /// <summary>A run's events, with the consensus nodes numbered from 0.</summary>
     private sealed class Trace : IProbe
     {
         private readonly List<TraceEvent> events = [];
+        private readonly int first;
 
         public Trace(string keys)
         {
             RunSpec spec = Planned($"{keys}; {Short}").Spec;
+            first = spec.Nodes.TakeWhile(node => node.Role is not Role.Consensus).Count();
             Simulation.Run(spec, [this, .. OracleCatalogue.All(spec)]);
         }
 
-        public void On(in TraceEvent entry) => events.Add(entry);
+        public void On(in TraceEvent entry) => events.Add(entry with { Node = new NodeId(entry.Node.Index - first) });
 
         public IEnumerable<TraceEvent> With(ConfigOutcome outcome) =>
             events.Where(one => one.Notice is Notice.ConfigSet set && set.Outcome == outcome);
