@@ -283,7 +283,7 @@ public sealed class Recovery(ObservedCommittee committee)
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        if (!committee.CruiseControl.Enabled || faultEnd >= end.TotalSeconds) return;
+        if (!committee.MayCruise || faultEnd >= end.TotalSeconds) return;
         bool isRecovered = views == HoldViews;
         sheet.Put(Unrecovered, isRecovered ? 0 : 1);
         double off = (views > 0 ? since : end.TotalSeconds) - faultEnd;

@@ -21,6 +21,7 @@ public sealed class ObservedCommittee
         Size = members.Count(isMember => isMember);
         PlannedEpochs = spec.MostEpochs();
         CruiseControl = spec.Parameters.CruiseControl;
+        MayCruise = CruiseControl.Enabled || spec.LiveValuesOf(LiveSetting.CruiseEnabled).Contains(1);
         StopView = spec.Stop.View;
         LastFaultEnd = LastEnd(spec);
         FirstView = directory.FirstView.Value;
@@ -39,6 +40,9 @@ public sealed class ObservedCommittee
     public IReadOnlyList<CommittedEpoch> Epochs { get; }
 
     public CruiseControlConfig CruiseControl { get; }
+
+    /// <summary>Whether cruise control is enabled at the start, or by a live change.</summary>
+    internal bool MayCruise { get; }
 
     /// <summary>The run's first view. It follows the root block's view, which is the first of its epoch.</summary>
     public ulong FirstView { get; }

@@ -196,9 +196,9 @@ public static class ScenarioFormat
 
     public static readonly Section<WrittenScenario> Section = new("a scenario",
         [Name, Question, Tags, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
-            OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
-            SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
-            DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key, SetConfigFormat.Key],
+            SetConfigFormat.Key, OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length,
+            Warmup, Sets, SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins,
+            Map, Grid, DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
         Build)
     {
         IsRefused = StudyConflicts.IsRefused,

@@ -137,9 +137,8 @@ internal static class SetConfigFormat
             own => Nearest.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
         if (InputPath.All.All(input => !Nearest.IsSame(input.Field.Key, name))) meant ??= Nearest.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
-        return "a running node can change only cruise control's four flags, the throttle and the required approvals. "
-            + "Any other setting needs a restart, so simulate a rollout of flags: "
-            + "'upgrade-study: { strategies: [rolling], change: { flags: --NAME=VALUE } }'";
+        return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
+            + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";
     }
 
     private static (Field, Func<Values, LiveValue>) OfTime(LiveSetting setting, RunCondition applies, string text) =>

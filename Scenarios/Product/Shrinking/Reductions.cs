@@ -22,8 +22,8 @@ internal static class Reductions
 
     /// <summary>Matches the YAML paths of values that the shrinker never reduces, because they are not sizes.</summary>
     private static readonly Regex NoSize = new(
-        @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images|set-config\[\]/values)\b"
-        + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
+        @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
+        + @"|^/set-config\[\]/values|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
     private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
 

@@ -58,7 +58,7 @@ internal sealed class StudyClock
                 || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
             : variants.Any(one => one.World.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
         if (timed is not null && written is ( > 1, var at))
-            throw at.Error($"'{timed}' act on the protocol's clock and cannot be compressed; write "
+            throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
         bool isLong = variants.Any(one => one.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
         foreach (StudyVariant one in variants) StudyProcedures.RefuseCompression(one.Study, written?.Factor, isLong);
