@@ -78,7 +78,8 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         Bounded? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
-        return new PhaseValues(measure, before, during, new Bounded(peak, (after ?? mean).Bound), after);
+        Bound bound = Mean(measure, phases.During! with { Until = last }, usual)?.Bound ?? mean.Bound;
+        return new PhaseValues(measure, before, during, new Bounded(peak, bound), after);
     }
 
     /// <summary>A period's mean. It is a lower bound if it lacks work that a stall or a backlog holds up.</summary>

@@ -20,6 +20,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.HaltRisk?.Estimated.SelectMany(HaltRisks) ?? [],
         .. result.RuleRollouts?.SelectMany(Outcomes) ?? [],
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
+        .. PhaseColumns.IsSubject(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
     ];
 
     private IEnumerable<EstimateRow> OfArm(string set, string condition)
@@ -61,6 +62,13 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
             row.Part("change", measure.Change),
         ];
     }
+
+    private IEnumerable<EstimateRow> Phases(ChangeLatency sample) =>
+        from measure in sample.Measures
+        let row = new EstimateRow(sample.Set, sample.Condition ?? BaseCase, measure.Name, measure.Unit, null)
+        from part in (EstimateRow[])
+            [row.Part("before", measure.Before), row.Part("during", measure.During), row.Part("after", measure.After)]
+        select part with { IsTimed = true };
 
     private IEnumerable<EstimateRow> Liveness(ScopedRuns sample)
     {

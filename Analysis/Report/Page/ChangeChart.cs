@@ -31,8 +31,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
     public static Overview AddedTo(Overview overview, ScenarioResult result)
     {
         if (Of(result) is not { } chart) return overview;
-        if (!PhaseColumns.IsSubject(result) && result.Subject is not AnswerSubject.Impact)
-            return overview with { More = [.. overview.More, chart] };
+        if (!PhaseColumns.IsSubject(result)) return overview with { More = [.. overview.More, chart] };
         return overview with
         {
             Charts = [chart, .. overview.Charts.Take(1)],

@@ -35,7 +35,7 @@ internal sealed class PhaseColumns(ScenarioResult result)
         if (!ChangeLatencyText.IsTold(result)) return false;
         if (result.KeyMetrics.Any(metric => MeasureOf(metric) is not null)) return true;
         return result is { Subject: AnswerSubject.Rollout or AnswerSubject.Price, TimeCompression: null }
-            or { Subject: AnswerSubject.Metrics, KeyMetrics.Count: 0 };
+            or { Subject: AnswerSubject.Impact } or { Subject: AnswerSubject.Metrics, KeyMetrics.Count: 0 };
     }
 
     public KeyColumn[] Of(KeyRows rows)

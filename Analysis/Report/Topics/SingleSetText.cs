@@ -66,7 +66,7 @@ internal static class SingleSetText
         {
             return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
                 ? Say($"{Digits.Capitalized(alone.Subject)} {alone.Text(only)}{Digits.Under(there.Condition, result)}.")
-                : $"No run measured {main.Metric}; name another metric under 'decides'.";
+                : Unmeasured(main.Metric);
         }
 
         Digits amounts = new(main.Metric, [estimate.Value]);
@@ -84,6 +84,10 @@ internal static class SingleSetText
             : Say($", and {amounts.Text(furthest.Estimate!)}{Digits.Under(furthest.Condition, result)}");
         return $"{start}{remark}{under}.";
     }
+
+    private static string Unmeasured(string metric) => Same(metric, ScheduleDrift.Drift.Name)
+        ? "The runs are too short to judge the schedule."
+        : $"No run measured {metric}; name another metric under 'decides'.";
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
     public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics is [var first, ..]
