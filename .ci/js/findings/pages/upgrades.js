@@ -97,7 +97,7 @@ function procedures(s) {
   s.fill`need ${minutes(outage)} min to repair`;
   mistakes(s);
   s.given('within 5 min', 'within 10 s', 'within 1 min', '5 execution nodes and 19 verifiers', 'takes 10 s',
-    'needs 8 s', '1.6 transactions', 'to 0 beforehand', 'lasted 240 min', "mainnet's 94");
+    'needs 8 s', '1.6 transactions', 'lasted 240 min', "mainnet's 94");
 }
 
 /** @param {Section} s */
@@ -243,8 +243,24 @@ function rareHalts(s) {
   s.fill`a halt is under ${Math.ceil(100 * halts.high)}%`;
 }
 
+/** @param {Section} s */
+function liveApprovals(s) {
+  const live = study('live-approvals/live-approvals');
+  const sets = [['None', 'no-change'], ['One', 'one-node'], ['All at once', 'all-at-once'],
+    ['All in turn, within a minute', 'all-in-turn']];
+  s.table(['Nodes set to zero', 'Verifiers work', 'All verifiers fail before the change',
+    'All verifiers fail after the change'], () => sets.map(([label, set]) => [`${label} (\`${set}\`)`,
+    ...['calm', 'stall-before', 'stall-after'].map(condition => outOf(live.symptom('halt', set, condition)))]));
+  s.claim('Only before sealing stalls',
+    sets.every(([, set]) => live.symptom('halt', set, 'stall-before').value === live.seeds));
+  s.claim('never on all consensus nodes at once', live.symptom('halt', 'all-at-once').value > 0);
+  s.claim('Seals are then unverified', !live.never('unverified-seals', { set: 'one-node', condition: 'calm' }));
+  s.given('after 1 min');
+}
+
 export const upgrades = {
   'Which upgrade procedure loses the least time?': procedures,
+  'Can operators drop approvals without a restart?': liveApprovals,
   'Which mechanism removes which limitation?': mechanisms,
   'How often do rolling or rejoining nodes diverge?': exposedStarts,
   'How many nodes diverge in one upgrade?': twoDays,
