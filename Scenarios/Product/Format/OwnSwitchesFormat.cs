@@ -151,8 +151,10 @@ internal static class OwnSwitchesFormat
     {
         foreach (Match name in Regex.Matches(FlowText.Of(line), "(?<=--)[a-z][a-z-]*"))
         {
-            if (Readers.ContainsKey(name.Value) && RoleFlag.Meant(name.Value) is null)
-                throw line.At.Error($"flow-go has no flag --{name.Value}; write it as a key under 'switches'");
+            if (!Readers.ContainsKey(name.Value) || RoleFlag.Meant(name.Value) is not null) continue;
+            bool isLive = RoleSettings.Throttle.Any(one => one.Field.Key.Equals(name.Value, StringComparison.Ordinal));
+            throw line.At.Error($"flow-go has no flag --{name.Value}; write it as a key under 'switches'"
+                + (isLive ? $", or under the scenario's '{SetConfigFormat.Name}' to change it without a restart" : ""));
         }
     }
 }

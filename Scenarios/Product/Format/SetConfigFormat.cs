@@ -25,6 +25,7 @@ internal static class SetConfigFormat
 {
     public const string Name = "set-config";
 
+    private const string SomeValues = "{ cruise-ctl-max-view-duration: 700ms }";
     private const int MostChanges = 1_000;
     private const long MostBlocks = 1_000_000_000;
 
@@ -70,9 +71,12 @@ internal static class SetConfigFormat
 
     private static readonly Field<LiveValue[]> NewValues = new("values", Applies.Always,
         new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(one => one.Field)], ValuesOf)
-        { KeyAdvice = entry => AdviceOn(entry.Key.Text) },
+        {
+            KeyAdvice = entry => AdviceOn(entry.Key.Text),
+            Advice = _ => $"write each setting as a key, as in 'values: {SomeValues}'",
+        },
         "The settings, by the names that flow-go's admin command takes.", true)
-    { Example = "{ cruise-ctl-max-view-duration: 700ms }", Synonyms = ["data", "set", "parameters", "switches"] };
+    { Example = SomeValues, Synonyms = ["data", "set", "parameters", "switches"] };
 
     private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, Of, NewValues], Build)
     {
@@ -125,7 +129,7 @@ internal static class SetConfigFormat
     {
         LiveValue[] values = [.. Settings.Where(one => at.Has(one.Field)).Select(one => one.Read(at))];
         return values.Length > 0 ? values
-            : throw at.At.Error($"this changes nothing; write for instance 'values: {NewValues.Example}'");
+            : throw at.At.Error($"this changes nothing; write for instance 'values: {SomeValues}'");
     }
 
     private static string AdviceOn(string key)
