@@ -12,7 +12,8 @@
 format: 2
 scenarios:
   # Nodes keep running without their key; the sixth restarts at 145 s.
-  - name: keys-deleted
+  - &deleted
+    name: keys-deleted
     question: When does finalization halt if nodes restart without their beacon keys?
     profile: mainnet-2025
     nodes: { consensus: 11, collection: 4, execution: 3, verification: 4, access: 2 }
@@ -67,4 +68,21 @@ scenarios:
     may-halt: true
     expect:
       - { metric: longest-finality-gap, min: 295 }
+      - { metric: fallback-time, max: 0 }
+
+  # The control: the same restarts, but the keys stay.
+  - <<: *deleted
+    name: keys-kept
+    question: Does finalization halt if the nodes restart with their beacon keys?
+    faults:
+      - { crash: { nodes: [consensus-001] }, during: 40s..45s }
+      - { crash: { nodes: [consensus-002] }, during: 60s..65s }
+      - { crash: { nodes: [consensus-003] }, during: 80s..85s }
+      - { crash: { nodes: [consensus-004] }, during: 100s..105s }
+      - { crash: { nodes: [consensus-005] }, during: 120s..125s }
+      - { crash: { nodes: [consensus-006] }, during: 140s..145s }
+      - { crash: { nodes: [consensus-007] }, during: 160s..165s }
+    may-halt: false
+    expect:
+      - { metric: longest-finality-gap, max: 20 }
       - { metric: fallback-time, max: 0 }

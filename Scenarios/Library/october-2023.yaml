@@ -58,7 +58,8 @@ scenarios:
       - { metric: longest-finality-gap, max: 20 }
 
   # Another operator's node restarts for an unrelated reason, also in phase 1.
-  - name: reset-and-one-more
+  - &both
+    name: reset-and-one-more
     question: Is epoch fallback mode triggered if another operator's node also restarts?
     profile: mainnet-2025
     nodes: october-2023-nodes.csv
@@ -74,4 +75,15 @@ scenarios:
     expect:
       - { metric: fallback-time, min: 60 }
       - { metric: dkg-success, max: 0 }
+      - { metric: longest-finality-gap, max: 20 }
+
+  # The control: that restart without the reset.
+  - <<: *both
+    name: restart-without-reset
+    question: Does the other operator's restart alone trigger epoch fallback mode?
+    faults:
+      - { crash: { nodes: [consensus-001] }, during: 220s..230s }
+    expect:
+      - { metric: fallback-time, max: 0 }
+      - { metric: dkg-success, min: 1 }
       - { metric: longest-finality-gap, max: 20 }

@@ -18,7 +18,7 @@ scenarios:
     duration: { time: 300s }
     decides: [tx-seal-p50]
     sets:
-      - { name: fifteen-workers, flags: --chunk-workers=15 }
+      - { name: fifteen-workers, flags: --chunk-workers=15 }   # the control
       - &five { name: five-workers, flags: --chunk-workers=5 }
       - { name: five-workers-fast-tick, flags: --chunk-workers=5 --chunk-request-interval=100ms }
     expect:

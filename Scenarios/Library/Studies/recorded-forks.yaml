@@ -7,7 +7,8 @@
 #
 # Expected: the early nodes diverge, and in some runs consensus nodes exit before the upgrade height. Operators
 # repair the network by the runbook, and finish the upgrade. The share of changed chunks, the head start and all
-# response times are assumptions; none is fitted to the 240 minutes that the halt of February 2026 lasted.
+# response times are assumptions; none is fitted to the 240 minutes that the halt of February 2026 lasted. At this
+# share, an early node can cause a fork alone. In mainnet-february-2026.yaml, the halt needs the outdated verifier.
 #
 # Scale: 5 consensus nodes, one collection node, 12 verification nodes.
 format: 2

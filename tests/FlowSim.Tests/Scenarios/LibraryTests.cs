@@ -9,9 +9,13 @@ public sealed class LibraryTests
     {
         ["mainnet-halt"] = @"execution\s+fork",
         ["after-the-fix"] = null,
+        ["early-node-alone"] = null,
+        ["early-node-small-change"] = @"execution\s+fork",
         // The sixth node is offline from 140 to 145 s.
         ["keys-deleted"] = @"(?s)at 14[0-5] s.*cause: missing beacon keys",
         ["keys-required"] = "cause: a lost quorum",
+        ["keys-kept"] = null,
+        ["restart-without-reset"] = null,
         ["reset-in-key-generation"] = null,
         ["reset-for-long"] = null,
         ["reset-and-one-more"] = null,
