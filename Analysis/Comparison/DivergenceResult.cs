@@ -107,6 +107,9 @@ public sealed record DivergenceArm
     /// <summary>Null without execution nodes, or without a counted run.</summary>
     internal ArmExposure? Exposure { get; init; }
 
+    /// <summary>The returns from outages that end at the planned activation; null without such outages.</summary>
+    internal TimedRejoins? Returns { get; init; }
+
     /// <summary>Runs in which any node diverged in the observation window.</summary>
     public required Frequency RunsWithDivergence { get; init; }
 
@@ -267,6 +270,7 @@ public sealed record DivergenceArm
             RunsWithDivergence = Frequency.Of([.. counted.Select(run => run.Divergence)]),
             Halts = [.. halts.OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(counted.Select(run => run.IsHalted)),
+            Returns = TimedRejoins.Of(arm.Plans.FirstOrDefault(), runs),
             Recovery = ArmRecovery.Of(runs),
             HasBug = arm.Plans.Any(plan => plan.Upgrade?.Images.Any(image => image.Bugs.Count > 0) is true),
             HasStoppingVerifiers = arm.Plans.Any(plan =>

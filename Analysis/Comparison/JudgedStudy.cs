@@ -68,8 +68,8 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
 
     internal bool IsOfWindow { get; init; }
 
-    /// <summary>Whether the two sets have networks of different sizes, so that there is no difference to test.
-    /// </summary>
+    /// <summary>Whether the two sets have networks of different sizes, or unequal rejoins, so that there is no
+    /// difference to test.</summary>
     internal bool IsUnpaired { get; init; }
 
     /// <summary>Whether a condition or variant does not reach both sets, so that they are not compared.</summary>
@@ -231,6 +231,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal bool IsUntested(string set) =>
         IndexOf(set) is >= 0 and var at && Metrics.Take(Decisive).Any(metric => Groups[at].Escapes(metric.Metric));
 
+    /// <inheritdoc cref="TimedRejoins.IsUnranked"/>
+    internal bool IsUnranked(string set, JudgedMetric metric) =>
+        IndexOf(set) is >= 0 and var at && TimedRejoins.IsUnranked(Groups[at], metric.Metric);
+
     /// <summary>A set's estimate; null if it has no runs in this study.</summary>
     internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
@@ -291,7 +295,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// </summary>
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
 
-    private IEnumerable<Judged> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others);
+    private IEnumerable<Judged> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others)
+        .Where(set => !(IsOfUpgrade && set.IsUnpaired));
 
     /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
     /// </summary>
@@ -311,9 +316,13 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     [
         .. sets.Take(first).Select((against, i) => sets.Skip(i + 1).Select(set =>
             criteria.ArePaired(set.Name, against.Name) && !set.Escapes(metric.Metric) && !against.Escapes(metric.Metric)
+            && !AreUnranked(set, against, metric.Metric)
                 ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
                 : new Differences(null, null, 0, null, "")).ToArray()),
     ];
+
+    private static bool AreUnranked(SetOfRuns set, SetOfRuns other, MetricDefinition metric) =>
+        TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
 
     private static JudgedMetric[] Reserved(JudgedMetric[] judged, Study study, SetOfRuns[] sets, Criteria criteria)
     {
@@ -328,6 +337,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 {
                     Claim = Standstill.Reserved(set.Claim, metric.Metric, longer[i][k]),
                     IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
+                    IsUnpaired = set.IsUnpaired || AreUnranked(sets[i], sets[i + 1 + k], metric.Metric),
                     AreTwins = AreTwins(i, i + 1 + k),
                     CannotDiffer = CannotDiffer(metric.Metric, i, i + 1 + k),
                     SeedsNeeded = CannotDiffer(metric.Metric, i, i + 1 + k) ? null : set.SeedsNeeded,
@@ -366,30 +376,5 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };
         }
-    }
-}
-
-/// <summary>One metric over all sets, the baseline first.</summary>
-public sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
-
-/// <summary>The estimates for the parameter sets of one scenario; the first set is the baseline.</summary>
-/// <param name="Sets">Names of the sets in the order given.</param>
-/// <param name="Seeds">Distinct seeds.</param>
-/// <param name="Metrics">Every metric of the catalogue, measured or not.</param>
-public sealed record Study(
-    string Scenario, IReadOnlyList<string> Sets, int Seeds, IReadOnlyList<MetricComparison> Metrics)
-{
-    /// <summary>Estimates every metric for each set of one scenario.</summary>
-    /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
-    public static Study Of(IReadOnlyList<Measurement> runs)
-    {
-        SetOfRuns[] sets = SetOfRuns.Group(runs);
-        bool isOfUpgrade = runs.Any(run => run.RuledOut is not null);
-        return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
-            runs.Select(run => run.Key.Seed).Distinct().Count(),
-            [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
-                .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name)
-                    || runs[0].Counts?.ContainsKey(metric.Name) is true)
-                .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
     }
 }

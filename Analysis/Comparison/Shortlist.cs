@@ -109,7 +109,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         && ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Runs.All(Symptoms.AreStored) is false);
 
     private bool IsUntested(string set, RunsThere there) =>
-        ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Escapes(Limit.Metric) is true);
+        ((string[])[set, Than ?? set]).Any(one => Find(one, there) is { } runs
+            && (runs.Escapes(Limit.Metric) || (Than is not null && TimedRejoins.IsUnranked(runs, Limit.Metric))));
 
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
     {

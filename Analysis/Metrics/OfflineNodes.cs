@@ -46,6 +46,11 @@ internal sealed class OfflineNodes(RunSpec spec)
         ref Status own = ref nodes[node];
         switch (notice)
         {
+            case Notice.Ending { Cause: StopCause.Outage } when own.Open is { } earlier:
+                (earlier.Until, own.Cause) = (at, StopCause.Outage);
+                own.Open = new OfflinePeriod(node, at, own.Cause) { Kind = WaitKind.Outage };
+                all.Add(own.Open);
+                break;
             case Notice.Ending ending:
                 own.Cause = ending.Cause;
                 own.HasFailed = ending.Cause is StopCause.Failure;

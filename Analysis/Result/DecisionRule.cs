@@ -37,7 +37,7 @@ internal sealed class DecisionRule
         harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
-            .ThenBy(RunsWithSymptoms)];
+            .ThenBy(IsUnranked).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => !Same(other, set) && !IsUntested(other))]))];
@@ -86,7 +86,7 @@ internal sealed class DecisionRule
         return new Decision(outcome, ranking)
         {
             Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals, StringComparer.Ordinal)] : [],
-            NotRuledOut = rivals,
+            NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
             SeedsNeeded = rivals.Max(set => SeedsToSeparate(set, unbeaten[0])),
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
             Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
@@ -235,12 +235,27 @@ internal sealed class DecisionRule
     /// lower is better.
     /// </summary>
     private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
-        .Sum(metric => metric is { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }
-            && there.Judged.FigureOf(metric, set)?.Estimate is { } estimate
-                ? estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set) ? double.PositiveInfinity
-                    : (isHigherGood ? -1 : 1) * metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
-                        / margin
-                : 0));
+        .Sum(metric => Behind(there, metric, set)));
+
+    /// <summary>One term of that score. A set that a metric does not rank ties with the worst that it does.</summary>
+    private static double Behind(JudgedThere there, JudgedMetric metric, string set)
+    {
+        if (there.Judged.IsUnranked(set, metric))
+        {
+            return there.Judged.Study.Sets.Where(other => !there.Judged.IsUnranked(other, metric))
+                .Select(other => Behind(there, metric, other)).DefaultIfEmpty().Max();
+        }
+
+        if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
+        if (there.Judged.FigureOf(metric, set)?.Estimate is not { } estimate) return 0;
+        if (estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set)) return double.PositiveInfinity;
+        double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
+        return (isHigherGood ? -value : value) / margin;
+    }
+
+    /// <summary>Whether no primary metric ranks a set.</summary>
+    private bool IsUnranked(string set) => worlds.All(there =>
+        there.Judged.Metrics.Take(there.Judged.Decisive).All(metric => there.Judged.IsUnranked(set, metric)));
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -249,10 +250,21 @@ internal static class BriefVerb
 
     private static SimDuration WindowOf(string text) => DurationOf("--window", text, "1m", "60 days");
 
+    /// <summary>Up to two readings of a bare number that lie in a range; without any, the range.</summary>
+    private static string WithUnits(string digits, string least, string most)
+    {
+        double number = double.Parse(digits, CultureInfo.InvariantCulture);
+        (double low, double high) = (TypedDuration.Parse(least).TotalSeconds, TypedDuration.Parse(most).TotalSeconds);
+        (string Name, double Seconds)[] units = [("m", 60 * number), ("h", 3_600 * number), ("s", number)];
+        string[] allowed = [.. units.Where(unit => unit.Seconds >= low && unit.Seconds <= high)
+            .Select(unit => digits + unit.Name).Take(2)];
+        return allowed is [] ? $"a duration from {least} to {most}" : string.Join(" or ", allowed);
+    }
+
     private static SimDuration DurationOf(string option, string text, string least, string most)
     {
         if (text.Length > 0 && text.All(char.IsAsciiDigit))
-            throw new ScenarioException($"{option}: '{text}' has no unit; write {text}m or {text}h");
+            throw new ScenarioException($"{option}: '{text}' has no unit; write {WithUnits(text, least, most)}");
         try
         {
             SimDuration time = TypedDuration.Parse(text);

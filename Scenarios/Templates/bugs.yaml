@@ -16,6 +16,7 @@ scenarios:
       strategies: [hcu]
       change: { chunks-affected: 0% }                  # the planned change
       verifiers: by-operator                           # as in flow-go, they do not stop under hcu
+      observe: 6m20s                                   # after the activation, whatever sets you add
     conditions:
       - name: unintended-change
         upgrade-study: { change: { bug: { chunks-affected: 1% } } }

@@ -40,7 +40,11 @@ internal sealed class Restarts
 
     public bool IsUp(int node) => isUp[node];
 
-    public bool CanStart(int node, SimTime at) => at >= offlineUntil[node] && canStart(node, at);
+    public bool IsKeptOffline(int node, SimTime at) => at < offlineUntil[node];
+
+    public bool CanStart(int node, SimTime at) => !IsKeptOffline(node, at) && canStart(node, at);
+
+    public SimTime OfflineUntil(int node) => offlineUntil[node];
 
     public SimTime DueAt(int node) => due[node];
 
@@ -91,7 +95,9 @@ internal sealed class Restarts
     public void KeepOffline(SimDuration lasting, SimTime now, int node)
     {
         offlineUntil[node] = now + lasting;
-        StartAfter(lasting, now, node);
+        // A node that is down already keeps its pending start, or its wait for an operator.
+        if (!isUp[node] && due[node] > now) due[node] = SimTime.Max(due[node], offlineUntil[node]);
+        else StartAfter(lasting, now, node);
     }
 
     /// <summary>Schedules a node's start, unless another start scheduled later replaces it.</summary>
@@ -102,12 +108,20 @@ internal sealed class Restarts
             delay = SimDuration.FromSeconds(1);
         int own = ++planned[node];
         due[node] = SimTime.Max(now + delay, offlineUntil[node]);
-        give(due[node], node, new Order.Attend(at =>
+        give(due[node], node, new Order.Attend(Start));
+
+        void Start(SimTime at)
         {
             bool starts = own == planned[node] && !isUp[node];
+            if (starts && IsKeptOffline(node, at))
+            {
+                give(offlineUntil[node], node, new Order.Attend(Start));
+                return;
+            }
+
             before?.Invoke(at, starts);
             if (starts) give(at, node, new Order.Start());
-        }));
+        }
     }
 }
 

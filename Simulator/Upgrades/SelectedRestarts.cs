@@ -29,7 +29,7 @@ internal sealed record RestartPlan(NodeSet Nodes)
 
 /// <summary>Carries out a <see cref="RestartPlan"/>.</summary>
 /// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A
-/// restart is skipped if its node is down.</remarks>
+/// restart is skipped if its node is down, but a time offline is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
 /// <param name="isSpared">Whether to skip a role's random restart at a given time.</param>
 internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, Luck luck,
@@ -101,15 +101,16 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
 
     private void Stop(SimTime now, int node)
     {
-        if (!context.Restarts.IsUp(node)) return;
         if (plan.Lasting is not { } lasting)
         {
+            if (!context.Restarts.IsUp(node)) return;
             context.Give(now, node, new Order.Stop(StopCause.Crash));
             context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
             return;
         }
 
-        context.Give(now, node, new Order.Stop(StopCause.Outage));
+        // A node that waits for its operator keeps that reason for being down.
+        if (!context.Restarts.IsAbandoned(node)) context.Give(now, node, new Order.Stop(StopCause.Outage));
         context.Attend(now + lasting, node, back => Upgrade(back, node));
         context.Restarts.KeepOffline(lasting, now, node);
     }

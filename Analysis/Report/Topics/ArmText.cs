@@ -68,7 +68,11 @@ internal sealed class ArmText(ScenarioResult result)
             Favoured = Favoured(decision),
             Praised = hasOpening ? FrequencyText.Spared(divergence) : Decided is null ? Unharmed : [],
             Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
-            Details = [.. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens()],
+            Details =
+            [
+                RejoinText.Of(ByLabel), .. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(),
+                .. downtime.BreakEvens(),
+            ],
         };
         if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking) };
         bool isRanked = Today is null && Decided is not null;
@@ -123,11 +127,16 @@ internal sealed class ArmText(ScenarioResult result)
         : [.. result.Sets.Where(set => result.Conditions.All(condition =>
             result.Find(MainMetric(result), set, condition)?.Estimate is { Value: 0, Censoring: Bound.None }))];
 
-    private Prose Conclusion() =>
-        Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(ByLabel) : Inconclusive(result.Decision!));
+    private bool HasNoPair =>
+        result.Decision!.Outcome is DecisionOutcome.Inconclusive && RejoinText.LeavesNoPair(result, result.Sets);
+
+    private Prose Conclusion() => HasNoPair
+        ? Say($"No winner: the sets cannot be compared in {MetricCatalogue.Named(MainMetric(result)).Called}.")
+        : Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(ByLabel) : Inconclusive(result.Decision!));
 
     private string[] Favoured(Decision decision)
     {
+        if (HasNoPair) return [];
         if (Sweep is not null) return Sweep.Compared;
         if (Today is not null) return downtime.Favoured();
         return Decided is null && AsksForRates ? [] : DecisionText.Favoured(result, decision);
@@ -135,6 +144,7 @@ internal sealed class ArmText(ScenarioResult result)
 
     private IEnumerable<Prose> Ranking(Decision decision)
     {
+        if (HasNoPair) return ["To rank the sets, name another metric under 'decides', such as 'halted'."];
         if (Sweep is not null) return Sweep.Details();
         if (Today is not null) return downtime.Changes();
         List<Prose> lines = [.. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
@@ -213,7 +223,8 @@ internal sealed class ArmText(ScenarioResult result)
         }
 
         Prose start = $"{head}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
-        string[] rivals = result.Sets.Count > 3 ? [gain.Reference] : [.. result.Sets.Where(set => !Same(set, leader))];
+        string[] rivals = result.Sets.Count > 3 ? [gain.Reference]
+            : [.. result.Sets.Where(set => !Same(set, leader) && !RejoinText.IsUnranked(result, set, gain.Metric))];
         return $"{start} {Joined(rivals.Select(Under), "and")}.";
 
         string OfNodes() => ExposureFigures.CommonNodes(divergence) is { } nodes ? Invariant($"of {nodes} ") : "";
@@ -283,6 +294,7 @@ internal sealed class ArmText(ScenarioResult result)
         string[] sets = [.. decision.Ranking
             .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set)];
         if (sets.Length < 2) return null;
+        if (RejoinText.LeavesNoPair(result, sets)) return $"{Capped(sets, "and")} cannot be compared";
         if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
         return DecisionText.Unseparated(result, sets);
     }

@@ -65,14 +65,18 @@ internal static partial class Applies
         "no execution node restarts", "add a 'crash' of execution nodes under 'faults'",
         use => use.Run.MayRestart(Role.Execution)));
 
-    public static RunCondition WithLedgerInProcess => WithExecutionRestart.And(new("the ledger is in-process",
+    public static RunCondition WithLedgerInProcess => WithLedger(LedgerPlace.InProcess, "the ledger is in-process",
         "the ledger is a service, so execution nodes load no state",
-        "write 'ledger: in-process' under 'pipeline.switches'",
-        use => use.Run.AnyNode(own => own.Execution.Ledger == LedgerPlace.InProcess)));
+        "write 'ledger: in-process' under 'pipeline.switches'");
 
-    public static RunCondition WithLedgerService => WithExecutionRestart.And(new("the ledger is a service",
-        "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
-        use => use.Run.AnyNode(own => own.Execution.Ledger == LedgerPlace.Service)));
+    public static RunCondition WithLedgerService => WithLedger(LedgerPlace.Service, "the ledger is a service",
+        "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'");
+
+    private static RunCondition WithLedger(LedgerPlace place, string onlyIf, string reason, string remedy)
+    {
+        KeyNeed need = new(onlyIf, reason, remedy, use => use.Run.AnyNode(own => own.Execution.Ledger == place));
+        return WithExecutionRestart.And(new([need with { CoversDefault = true }]));
+    }
 
     /// <summary>For the work of one role in the pipeline.</summary>
     public static RunCondition On(Role role) => WithPipeline.And(new($"{NodesFormat.NameOf(role)} nodes get this value",

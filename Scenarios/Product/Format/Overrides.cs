@@ -79,7 +79,7 @@ internal static class Overrides
         (wanted, found) is (YamlMapping keys, YamlMapping merged)
             ? keys.Entries.SelectMany(entry =>
                 Replaced(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"))
-        : wanted.SaysNothing || (found is not null && ValueOf(wanted).Equals(ValueOf(found))) ? []
+        : wanted.IsNull || (found is not null && ValueOf(wanted).Equals(ValueOf(found))) ? []
         : [path[1..]];
 
     /// <summary>A value without its spelling, so that <c>60s</c> equals <c>1m</c>.</summary>

@@ -259,8 +259,7 @@ public static class WorkloadFormat
 
     private static readonly Field<IReadOnlyList<LoadStep>> Steps = new("steps", Applies.Always,
         new ListShape<LoadStep>("a list of load steps", new Section<LoadStep>("a load step", [StepRate, During],
-            at => new LoadStep(at.Get(During), (long)Math.Round(at.Get(StepRate) * Thousand))), 0, 100)
-        { ClearsIfEmpty = true },
+            at => new LoadStep(at.Get(During), (long)Math.Round(at.Get(StepRate) * Thousand))), 0, 100),
         "Periods with another rate, such as a burst. They must not overlap, and rule out time compression.");
 
     public static readonly Section<Workload> Section = new("workload", [.. All.Fields(), Steps], Build);

@@ -132,7 +132,8 @@ internal static class RestartFormat
     public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",
             [Every, For, Of, During, UpgradeHeight, UpgradeTime, Install], Build),
-        "Restarts of selected nodes, which may stay offline for a set time. Nodes that are down are skipped.",
+        "Restarts of selected nodes, which may stay offline for a set time. Without 'for', nodes that are down are "
+            + "skipped.",
         Field.None);
 
     /// <summary>Whether a value of <c>every</c> is the word, and so no time that could be scaled.</summary>

@@ -8,7 +8,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Reason">A clause that says how a run misses it.</param>
 /// <param name="Remedy">An imperative clause.</param>
 /// <param name="Holds">False only if the key cannot change the run, whatever the seed.</param>
-internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func<KeyUse, bool> Holds);
+internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func<KeyUse, bool> Holds)
+{
+    /// <summary>Whether the key is judged even at its default, because writing it expresses that it applies.</summary>
+    public bool CoversDefault { get; init; }
+}
 
 /// <summary>The requirements that must all hold for a key to take effect.</summary>
 internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)

@@ -93,7 +93,7 @@ internal static class SetConfigFormat
     { Synonyms = ["events", "changes", "live-changes", "admin-commands"] };
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InWorld = new(Name, Applies.Always, Entries,
-        "Live changes in addition to those of the scenario or set.");
+        "Live changes in addition to those of the scenario or set. [] removes those.");
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InSet = new(Name, Applies.Always,
         new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",

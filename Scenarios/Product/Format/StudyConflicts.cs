@@ -212,12 +212,14 @@ internal static class StudyConflicts
 
     private static void RefuseDerivedProtocol(YamlNode? section) => Refuse(section,
         key => DerivedProtocol.Any(derived => Nearest.IsSame(derived, key)),
-        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
+        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}",
+        refusesEmptyList: true);
 
-    private static void Refuse(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
+    private static void Refuse(
+        YamlNode? section, Func<string, bool> isRefused, Func<string, string> why, bool refusesEmptyList = false)
     {
-        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry =>
-            isRefused(entry.Key.Text) && !entry.Value.SaysNothing) is { Key: var key })
+        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => isRefused(entry.Key.Text)
+            && !(refusesEmptyList ? entry.Value.IsNull : entry.Value.SaysNothing)) is { Key: var key })
             throw key.At.Error(why(key.Text));
     }
 }

@@ -53,7 +53,7 @@ internal static class LoneVariant
         YamlMapping[] sets = [.. Entries(keys.Find("sets"))];
         if (sets.Any(set => set.Find(key) is not null))
             keys = keys.With("sets", sets.Select(set => set.Find(key) is null ? set : Extended(set, added)));
-        return keys.With(key, Entries(keys.Find(key)).Concat(Entries(added.Value)));
+        return keys.With(key, added.Value.SaysNothing ? null : Entries(keys.Find(key)).Concat(Entries(added.Value)));
     }
 
     private static IEnumerable<YamlMapping> Entries(YamlNode? list) => (list?.Each ?? []).OfType<YamlMapping>();

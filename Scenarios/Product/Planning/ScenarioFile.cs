@@ -211,7 +211,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)])
-        { AddedChanges = [.. below.Concat(above).SelectMany(other => other.LiveChanges)] };
+        { Variants = [.. below, .. above] };
         WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
         bool isOwn = MatrixName.IsPath(network.Rtt.Text);
         RttMatrix matrix = Population.MatrixOf(network, files);
@@ -292,9 +292,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(text.Conditions),
             Challenge = [.. text.Challenge.Select(world => world.Text)],
-            Faults = [.. text.Faults, .. below.Concat(above).SelectMany(other => other.Faults)],
+            Faults = below.Concat(above).Aggregate(text.Faults, (lower, other) => other.Over(lower)),
             Outages = text.Outages?.Invoke(profile),
-            Liars = [.. text.Liars, .. below.Concat(above).SelectMany(other => other.Liars)],
+            Liars = below.Concat(above).Aggregate(text.Liars, (lower, other) => other.Over(lower)),
             Upgrade = CompressionFormat.Raised(upgrade, text.Compression),
             Sets = [.. sets.Select(set => text.Compression is null ? set
                 : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
@@ -373,7 +373,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
             };
             Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
-            WrittenLiveChange[] live = [.. set.LiveChangesIn(text), .. world.AddedChanges];
+            WrittenLiveChange[] live =
+                [.. world.Variants.Aggregate(set.LiveChangesIn(text), (lower, other) => other.Over(lower))];
             Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At,
                 RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source)
                     ? Upgrades.Runbook.LongestExtension

@@ -49,7 +49,7 @@ internal static class SetValues
     }
 
     private static IEnumerable<string> Leaves(YamlMapping keys, string above) => keys.Entries
-        .Where(entry => !entry.Value.SaysNothing).SelectMany(entry =>
+        .Where(entry => !entry.Value.IsNull).SelectMany(entry =>
             entry.Value is YamlMapping { Entries.Count: > 0 } inner && !IsOneValue(above + entry.Key.Text)
                 ? Leaves(inner, $"{above}{entry.Key.Text}.")
                 : [above + entry.Key.Text]);
@@ -67,7 +67,7 @@ internal static class SetValues
         for (int depth = 1; depth <= steps.Length; depth++)
         {
             Field? field = KeyPath.FieldAt(SetFormat.Section, string.Join('.', steps[..depth]));
-            node = (node as YamlMapping)?.Find(steps[depth - 1]) is { SaysNothing: false } value ? value : null;
+            node = (node as YamlMapping)?.Find(steps[depth - 1]) is { IsNull: false } value ? value : null;
             if (node is null && field?.Default is { } usual && (depth == steps.Length || usual is Field.None))
                 return usual;
             if (node is YamlScalar word && depth < steps.Length && !Nearest.IsSame(word.Text, field?.OnWord ?? ""))

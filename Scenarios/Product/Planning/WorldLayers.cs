@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="own">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
 internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
 {
-    /// <summary>The live changes that the model variant adds to every set.</summary>
-    public IReadOnlyList<WrittenLiveChange> AddedChanges { get; init; } = [];
+    /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
+    public IReadOnlyList<OtherWorld> Variants { get; init; } = [];
 
     public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
         shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);

@@ -82,6 +82,9 @@ public abstract class Field(string key, Shape shape, string description, bool is
         && Unset.Contains(word, StringComparer.Ordinal) && word.Equals(Default, StringComparison.Ordinal)
         && (word is not None || !shape.Takes(value));
 
+    /// <summary>Whether a value is this key's empty list, which replaces the list of a lower layer.</summary>
+    internal bool IsClearedBy(YamlNode? value) => value is YamlList { Items.Count: 0 } && shape.Takes(value);
+
     /// <summary>Whether a section has this key, with a value that does not mean "not set".</summary>
     internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
@@ -158,6 +161,9 @@ public sealed class Values(YamlMapping mapping)
 {
     /// <summary>Where the section begins.</summary>
     public Place At => mapping.At;
+
+    /// <summary>The section with its empty and unset keys.</summary>
+    internal YamlMapping Written { get => field ?? mapping; init; }
 
     public bool Has(Field field) => mapping.Find(field.Key) is not null;
 

@@ -62,7 +62,7 @@ public sealed class Section<T>(
         YamlMapping mapping = Known(node);
         if (Missing(mapping).FirstOrDefault() is { } missing) throw missing;
         RefuseNoChoice(mapping);
-        return build(new Values(mapping));
+        return build(new Values(mapping) { Written = (YamlMapping)node });
     }
 
     /// <summary>Rejects invalid keys and values; keys may be missing.</summary>
@@ -77,7 +77,7 @@ public sealed class Section<T>(
     public override YamlNode Merge(YamlNode lower, YamlNode upper)
     {
         if (lower is not YamlMapping below || upper is not YamlMapping written) return upper;
-        YamlMapping above = Without(written, IsEmpty);
+        YamlMapping above = Without(written, entry => IsEmpty(entry) && !FieldOf(entry.Key)!.IsClearedBy(entry.Value));
         List<YamlEntry> entries = [];
         bool chosenAbove = Chosen(above) is not null;
         foreach (YamlEntry entry in below.Entries)

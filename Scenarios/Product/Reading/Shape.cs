@@ -22,7 +22,7 @@ public abstract class Shape
     internal virtual IEnumerable<Shape> Forms =>
         Fields.Count > 0 || Inner.Count == 0 ? [this] : Inner.SelectMany(shape => shape.Forms);
 
-    /// <summary>Whether an empty value or list counts as an omitted key.</summary>
+    /// <summary>Whether an empty value or list reads as an omitted key.</summary>
     public virtual bool TakesNothing => false;
 
     /// <summary>The equivalent JSON Schema (draft 2020-12).</summary>
@@ -181,10 +181,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
 
     internal override IEnumerable<Shape> Forms => [];
 
-    /// <summary>Whether an empty list clears that of a lower layer, instead of counting as omitted.</summary>
-    internal bool ClearsIfEmpty { get; init; }
-
-    public override bool TakesNothing => least == 0 && !ClearsIfEmpty;
+    public override bool TakesNothing => least == 0;
 
     public override JsonObject Schema(bool isPartial)
     {

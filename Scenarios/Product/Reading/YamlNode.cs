@@ -20,6 +20,9 @@ public abstract record YamlNode(Place At)
     public bool SaysNothing => this is YamlList { Items.Count: 0 }
         or YamlScalar { IsQuoted: false, Text: "" or "~" or "null" or "Null" or "NULL" };
 
+    /// <summary>Whether the node has no value, or a YAML null. An empty list is a value.</summary>
+    internal bool IsNull => this is YamlScalar { SaysNothing: true };
+
     /// <summary>The node on one line, for suggestions in messages; null if too long.</summary>
     public string? InOneLine
     {

@@ -372,6 +372,17 @@ scenarios:
       rollout: { roles: [execution, verification], waves: one-by-one, soak: 5s, together: 2, order: verifiers-last }
       operators: { downtime: 2s }
 
+  - name: pinned
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [hcu]
+      rollout: { roles: execution-and-verification, over: 20s }
+      joiners: { before: 4m }
+      observe: 3m
+
   - name: returning
     question: Why?
     profile: mainnet-2025

@@ -68,6 +68,19 @@ public sealed class LayoutCaseTests
     }
 
     [Test]
+    public void Rolling_has_a_rate_per_rejoin_with_its_missed_blocks_but_no_verdict_in_it()
+    {
+        Answered answer = Rejoins.Value;
+        string rolling = answer.Result.Sets[^1];
+
+        Assert.That(answer.Result.Contrasts.Where(one => one.Set.Names(rolling) || one.Reference.Names(rolling))
+            .Select(one => one.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
+        Assert.That(answer.Result.Contrasts.Select(one => one.Metric), Has.Member("diverged-per-rejoin"));
+        Assert.That(answer.Parts.Answer,
+            Has.One.Match(@"not ranked.*% with rolling \(a median of \d+ old blocks? behind\).*7\d old blocks"));
+    }
+
+    [Test]
     public void The_sets_standings_do_not_split_a_table_of_three_rows()
     {
         using StringWriter output = new();

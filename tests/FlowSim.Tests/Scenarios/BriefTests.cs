@@ -220,6 +220,8 @@ public sealed class BriefTests
     [TestCase("--strategy", "hcuu",
         "--strategy: unknown strategy 'hcuu'; allowed: hcu, protocol-version, rolling, spork")]
     [TestCase("--window", "10s", "--window: 10s is out of range; allowed: 1m to 60 days")]
+    [TestCase("--window", "2000", "--window: '2000' has no unit; write 2000m or 2000s")]
+    [TestCase("--window", "0", "--window: '0' has no unit; write a duration from 1m to 60 days")]
     [TestCase("--window", "30", "--window: '30' has no unit; write 30m or 30h")]
     [TestCase("--window", "3 years", "--window: ")]
     [TestCase("--snapshot", "state.json", "--snapshot requires --at, the time of the upgrade")]

@@ -122,6 +122,7 @@ internal sealed class KeyVerdicts
     private bool IsJudged(KeyLayer layer, WrittenKey key)
     {
         if (layer.Writer == KeyWriter.Challenge) return !key.HasKeys;
+        if (key.Needs.Any(need => need.CoversDefault)) return true;
         YamlNode? inherited = key.IsInList ? null : key.ValueIn(first.OfProfile);
         if (inherited is not null) return !key.HasValue(inherited);
         if (key.Field.Default is { } usual && key.HasValue(Yaml.Word(usual))) return false;

@@ -55,7 +55,8 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
 
     /// <summary>Another layer's value of this key; null if it has none.</summary>
     public YamlNode? ValueIn(YamlMapping layer) =>
-        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { SaysNothing: false } own
+        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { } own
+        && (!own.SaysNothing || Field.IsClearedBy(own))
             ? own
             : null;
 

@@ -9,7 +9,10 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ScenarioPremises
 {
     private static readonly string[] Labels =
-        ["release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "changes", "load", "schedule", "network"];
+    [
+        "release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "changes", "load", "schedule", "period",
+        "network",
+    ];
 
     /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
     private static readonly (string Key, string Label)[] Worded =
@@ -48,7 +51,7 @@ internal static class ScenarioPremises
     public static IEnumerable<Premise> Under(this IEnumerable<string> sentences, string label) =>
         sentences.Select(text => new Premise(label, text));
 
-    /// <summary>All sentences but those on timed faults, which a condition adds to and never replaces.</summary>
+    /// <summary>All sentences but those on timed faults, which a condition adds to or clears.</summary>
     private static Premise[] Sentences(Scenario scenario)
     {
         PerSet<ParameterSet> sets = new(scenario.Sets, set => set.Swept.Count > 0 ? "" : set.Name);
@@ -81,7 +84,8 @@ internal static class ScenarioPremises
     {
         string[] worded = [.. Worded.Where(one => told.Any(sentence => Nearest.IsSame(sentence.Label, one.Label)))
             .Select(one => one.Key)];
-        string[] settings = [.. layers.SelectMany(one => Leaves(one.World, "").Concat(Leaves(one.Study, "")))];
+        string[] settings = [.. layers.SelectMany(one => Leaves(one.World, "").Concat(Leaves(one.Study, ""))
+            .Concat(one.Cleared.Select(key => $"{key} to []")))];
         return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
 
         IEnumerable<string> Leaves(YamlNode? node, string path)
@@ -145,6 +149,8 @@ internal static class ScenarioPremises
             nodes.Add($"The selected nodes go offline for {offline}{clock}.");
         if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
             nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.");
+        if (scenario.Sets.Any(set => Upgrade(set)?.WrittenOperator.Restores is not null))
+            nodes.Add(StudyPremises.RestoreTime);
         if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
             nodes.Add($"On average, {crashes}{clock}.");
         string? diagnosis = OperatorPremises.Time(

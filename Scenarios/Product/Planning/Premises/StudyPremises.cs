@@ -10,9 +10,11 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The assumptions that set an upgrade study's rates.</summary>
 /// <param name="own">The study's sets under one condition, in real time.</param>
 /// <param name="all">Its sets under all conditions, which share a schedule.</param>
-/// <param name="joinLead">The real time from the first join to the activation.</param>
-internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVariant> all, SimDuration joinLead)
+/// <param name="first">The first set, for the times of that schedule.</param>
+internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVariant> all, RealStudy first)
 {
+    public const string RestoreTime = "A restore takes only as long as a restart.";
+
     public static readonly Premise NoBug = new("release", "There is no bug.");
 
     private readonly PerSet<StudyVariant> sets = new(own, one => StudyArms.SetOf(one.Set));
@@ -22,8 +24,18 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     [
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
         .. Habits().Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
-        .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"), .. Network().Under("network"),
+        .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
+        .. Period().Under("period"), .. Network().Under("network"),
     ];
+
+    private IEnumerable<string> Period()
+    {
+        bool hasRollout = all.Any(one => one.Study.HasWaves || one.Study.OwnWaves is not null);
+        SimDuration time = hasRollout ? first.AfterRollout : first.WindowUntil - first.ActivationTime;
+        if (time <= SimDuration.Zero) yield break;
+        yield return $"The observation ends {ExposureFigures.Time(time.TotalSeconds)} after the "
+            + (hasRollout ? "rollout." : "activation.");
+    }
 
     private IEnumerable<string> Release()
     {
@@ -60,6 +72,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
         if (restored.Time(one => one.Study.RestoreRate!.OldestBackup) is { } age)
             yield return $"A backup is at most {age} old.";
+        if (own.Any(one => one.Study.Restores is not null)) yield return RestoreTime;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.";
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
@@ -73,13 +86,15 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private static string Whole(long number) => FormattableString.Invariant($"{number}");
 
-    /// <summary>The longest rollout decides when nodes join in all sets, and so their exposure under hcu.</summary>
+    /// <summary>When nodes join decides their exposure under hcu. By default, the longest rollout sets it.</summary>
     private string JoinTime()
     {
         static SimDuration Length(StudyVariant one) => one.Waves.CanaryLead + one.Waves.Length;
+        SimDuration? written = all.Max(one => one.Study.Joiners?.Before?.Time);
+        SimDuration joinLead = written ?? first.Clock.Real(first.Simulated.JoinLead);
         if (joinLead <= SimDuration.Zero || !own.Any(IsHcu)) return "";
         string time = $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation";
-        if (all.Min(Length) == all.Max(Length)) return time;
+        if (written is not null || all.Min(Length) == all.Max(Length)) return time;
         string longest = own.Length > 1 ? $" ({all.MaxBy(Length)!.Set.Name})" : "";
         return $"{time}, as the longest rollout{longest} decides for all";
     }

@@ -38,6 +38,19 @@ internal static class WaitRules
         _ => null,
     };
 
+    /// <summary>The edits without which <see cref="Compressed"/> would reject a study, as instructions.</summary>
+    public static IEnumerable<string> EditsToCompress(WrittenScenario text, IEnumerable<StudyVariant> variants)
+    {
+        if (variants.Any(one => one.Study.Runbook is not null)) yield return "remove 'recovery'";
+        IEnumerable<MetricDefinition> named = text.Criteria.Decides.Concat(text.Expectations.Select(one => one.Metric))
+            .Select(MetricCatalogue.Named).Union(text.Limits.Select(one => one.Limit.Metric));
+        foreach (MetricDefinition metric in named.Where(CountsSimulatedTime))
+            yield return $"replace '{metric.Name}' with '{WindowMetrics.FinalizationStall.Name}' or 'symptoms'";
+    }
+
+    private static bool CountsSimulatedTime(MetricDefinition metric) => metric == WindowMetrics.Downtime
+        || metric == WindowMetrics.Paused || (metric.Unit is "s" && metric.Unfinished == Unfinished.UpToTheEnd);
+
     /// <summary>Rejects such a compressed wait beside what needs its real length: a runbook, whose steps would race
     /// against it, and the metrics that add up a stall's simulated time.</summary>
     public static void Compressed(Scenario scenario)
@@ -48,8 +61,7 @@ internal static class WaitRules
         string advice = $"but time compression shortens {wait}; "
             + (scenario.Arms.Count > 0 ? $"write 'time-compression: 1' (slow) or {shorter}" : "remove 'compressed'");
         if (scenario.HasRunbook) throw at.Error($"a recovery runs in real time, {advice}, or remove 'recovery'");
-        foreach (MetricDefinition metric in scenario.NamedMetrics.Where(metric => metric == WindowMetrics.Downtime
-            || metric == WindowMetrics.Paused || (metric.Unit is "s" && metric.Unfinished == Unfinished.UpToTheEnd)))
+        foreach (MetricDefinition metric in scenario.NamedMetrics.Where(CountsSimulatedTime))
         {
             throw at.Error($"'{metric.Name}' counts simulated time, {advice}, or use "
                 + $"'{WindowMetrics.FinalizationStall.Name}' or 'symptoms'");

@@ -27,5 +27,9 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 
     public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
 
+    /// <summary>How long the window stays open after the rollouts' planned end; negative if it closes before.
+    /// </summary>
+    public SimDuration AfterRollout => Clock.Real(Period.Window.Until - SimTime.Zero - Simulated.RolloutEnd);
+
     public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Period.Window.Until - SimTime.Zero));
 }

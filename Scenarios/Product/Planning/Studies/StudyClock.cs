@@ -30,12 +30,18 @@ internal sealed class StudyClock
     /// </summary>
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
+    /// <summary>A minimum median that keeps every delay at its length.</summary>
+    private static readonly SimDuration Uncompressed = SimDuration.FromSeconds(366 * 86_400);
+
     /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
     private readonly SimDuration leastDowntime, leastSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly (int Factor, Place At)? written;
     private readonly CompressionLimit limit;
+
+    /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
+    private readonly IEnumerable<string> editsToCompress;
 
     /// <summary>The length of the study's longest rollout.</summary>
     private readonly SimDuration rollout;
@@ -48,6 +54,7 @@ internal sealed class StudyClock
         (this.variants, written) = (variants, text.Study!.Compression);
         (leastDowntime, leastSwapDelay) =
             (Least(InputPath.Called("downtime")!), Least(InputPath.Called("swap-delay")!));
+        editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
         IsOfRelease020 = text.IsOfRelease020;
@@ -147,8 +154,7 @@ internal sealed class StudyClock
             if (written is null && variants.Max(one => one.Study.Rollout.Late?.By) is { } late
                 && Simulated(late) > ShortestReal.Times(2))
                 yield return $"each run simulates {StudyText.Interval(Simulated(late))} until the late operators "
-                    + $"return, which is slow, as {limit.Why}; write the rollout's real length, such as 'over: 2d', "
-                    + "or a shorter 'by'";
+                    + $"return, which is slow, as {limit.Why}; {RemedyForLateness(late)}";
             if (SlowedByOneSet() is { } slow) yield return slow;
             if (Factor > 1 && variants.Any(one => one.Study is { Runbook: not null, Change.Bug: not null }))
                 yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
@@ -291,12 +297,15 @@ internal sealed class StudyClock
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
         if (written is null && binding.Where(one => one.Factor < needed).MinBy(one => one.Factor) is { } strictest)
         {
+            IEnumerable<CompressionLimit> all =
+                binding.Concat(LimitsAroundHeight().Where(one => !(isIncidental && one.IsOfRollout)));
             IEnumerable<string> remedies =
-                CompressionLimit.Remedies([.. binding.Where(one => one.Factor < wanted)], wanted);
+                CompressionLimit.Remedies([.. all.Where(one => one.Factor < wanted)], wanted).Concat(editsToCompress);
+            int allowed = editsToCompress.Any() ? 1 : strictest.Factor;
             throw variants.First(one => one.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
                 $"{StudyText.Interval(longest)} offline is slow to simulate without time compression, and "
                 + $"{strictest.Why}. To compress it, {string.Join(", and ", remedies)}. To wait for long runs "
-                + Invariant($"instead, write 'time-compression: {strictest.Factor}'"));
+                + Invariant($"instead, write 'time-compression: {allowed}'"));
         }
 
         CompressionLimit own = binding.Append(enough).MinBy(one => one.Factor)!;
@@ -304,6 +313,23 @@ internal sealed class StudyClock
         bool keepsRollout = isIncidental
             && limits.Any(one => one.IsOfRollout && one.Factor < (written?.Factor ?? own.Factor));
         return (keepsRollout || !HasRealDurations ? own : usual, keepsRollout);
+    }
+
+    /// <summary>The limits that would hold after the remedy <c>real-time: around-height</c>.</summary>
+    private IEnumerable<CompressionLimit> LimitsAroundHeight() =>
+        !variants.Any(one => one.Study is { SwapsVerifiers: true, IsRealAroundHeight: false }) ? [] : variants
+            .Select(one => one with { Study = one.Study with { IsRealAroundHeight = true } })
+            .SelectMany(one => new CompressionLimits(one, rollout, Uncompressed, Uncompressed).All());
+
+    /// <summary>How to shorten runs that wait long for late operators.</summary>
+    private string RemedyForLateness(SimDuration late)
+    {
+        const string Shorter = "a shorter 'by'";
+        if (limit.Needs is null || editsToCompress.Any()) return $"write {Shorter}";
+        int wanted = (int)(late.Nanoseconds / ShortestReal.Nanoseconds);
+        if (!limit.IsOfRollout) return $"{CompressionLimit.Remedies([limit], wanted).Single()}, or write {Shorter}";
+        return variants.All(one => one.Study.GoesOneByOne) ? $"write a longer 'soak' or {Shorter}"
+            : $"write the rollout's real length, such as 'over: 2d', or {Shorter}";
     }
 
     /// <summary>Warns if one set's short interval makes the runs of all sets slow; otherwise null.</summary>
@@ -334,7 +360,7 @@ internal sealed class StudyClock
     private SimDuration Least(InputPath delay) =>
         delay.Field.CompressedDownTo > SimDuration.Zero
             && variants.Any(one => one.Study.Runbook is not null || one.Study.IsRealAroundHeight)
-            ? SimDuration.FromSeconds(366 * 86_400)
+            ? Uncompressed
             : delay.Field.CompressedDownTo!.Value;
 
     private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(

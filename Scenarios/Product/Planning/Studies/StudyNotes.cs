@@ -59,9 +59,14 @@ internal static class StudyNotes
     {
         if (real.Study.RestoreRate is not { } rate) yield break;
         string age = $"'backup-age: {FlowText.Of(real.Study.Restores!.Find("backup-age")!)}'";
-        if (real.Clock.HasRealDurations)
+        if (real.Study.Observe < rate.OldestBackup && !real.Period.IsWritten)
         {
-            if (rate.OldestBackup <= real.Clock.RestoreTail) yield break;
+            yield return $"{age} is longer than 'observe'; later restores can diverge too, so the rate is too low; "
+                + $"to count them, write 'observe: {StudyText.Of(rate.OldestBackup)}'";
+        }
+        else if (real.Clock.HasRealDurations)
+        {
+            if (real.Study.Observe is not null || rate.OldestBackup <= real.Clock.RestoreTail) yield break;
             yield return $"{age} is more than ten times the rollout, and the window follows restores only for "
                 + $"{StudyText.Interval(real.Clock.RestoreTail)} after activation; later ones can diverge too, so the "
                 + "rate is too low; to count them, write a rollout ('over') of at least a tenth of that age";

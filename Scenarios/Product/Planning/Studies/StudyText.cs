@@ -107,6 +107,8 @@ internal static class StudyText
         if (real.Period.LastEvent is { } last)
             yield return $"Nodes go offline until {Span(StudySchedule.Seconds(clock.Real(last)))} at the latest, and "
                 + $"the window stays open for their return until {Span(real.WindowUntil)}.";
+        else if (schedule.Observe is { } observe && !real.Period.IsWritten)
+            yield return $"The window ends {Interval(observe)} after the planned activation.";
         else if (real.All.Any(one => one.Rollout.TestsLiveness) && !real.Period.IsWritten)
             yield return $"The window ends at {Span(real.WindowUntil)}.";
         else if (schedule.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)

@@ -134,8 +134,19 @@ internal sealed class StudyWaves
             + (slowest.Comparison > SimDuration.Zero
                 ? $", and the comparison of results needs {StudyText.Of(slowest.Comparison)} more"
                 : "")
-            + $"; write 'over: {StudyText.Of(least)}' or more, a larger 'max-offline', or a shorter 'downtime' under "
-            + "'operators'");
+            + $"; write 'over: {StudyText.Of(least)}' or more"
+            + string.Concat(EditsToFit(SlotOf(over)).Select(edit => $", or {edit}")));
+    }
+
+    /// <summary>The edits that can each make the waves of all roles fit into a slot.</summary>
+    private IEnumerable<string> EditsToFit(SimDuration slot)
+    {
+        StudyRollout unlimited = rollout with { MaxOffline = StudyFormat.Everything };
+        if (rollout.Roles.Listed.All(role => new RoleWaves(role, unlimited, world).LeastSlot <= slot))
+            yield return "a larger 'max-offline'";
+        SimDuration downtime = world.Downtime - world.StartUp;
+        if (rollout.Roles.Listed.All(role => roles[role].LeastSlot - downtime.Times(roles[role].Batches) < slot))
+            yield return "a shorter 'downtime' under 'operators'";
     }
 
     private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)

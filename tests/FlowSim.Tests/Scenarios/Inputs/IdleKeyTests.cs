@@ -24,6 +24,8 @@ public sealed class IdleKeyTests
         ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
 
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
+    [TestCase($"processing: {{ load-state: 10m }}; {Guide}", "processing.load-state")]
+    [TestCase($"processing: {{ load-state: 10m }}; {InProcess}; {Guide}", "")]
     [TestCase($"{Load}; {Crash}; sets: [ {{ name: a }}, {{ name: b, {InProcess} }} ]", "")]
     [TestCase($"{Load}; {Crash}; conditions: [ {{ name: c, {InProcess} }} ]", "")]
     [TestCase($"{Load}; {Crash}; assumed: [ {{ name: l, because: x, instead: [ {{ name: own, {InProcess} }} ] }} ]",

@@ -101,6 +101,30 @@ public sealed class ReturningNodeTests
         Assert.That(StructuralZeros.Of([run], Role.Execution, CaseKind.Restart, null) is not null, Is.EqualTo(isZero));
     }
 
+    [Test, Long]
+    public void An_outage_takes_place_although_a_wave_has_the_node_down()
+    {
+        // The only wave has every node down from 50 to 20 s before the activation.
+        ScenarioResult result = Result("strategies: protocol-version, operators: { downtime: 30s }, "
+            + "rollout: { waves: 1, over: 30s, max-offline: 100% }, "
+            + $"restarts: {{ every: upgrade, for: 40s, {One} }}");
+
+        DivergenceCase back = Returns(result).Single().Case;
+        Assert.That((back.BeganAt, back.Image), Is.EqualTo((result.Divergence!.PlannedActivation!.Value, "new")));
+    }
+
+    [Test, Long]
+    public void Such_an_outage_does_not_hold_up_the_other_nodes_waves()
+    {
+        ScenarioResult result = Simulate.Yaml(Text(
+            $"strategies: protocol-version, rollout: {{ over: 2m }}, restarts: {{ every: upgrade, for: 2m, {One} }}",
+            "nodes: { consensus: 4, collection: 1, execution: 7, verification: 4, access: 2 }", LightLoad,
+            "seeds: [2]")).Scenarios.Single();
+
+        Assert.That(Returns(result), Has.Length.EqualTo(1));
+        Assert.That(Cases(result).Select(one => one.Case.Kind), Has.None.EqualTo(CaseKind.OldVersion));
+    }
+
     private static ScenarioResult Result(string study, params string[] keys) =>
         Simulate.Yaml(Text(study, [.. keys, Nodes, LightLoad])).Scenarios.Single();
 

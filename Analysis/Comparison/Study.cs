@@ -1,0 +1,29 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>One metric over all sets, the baseline first.</summary>
+public sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
+
+/// <summary>The estimates for the parameter sets of one scenario; the first set is the baseline.</summary>
+/// <param name="Sets">Names of the sets in the order given.</param>
+/// <param name="Seeds">Distinct seeds.</param>
+/// <param name="Metrics">Every metric of the catalogue, measured or not.</param>
+public sealed record Study(
+    string Scenario, IReadOnlyList<string> Sets, int Seeds, IReadOnlyList<MetricComparison> Metrics)
+{
+    /// <summary>Estimates every metric for each set of one scenario.</summary>
+    /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
+    public static Study Of(IReadOnlyList<Measurement> runs)
+    {
+        SetOfRuns[] sets = SetOfRuns.Group(runs);
+        bool isOfUpgrade = runs.Any(run => run.RuledOut is not null);
+        return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
+            runs.Select(run => run.Key.Seed).Distinct().Count(),
+            [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
+                .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name)
+                    || runs[0].Counts?.ContainsKey(metric.Name) is true)
+                .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
+    }
+}

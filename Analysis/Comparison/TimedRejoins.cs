@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The rejoins of an arm whose outages end at the planned activation (<c>every: upgrade</c>).</summary>
+/// <param name="IsMistimed">Whether the rules change unplanned, and so not when the outages end.</param>
+/// <param name="OldBlocks">The median number of real blocks under the old rules that a returning execution node had
+/// yet to execute; null if the rules changed in no run with such a return.</param>
+internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
+{
+    /// <summary>Evaluates an arm; null without such outages.</summary>
+    public static TimedRejoins? Of(RunSpec? plan, IEnumerable<Measurement> runs)
+    {
+        if (plan?.Upgrade?.Operators.Restarts is not { MeanUptime: null } outages) return null;
+        string[] nodes = [.. plan.Nodes.Where((node, at) => node.Role is Role.Execution && outages.Nodes.Contains(at))
+            .Select(node => node.Name)];
+        long[] missed = [.. runs.SelectMany(run => nodes, Missed).OfType<long>().Order()];
+        return new TimedRejoins(AreMistimed(plan),
+            missed is [] ? null : (missed[(missed.Length - 1) / 2] + missed[missed.Length / 2]) / 2);
+    }
+
+    public static bool AreMistimed(RunSpec plan) =>
+        plan.Upgrade is { Strategy: RollingUpgrade, Operators.Restarts: { MeanUptime: null } };
+
+    /// <summary>Whether a metric is a rate per case that counts the returns from outages.</summary>
+    public static bool CountIn(string metric) =>
+        RateMetrics.Find(metric) is { IsOfExposed: false } rate && rate.Kinds.Contains(CaseKind.Restart);
+
+    /// <summary>Whether a set must not be compared in a metric, because its nodes miss fewer old blocks than was
+    /// asked for.</summary>
+    public static bool IsUnranked(SetOfRuns set, MetricDefinition metric) =>
+        CountIn(metric.Name) && set.Runs.Any(run => run.HasMistimedRejoins);
+
+    private static long? Missed(Measurement run, string node)
+    {
+        if (run.Upgrade?.Changes is not [{ Height: { } activation }]) return null;
+        DivergenceCase? back = run.Divergence!.Cases
+            .FirstOrDefault(one => one.Kind is CaseKind.Restart && one.Node.Equals(node, StringComparison.Ordinal));
+        if (back?.StateHeight is not { } state) return null;
+        return long.Max(0, (long)activation - (long)state - 1) * (run.Clock?.Factor ?? 1);
+    }
+}

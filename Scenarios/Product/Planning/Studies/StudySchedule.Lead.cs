@@ -1,0 +1,109 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The part of the timeline before the first wave.</summary>
+internal sealed partial class StudySchedule
+{
+    /// <summary>
+    /// Plans the time before the first wave if the rollout is too short to compress. Allows only the minimum time that
+    /// the protocol needs.
+    /// </summary>
+    private Lead ShortestLead()
+    {
+        SimDuration dkg = TimeOf(3 * dkgPhaseViews);
+        // Leave time for backups to age. This is nonzero only when planning as FlowSim 0.2.0 did.
+        SimDuration backups = clock.HasRealDurations ? clock.Simulated(clock.RestoreTail) : SimDuration.Zero;
+        SimDuration history = Seconds(backups + SimDuration.Max(SimDuration.Zero,
+            SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach)
+                - LongestRollout));
+        SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
+        if (!HasSwitchover)
+            return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
+        long earlier = Whole(ViewsIn(setup + transition));
+        SimDuration afterEarlier = TimeOf(earlier) + seal;
+        if (Crossing(one => one.Waves.Length) is not { } crossing)
+            return new Lead(setup, earlier, 0, Seconds(afterEarlier));
+        SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
+        long crossed = Whole(ViewsIn(
+            SimDuration.Max(setup + transition, (AllCross ? setup + dkg + seal : afterEarlier) + within)));
+        return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
+    }
+
+    /// <summary>
+    /// The schedule before the first wave, in fractions of the rollout's length. These fractions leave the protocol
+    /// enough time at every allowed compression factor.
+    /// </summary>
+    /// <param name="rollout">The rollout's real length.</param>
+    private Lead ProportionalLead(SimDuration rollout)
+    {
+        // The first node to get the new image must be able to restore a backup of the maximum age, so the run begins
+        // early enough for that backup to exist.
+        SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero) + SimDuration.Max(
+            SimDuration.Zero, SimDuration.Max(variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
+                clock.Real(Reach)) - rollout);
+        SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
+        if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
+        SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
+        until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * dkgPhaseViews) : transition));
+        SimDuration crossing = Crossing(one => one.Real.Waves.Length) ?? rollout;
+        return new Lead(setup, EpochUntil(until - seal),
+            EpochUntil(until + canaryLead + clock.Exact(rollout - crossing.Times(1, 2))), until);
+
+        long EpochUntil(SimDuration switchover) => Whole(ViewsIn(SimDuration.Max(setup + transition, switchover)));
+    }
+
+    /// <summary>Postpones all steps, so that the longest outage fits in before them.</summary>
+    private Lead WithOutages(Lead usual)
+    {
+        SimDuration history = usual.Until + canaryLead + LongestRollout - seal - seal;
+        long views = Whole(ViewsIn(variants.Max(one => StudyOutages.HeadStart(one, history))));
+        return new Lead(usual.FirstSetup + TimeOf(views), Longer(usual.EarlierEpoch), Longer(usual.CrossedEpoch),
+            usual.Until + TimeOf(views));
+
+        long Longer(long epoch) => epoch == 0 ? 0 : epoch + views;
+    }
+
+    /// <summary>Moves the first setup phase to the time of <c>joiners.before</c>, if that is written.</summary>
+    /// <param name="waves">The time from the lead's end to the activation.</param>
+    /// <exception cref="ScenarioException">The time is too short for the joiners' epoch transition.</exception>
+    private Lead WithJoiners(Lead usual, SimDuration waves)
+    {
+        if (WrittenJoinLead() is not var (before, at)) return usual;
+        Lead shortest = ShortestLead();
+        SimDuration least = Seconds(clock.Real(shortest.Until - shortest.FirstSetup + waves));
+        if (before < least)
+            throw at.Error($"{StudyText.Of(before)} is too short, as the joiners' epoch transition and the longest "
+                + $"rollout come before the activation; write 'before: {StudyText.Of(least)}' or more");
+
+        SimDuration ahead = clock.Exact(before) - waves;
+        SimDuration until = SimDuration.Max(usual.Until, Seconds(Scaled(12) + ahead));
+        long earlier = Whole(ViewsIn(until - ahead + transition));
+        long crossed = long.Max(earlier, Whole(usual.CrossedEpoch + ViewsIn(until - usual.Until)));
+        return new Lead(until - ahead, earlier, crossed, until);
+    }
+
+    /// <summary>The value of <c>joiners.before</c>; null without one.</summary>
+    /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
+    private (SimDuration Time, Place At)? WrittenJoinLead()
+    {
+        WrittenStudy[] joined = [.. variants.Where(one => one.World.Joiners.Count > 0).Select(one => one.Real.Study)];
+        if (joined.Select(one => one.Joiners!.Before).LastOrDefault(one => one is not null) is not { } before)
+            return null;
+        if (joined.Any(one => one.Joiners!.Before?.Time != before.Time))
+            throw before.At.Error("'before' cannot differ between sets or conditions, as they share one schedule; "
+                + "write it only in the scenario's 'upgrade-study'");
+        if (joined.Any(one => one.Rollout.Phase is RolloutPhase.Staking or RolloutPhase.Dkg))
+            throw before.At.Error("nodes join in the epoch's setup phase, whose time follows from the rollout's "
+                + "'phase'; remove 'before'");
+        return before;
+    }
+
+    /// <summary>The schedule before the first wave.</summary>
+    /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
+    /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves.</param>
+    /// <param name="Until">When the first node of any arm may be upgraded.</param>
+    private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
+}
