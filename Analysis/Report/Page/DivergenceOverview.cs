@@ -112,8 +112,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
         RoleDivergence? own = arm.Of(result.MainRole);
-        ChartRow row = Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
-            zero: own?.ByConstruction);
+        ChartRow row = WithStuck(Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: own?.ByConstruction), own?.Stuck?.Events ?? 0);
         if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureFigures.CommonNodes(result) is null)
             row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
         if (own?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;

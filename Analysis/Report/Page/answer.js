@@ -170,7 +170,8 @@ const mainPicture = scenario => {
   if (tradeOffs.length > 0) return pagesOf(tradeOffs, scenario);
   const facets = chart.facets?.filter(facet => (facet.band?.low || facet.band?.high) && !facet.isDifference) ?? [];
   if (facets.length > 0) return kinds[chart.kind]({ ...chart, facets }, scenario);
-  const isShown = ['overlay', 'lagchart', 'lanes', 'map'].includes(chart.kind) || !scenario.parts?.results;
+  const isShown = ['overlay', 'lagchart', 'changechart', 'lanes', 'map'].includes(chart.kind)
+    || !scenario.parts?.results;
   return isShown ? pagesOf([chart], scenario).slice(0, 1) : [];
 };
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
@@ -123,12 +124,15 @@ internal sealed class FigureFiles
     private IEnumerable<string> Periods(IEnumerable<string> metrics) =>
         PeriodText.Notes(result, metrics).Select(note => note.Text);
 
+    private static string TextOf(SetLimit limit) =>
+        (limit with { In = [.. limit.In.Select(Digits.Heading)] }).TextOf(inPercent: true);
+
     /// <summary>Adds what the estimates depend on.</summary>
     private Picture Noted(Picture picture)
     {
         List<string> notes = [.. Periods(result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name))];
         if (outcome.Judged?.Shortlist is { Limits: [_, ..] limits })
-            notes.Add($"Limits: {string.Join("; ", limits.Select(limit => limit.TextOf(inPercent: true)))}.");
+            notes.Add($"Limits: {string.Join("; ", limits.Select(TextOf))}.");
         if (result.HaltRisk?.Estimated is [_, ..] estimated) notes.Add(HaltRiskText.Assumptions(estimated));
         if (CompressionText.Hidden(result, WindowMetrics.FinalizationStall.Name) is { } hidden)
             notes.Add($"{Digits.Capitalized(hidden)}.");

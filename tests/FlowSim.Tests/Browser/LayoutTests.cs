@@ -59,19 +59,21 @@ public sealed class LayoutTests
 
     /// <summary>The titles of axes that count something, or list a factor's values with their units.</summary>
     private static readonly Regex WithoutUnit = new("^(View|percentile|offline|timeout|strategy|criterion|risk per .+"
-        + "|(difference in )?(operator actions|local timeouts))$");
+        + "|min timeout|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>
     private static readonly Dictionary<string, string[]> OfFigures = new(StringComparer.Ordinal)
     {
         ["run"] = ["time since the start of the run (s)", "block height"],
         ["decides"] = ["median finality latency (s)"],
-        ["finality"] = ["time from publication to finality (s)", "cumulative share of (block, node) pairs"],
+        ["finality"] = ["finality latency (s)", "percentile"],
         ["view-duration"] = ["view since the start of the run", "view duration (s)"],
         ["controller-error"] = ["view since the start of the run", "controller error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
-        ["compare"] = ["difference (equivalence margins"],
-        ["divergence"] = ["share of nodes (%)"],
+        ["compare"] = ["difference in median finality latency (s)"],
+        ["divergence"] = ["nodes per upgrade"],
+        ["trade-off"] = ["nodes per upgrade", "halted runs (%)"],
+        ["rollout-impact"] = ["simulated time (s)", "block interval (s)"],
         ["latency-stages"] = ["Mean time to seal by stage", "Seconds in"],
         ["map"] = ["offline", "timeout"],
         ["sweep"] = ["finality latency (s)", "timeout"],

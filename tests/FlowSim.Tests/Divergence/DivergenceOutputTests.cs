@@ -100,8 +100,8 @@ public sealed class DivergenceOutputTests
             || row["sealing-lost [s]"].StartsWith('>'));
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
-        Assert.That(Text("divergence.svg"),
-            Does.Match(FormattableString.Invariant($@"rolling \([^)]*halts {halted}/3")));
+        Assert.That(new Generated.ExportedFigure(Text("divergence.svg")).Text,
+            Does.Match(FormattableString.Invariant($@"rolling ⚠ [^⚠]*halts {halted}/3")));
     }
 
     [Test]

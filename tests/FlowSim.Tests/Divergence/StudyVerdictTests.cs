@@ -102,7 +102,7 @@ public sealed class StudyVerdictTests
             .Select(row => $"{row[age]} {row[share]}"),
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
                 [one, one])));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
+        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text,
             Does.Contain("Chunks affected 10%").And.Contain("protocol-version"));
 
         string[] sets = tiny.Result().Texts("sets");

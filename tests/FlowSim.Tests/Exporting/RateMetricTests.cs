@@ -81,7 +81,7 @@ public sealed class RateMetricTests
         Assert.That(named.Table.Caption, Does.Contain("per rejoin by backup-age in a window of"));
         Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("per rejoin (%)"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("per rejoin (%)"));
 
         static (string, string, double, double) Key(CsvRow row) =>
             (row["condition"], row["strategy"], row.Number("backup-age"), row.Number("chunks-affected"));
@@ -172,7 +172,7 @@ public sealed class RateMetricTests
         Assert.That(Answered.Of(tiny, "--figures").Table.Caption,
             Does.Contain("per restore (new image, old state) by backup-age"));
         Assert.That(Named().Select(Cells), Is.EquivalentTo(unnamed.Select(Cells)));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("verification"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("verification"));
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
         Assert.That(Sum(runs, "execution-restores-new-image-old-state-diverged"),
             Is.EqualTo(Sum(unnamed.Where(row => row.Has("metric", Split)), "events")));

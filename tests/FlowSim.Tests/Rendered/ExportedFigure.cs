@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;
 
@@ -26,6 +27,9 @@ internal sealed class ExportedFigure(string svg)
     public (double X, double Y)[][] Whiskers => [.. Stroked(PlotCanvas.WhiskerWidth).Select(PointsOf)];
 
     private IEnumerable<XElement> Texts => root.Descendants().Where(one => one.Name.LocalName is "text");
+
+    public static ExportedFigure Of(Tiny tiny, string name) =>
+        new(File.ReadAllText(Path.Combine(tiny.Derived, $"{name}.svg")));
 
     public static ExportedFigure Of(Picture picture)
     {

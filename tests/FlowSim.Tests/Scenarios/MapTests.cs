@@ -99,7 +99,7 @@ public sealed class MapTests
             // Two thirds are needed; nothing ends without them.
             Assert.That(table, Does.Match(@"\| slow +\| 35 % +\| 0 of 2 \| 0 % \[0–84 %\] +\| 0 +\| 0 +\| ≥ "));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "map.csv")).Count(), Is.EqualTo(7));
-            Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "map.svg")), Does.Contain("\t100 %\n")
+            Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "map.svg")), Does.Match(@"\t(\d+) of \1\n")
                 .And.Contain("offline (share of the nodes)"));
         }
     }
