@@ -16,6 +16,9 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     private readonly string metric = result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, asked) : asked;
 
+    private readonly double? step = !Same(asked, result.PrimaryMetrics.FirstOrDefault()) ? null
+        : ResultTables.SmallestGap(result.Estimates.Where(one => Same(one.Metric, asked)));
+
     public string Called => (IsAbsolute ? Names.Absolute : "") + Names.Called;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
@@ -134,7 +137,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
     private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? Figure.Of(metric, estimate)
-        : new Digits(metric, [estimate.Value]).Of(estimate);
+        : new Digits(metric, [estimate.Value], step).Of(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {

@@ -132,8 +132,13 @@ const download = (plot, title) => {
   const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42, line = 18;
   const heading = [title, chart.dataset.subject].filter(Boolean).join(': ');
   const width = Math.max(chart.viewBox.baseVal.width, widthOf(heading, 15, true)) + 2 * edge;
-  const notes = setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios)
-    .flatMap(({ names, text }) => linesOf(`${names}: ${text}`, width - 2 * edge, 13));
+  const studies = page.scenarios.filter(one => one.name === page.name);
+  const notes = [
+    ...[...plot.querySelectorAll('.note')].map(one => one.textContent ?? ''),
+    ...setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios).map(({ names, text }) => `${names}: ${text}`),
+    // The details open with the study's size.
+    ...studies.flatMap(one => [one.question, ...one.details?.sentences.slice(0, 1) ?? [], ...one.parts?.errors ?? []]),
+  ].flatMap(text => linesOf(text, width - 2 * edge, 13));
   const bottom = top + chart.viewBox.baseVal.height, height = bottom + line * notes.length + edge;
   const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },
     shape('title', {}, heading), shape('rect', { width, height, fill: card.backgroundColor }),

@@ -112,7 +112,8 @@ const drawSummary = (list, scenario) => {
     ...runsOf(scenario).slice(0, 1).map(run => button(
       () => { addressWindow().location.hash = addressOf(scenario, run); },
       { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
-  const charts = barsIn(results).length > 1 ? [] : mainPicture(scenario);
+  const hasTradeOff = scenario.overview?.charts.some(one => one.kind === 'tradeoff');
+  const charts = barsIn(results).length > 1 && !hasTradeOff ? [] : mainPicture(scenario);
   if (results && charts.length === 0) {
     figure.append(element('p', { class: 'note' }, results.caption),
       keyTableOf(scenario.name, results, scenario),

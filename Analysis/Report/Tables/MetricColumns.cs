@@ -55,8 +55,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
             .OfType<MetricEstimate>()];
         bool isCompared = ResultTables.IsCompared(result, metric);
-        double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
-            .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
+        double? step = hasBar ? ResultTables.SmallestGap(all) : null;
         Digits names = new(metric, []);
         bool isAmbiguous = result.KeyMetrics.Any(ClientLatencies.Has) && !IsSchedule(metric);
         string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))

@@ -130,9 +130,7 @@ internal static class ResultTables
         string[] sets = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
         MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
             && sets.Contains(one.Set, StringComparer.Ordinal)).Select(one => AsCompared(one)!)];
-        Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), all
-            .Where(one => one.VersusBaseline is { IsSignificant: true })
-            .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference!.Value)));
+        Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), SmallestGap(all));
         bool hasConditions = result.Conditions.Count > 1;
         string[] header = hasConditions ? [.. result.Conditions.Select(Digits.Heading)]
             : ["value", Change + Interval(result), "verdict"];
@@ -271,4 +269,9 @@ internal static class ResultTables
     /// </summary>
     public static bool IsCompared(ScenarioResult result, string metric) =>
         result.Sets.Count > 1 || !result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
+
+    /// <summary>The smallest significant difference from the baseline, which the values' digits must show.</summary>
+    public static double? SmallestGap(IEnumerable<MetricEstimate> all) => all
+        .Where(one => one.VersusBaseline is { IsSignificant: true })
+        .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
 }
