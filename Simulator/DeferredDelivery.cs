@@ -24,6 +24,9 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
     /// an event can schedule a higher-priority one for the same instant.</summary>
     private (SimTime At, ulong Order) reached;
 
+    /// <summary>When the message that is being delivered arrived.</summary>
+    private SimTime arrival;
+
     /// <summary>The number of arrivals handled without a queue event.</summary>
     public long Events { get; private set; }
 
@@ -33,6 +36,9 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
         spec.Pipeline is not null
         && (spec.Upgrade is not { } upgrade
             || (upgrade.AllImagesRead(MessageKind.Receipt) && upgrade.AllImagesRead(MessageKind.Pledge)));
+
+    /// <summary>Passes the steps that deferred messages cause to the observers, with their arrival times.</summary>
+    public void ReportTo(IEnumerable<IProbe> probes) => effects.Stages = StageNotices.For(probes, () => arrival);
 
     /// <summary>Before an event, delivers the deferred messages that reach its node earlier.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -87,6 +93,7 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
             {
                 ref readonly Mail mail = ref mailboxes.Taken(i);
                 deliveries[(int)mail.Message.CachedKind]++;
+                arrival = mail.At;
                 NodeId from = audiences.IdentityOf(mail.From);
                 if (core.Reads(from, mail.Message, asksAdmission))
                     core.Receive(mail.At + clocks.OffsetOf(node, mail.At), from, mail.Message, effects);

@@ -38,17 +38,6 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
         metric.Sets[0].Estimate is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
 }
 
-/// <summary>The node counts of a parameter set.</summary>
-/// <param name="Settings">A label for the set's other overrides; empty for none.</param>
-public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
-{
-    /// <summary>The counts of all roles.</summary>
-    internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
-
-    /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
-    internal Role Varied { get; init; } = Role.Consensus;
-}
-
 /// <summary>The verdict on one set versus another, usually the baseline, in one metric.</summary>
 /// <param name="Figure">The set's own estimate.</param>
 /// <param name="Difference">The median or mean paired difference; null without pairs.</param>
@@ -158,7 +147,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
-        Family[] families = [.. Enumerable.Range(0, 4).Select(release => FamilyOf(i => ReleaseOf(i) <= release))];
+        int newest = MetricCatalogue.After040.Max(MetricCatalogue.ReleasesAfter040);
+        Family[] families =
+            [.. Enumerable.Range(0, newest + 1).Select(release => FamilyOf(i => ReleaseOf(i) <= release))];
         JudgedMetric[] judged =
             [.. metrics.Select((metric, i) => Judge(metric, differences[i], families[ReleaseOf(i)], criteria))];
         Family family = families[0];
@@ -190,7 +181,12 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal bool IsOfUpgrade { get; private init; }
 
     /// <summary>Whether reports show a non-primary metric.</summary>
-    internal bool IsShown(MetricDefinition metric) => IsOfUpgrade ? metric.IsOfWindow : metric.IsHeadline;
+    internal bool IsShown(MetricDefinition metric)
+    {
+        if (IsOfUpgrade) return metric.IsOfWindow;
+        if (metric == LossObserver.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
+        return LossObserver.Kind.Metrics.Contains(metric) ? Runs.Any(run => run[metric.Name] > 0) : metric.IsHeadline;
+    }
 
     internal SetOfRuns[] Groups { get; private init; } = [];
 

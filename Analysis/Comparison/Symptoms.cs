@@ -177,10 +177,15 @@ internal static class Symptoms
     private static Obstacle? CauseIn(Measurement run, params Progression[] of) =>
         run.Disruptions?.Where(one => of.Contains(one.Of)).MaxBy(one => one.Held)?.Obstacle;
 
+    /// <summary>Full pools are the cause if their drops alone would be a symptom, or are half of the share.</summary>
     private static RunSymptom Unsealed(Measurement run, Health health, List<RunSymptom> graver)
     {
         double share = health.UnsealedShare!.Value;
         RunSymptom? stall = graver.Find(IsStall);
+        if (stall?.Kind is not SymptomKind.Halt && run.ForkedSince is null && health.Drops is { } drops
+            && drops.Share >= Math.Min(UnsealedOfSet, share / 2))
+            return new RunSymptom(SymptomKind.UnsealedTransactions, run, share) { Cause = drops.Cause };
+
         bool isExplained = stall is not null && (stall.Kind is SymptomKind.Halt || health.End is not { } end
             || share - Backlog * Outage.Total(Outage.Union(health.Stalls.Select(one => one.During!.Value)), end).Value
                 / end.TotalSeconds <= UnsealedOfSet);

@@ -122,6 +122,12 @@ internal enum StallCause : byte
 
     /// <summary>After a live change to no approvals, consensus nodes drop those that earlier results need.</summary>
     DroppedApprovals,
+
+    /// <summary>The collection nodes' pools evict transactions.</summary>
+    FullTransactionPool,
+
+    /// <summary>The consensus nodes' pools evict guarantees.</summary>
+    FullGuaranteePool,
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>

@@ -35,7 +35,7 @@ internal sealed record Health
     /// <summary>The seconds in epoch fallback mode; null unless the network entered it during the run.</summary>
     public Bounded? Fallback { get; init; }
 
-    /// <summary>The share of transactions that were refused, or not sealed in time; null without any.</summary>
+    /// <summary>The share of transactions that were refused, or not sealed in time; null without clients.</summary>
     public double? UnsealedShare { get; init; }
 
     /// <summary>The share of transactions that were sealed, but not in time. It is a part of the unsealed share, and
@@ -48,6 +48,9 @@ internal sealed record Health
 
     /// <summary>Null without load steps.</summary>
     public LoadCourse? Load { get; init; }
+
+    /// <summary>Null if full pools lost no transaction, and in records of releases before 0.8.0.</summary>
+    public PoolDrops? Drops { get; init; }
 
     /// <summary>The nodes' exits on errors. Records of releases before 0.7.0 have none.</summary>
     public IReadOnlyList<NodeCrashes> Crashes { get; init; } = [];
@@ -77,6 +80,18 @@ internal sealed record Health
     /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
     /// </summary>
     public IReadOnlyList<SimTime> UnsealedActions { get; init; } = [];
+}
+
+/// <summary>The transactions that full pools lost, among all that were submitted.</summary>
+internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long ByGuaranteePools)
+{
+    public long Count => ByTransactionPools + ByGuaranteePools;
+
+    public double Share => Count / (double)Submitted;
+
+    /// <summary>The pools that lost the most.</summary>
+    public Obstacle Cause => new(
+        ByTransactionPools >= ByGuaranteePools ? StallCause.FullTransactionPool : StallCause.FullGuaranteePool, 0, []);
 }
 
 /// <summary>A period in which a stage made no progress.</summary>

@@ -114,6 +114,8 @@ internal static class StallCauses
             StallCause.SlowChunkData =>
                 new("chunk workers that wait for chunk data", "each chunk worker waited for its chunk data"),
             StallCause.SlowVerification => new("slow verification", "all chunk workers were busy verifying"),
+            StallCause.FullTransactionPool => Full("transaction pools", "tx-limit"),
+            StallCause.FullGuaranteePool => Full("guarantee pools", "guarantee-limit"),
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
 

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
 using static FlowSim.Analysis.Measures.Criterion;
 using static FlowSim.Analysis.Measures.MarginReasons;
 
@@ -216,7 +217,7 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     }
 }
 
-/// <summary>Settling time: how long the controllers take to get back on schedule after the last fault.</summary>
+/// <summary>Settling time: how long the controllers take to get back on schedule after a disturbance.</summary>
 /// <remarks>
 /// Recovery is the first observed view from which the mean error over nodes stays small for <see cref="HoldViews"/>
 /// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the time does not
@@ -225,27 +226,29 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 /// </remarks>
 public sealed class Recovery(ObservedCommittee committee)
 {
-    private static readonly Requirement Faults = new("a fault that ends before the run does",
-        spec => ObservedCommittee.LastEnd(spec) < spec.Stop.Time);
+    private static readonly Requirement Disturbance = new(
+        "a fault that ends before the run does, or a 'behind-schedule' of 2s or more",
+        spec => StartOf(spec) < spec.Stop.Time);
 
     public static readonly MetricDefinition Time = new("recovery-time", "s",
         "Time from the end of the last fault until the epoch is back on schedule, meaning that the mean controller "
-        + "error stays within ±1.25 s for 50 consecutive views. Permanent faults are ignored.",
+        + "error stays within ±1.25 s for 50 consecutive views. Permanent faults are ignored. Without another "
+        + "fault, a run that starts off schedule (`behind-schedule`) is timed from its start.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
-    { Needs = Faults, Headline = "schedule recovery time", IsOccasional = true };
+    { Needs = Disturbance, Headline = "schedule recovery time", IsOccasional = true };
 
     public static readonly MetricDefinition Unrecovered = new("unrecovered", "share",
         "Share of runs that ended before the epoch was back on schedule (as defined for recovery-time), among runs "
-        + "whose last fault ended before the run did.",
+        + "that measure recovery-time.",
         NoneIsBest, Unfinished.Failed, 2)
-    { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
+    { Needs = Disturbance, Headline = "share of unrecovered runs", IsOccasional = true };
 
     internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
-        "How far the epoch ran ahead of schedule after the last fault ended, by the mean controller error. It counts "
+        "How far the epoch ran ahead of schedule during its recovery, by the mean controller error. It counts "
         + "until the epoch has recovered and that error has had no new low for 50 views. Censored if the run ended "
-        + "first.",
+        + "first. If the only disturbance is a start ahead of schedule, it is how far the epoch fell behind.",
         Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
-    { Needs = Faults, Label = "overshoot", IsOccasional = true, IsExtreme = true };
+    { Needs = Disturbance, Label = "overshoot", IsOccasional = true, IsExtreme = true };
 
     /// <summary>Largest |mean error| that counts as on schedule, seconds.</summary>
     /// <remarks>With flow-go's gains, a fault-free network of 94 nodes oscillates by up to 1.1 s within an
@@ -255,7 +258,11 @@ public sealed class Recovery(ObservedCommittee committee)
     /// <summary>Required consecutive views on schedule: the memory of flow-go's default integrator (N_itg).</summary>
     public const int HoldViews = 50;
 
-    private readonly double faultEnd = committee.LastFaultEnd?.TotalSeconds ?? double.PositiveInfinity;
+    private readonly double start = committee.RecoveryStart?.TotalSeconds ?? double.PositiveInfinity;
+
+    /// <summary>The sign of the error to recover from. An overshoot has the other one.</summary>
+    private readonly int side = committee is { StartsAhead: true, LastFaultEnd: null } ? -1 : 1;
+
     private double since;
     private double overshoot;
     private int views;
@@ -266,27 +273,36 @@ public sealed class Recovery(ObservedCommittee committee)
     /// that: a slow controller may take longer than <see cref="HoldViews"/> to cross the band.</summary>
     private bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
 
+    /// <summary>When the last temporary fault ends, or else 0 if the run starts off schedule; otherwise null.</summary>
+    internal static SimTime? StartOf(RunSpec spec) =>
+        ObservedCommittee.LastEnd(spec) ?? (Math.Abs(InitialDelay(spec)) > BandSeconds ? SimTime.Zero : null);
+
+    /// <summary>The seconds by which a run starts behind schedule; negative if it is ahead.</summary>
+    internal static double InitialDelay(RunSpec spec) =>
+        (double)spec.Epochs[0].TargetDurationSeconds - spec.Epochs[0].TargetEnd;
+
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
         double at = slot.MeanObservedAt;
-        if (at < faultEnd || HasSettled) return;
-        overshoot = Math.Max(overshoot, 0 - slot.MeanError);
-        bool isStillBehind = views < HoldViews && slot.MeanError > BandSeconds && overshoot <= BandSeconds;
-        if (isStillBehind || slot.MeanError < lowest) (lowest, viewsSinceLowest) = (slot.MeanError, 0);
+        if (at < start || HasSettled) return;
+        double error = side * slot.MeanError;
+        overshoot = Math.Max(overshoot, 0 - error);
+        bool isStillBehind = views < HoldViews && error > BandSeconds && overshoot <= BandSeconds;
+        if (isStillBehind || error < lowest) (lowest, viewsSinceLowest) = (error, 0);
         else viewsSinceLowest++;
         if (views == HoldViews) return;
-        if (Math.Abs(slot.MeanError) > BandSeconds) views = 0;
+        if (Math.Abs(error) > BandSeconds) views = 0;
         else if (views++ == 0) since = at;
     }
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        if (!committee.MayCruise || faultEnd >= end.TotalSeconds) return;
+        if (!committee.MayCruise || start >= end.TotalSeconds) return;
         bool isRecovered = views == HoldViews;
         sheet.Put(Unrecovered, isRecovered ? 0 : 1);
-        double off = (views > 0 ? since : end.TotalSeconds) - faultEnd;
+        double off = (views > 0 ? since : end.TotalSeconds) - start;
         sheet.Put(Time, new Bounded(off, isRecovered ? Bound.None : Bound.AtLeast));
         sheet.Put(Overshoot, new Bounded(overshoot, HasSettled ? Bound.None : Bound.AtLeast));
     }

@@ -112,6 +112,9 @@ internal sealed class HealthObserver : IMeter
         ];
         Health counted = RecordedHealth.Counts(run);
         string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
+        LossObserver? losses = meters.OfType<LossObserver>().SingleOrDefault();
+        // Without clients, the only transactions are the few of governance.
+        TransactionTimes? clients = Requirement.Transactions.IsMet(spec) ? pipeline?.Transactions : null;
         return run with
         {
             Outages = EndedOutages.Of(finalization.Longest, LongestOwnSealingStall(all)),
@@ -122,10 +125,11 @@ internal sealed class HealthObserver : IMeter
                 Repairs = repairs,
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
-                UnsealedShare = pipeline?.Transactions.UnsealedShare,
-                LateShare = pipeline?.Transactions.LateShare,
+                UnsealedShare = clients?.UnsealedShare,
+                LateShare = clients?.LateShare,
                 Overloads = Overloads.Among(Backlogs?.End() ?? [], run, end),
-                Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end),
+                Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!),
+                Drops = losses?.Drops(end),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,

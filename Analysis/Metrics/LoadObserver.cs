@@ -6,8 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures a run with load steps: its sealing lag over time, its recovery and its expired transactions.
-/// </summary>
+/// <summary>Measures a run with load steps: its sealing lag over time, and its recovery.</summary>
 internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter, IStageProbe
 {
     public static readonly MetricDefinition RecoveryTime = new("load-recovery", "s",
@@ -17,22 +16,15 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         Criterion.Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, Headline = "load recovery time" };
 
-    public static readonly MetricDefinition Expired = new("tx-expired", "transactions",
-        "Transactions that expired before they reached a finalized block, or were refused because their reference "
-        + "block was too old, over the whole run. One that a full mempool dropped counts only once it has expired. "
-        + "Needs `workload.steps`.",
-        Criterion.Absolute(Good.Lower, 1, "one transaction"), Unfinished.UpToTheEnd, 0)
-    { IsOccasional = true, IsTrouble = true, Headline = "expired transactions", Needs = Requirement.Transactions };
-
-    public static readonly MeterKind Kind = new([RecoveryTime, Expired],
-        (spec, _) => new LoadObserver(spec, spec.Pipeline!))
+    public static readonly MeterKind Kind = new([RecoveryTime], (spec, _) => new LoadObserver(spec, spec.Pipeline!))
     {
         Needs = new("'steps' under 'workload'", spec => spec.Pipeline?.Workload.Steps.Count > 0),
         Frequent = [typeof(Notice.Finalized)],
     };
 
     /// <summary>The metrics that every answer on load steps shows.</summary>
-    public static readonly string[] Shown = [PipelineMetrics.SealingLagMax.Name, RecoveryTime.Name, Expired.Name];
+    public static readonly string[] Shown =
+        [PipelineMetrics.SealingLagMax.Name, RecoveryTime.Name, LossObserver.Expired.Name];
 
     private const int MostPoints = 256;
 
@@ -48,15 +40,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <summary>For so long, collections or blocks may be full without a backlog.</summary>
     private static readonly SimDuration FullByChance = SimDuration.FromSeconds(5);
 
-    /// <summary>The age of a reference block from which some node refuses a transaction.</summary>
-    private readonly ulong greatestAge = spec.SwitchesOf(Role.Collection)
-        .Select(own => own.Clusters.TransactionExpiry - own.Clusters.IngestExpiryBuffer)
-        .Append(pipeline.Access.GreatestAge).Min();
-
     private readonly BurstRecovery recovery = new(pipeline.Workload);
-
-    /// <summary>The transactions that no finalized block has, apart from refused ones.</summary>
-    private readonly Dictionary<TransactionId, (SimTime At, ulong Reference)> waiting = [];
 
     /// <summary>The clusters of two epochs, as no more run at once.</summary>
     private readonly ClusterRoom[] clusters = new ClusterRoom[2 * pipeline.Clusters.Count];
@@ -64,7 +48,6 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private List<int> lags = [];
     private int secondsPerPoint = 1, lag, lagBeforeBurst;
     private int? smallestLag;
-    private long submitted, refusedAsOld;
     private ulong finalized;
     private SimTime finalizedAt, normalLagAt;
 
@@ -78,20 +61,9 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     public void On(in TraceEvent entry)
     {
-        switch (entry.Notice)
-        {
-            case Notice.Finalized { Block: { Payload: Payload.Main payload, Height.Value: var height } }:
-                if (height > finalized && spec.Nodes[entry.Node.Index].Role is Role.Consensus)
-                    Finalized(height, payload, entry.At);
-                break;
-            case Notice.Submitted { Transaction: var transaction }:
-                if (waiting.TryAdd(transaction.Id, (entry.At, transaction.ReferenceHeight.Value))) submitted++;
-                break;
-            case Notice.StatusChanged { Status: TransactionStatus.Refused } changed:
-                if (waiting.Remove(changed.TransactionId, out var refused) && IsTooOld(refused.Reference))
-                    refusedAsOld++;
-                break;
-        }
+        if (entry.Notice is Notice.Finalized { Block: { Payload: Payload.Main payload, Height.Value: var height } }
+            && height > finalized && spec.Nodes[entry.Node.Index].Role is Role.Consensus)
+            Finalized(height, payload, entry.At);
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
@@ -101,23 +73,22 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         // The lag of a backlog can peak long after its burst.
         if (recovered?.Bound is not Bound.None && IsLagging && lag + NormalLag >= lags.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
-        if (submitted == 0) return;
-        bool mayLoseMore = recovered?.Bound is Bound.AtLeast || Overdue(end) > 0;
-        long expired = refusedAsOld + waiting.Values.Count(one => HasExpired(one.Reference));
-        sheet.Put(Expired, new Bounded(expired, mayLoseMore ? Bound.AtLeast : Bound.None));
     }
 
-    public LoadCourse Course(SimTime end)
+    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Bound is Bound.AtLeast;
+
+    public LoadCourse Course(SimTime end, LossObserver losses)
     {
         Workload load = pipeline.Workload;
         long peak = load.Periods().Where(IsReached).Select(one => one.CallsPerThousandSeconds).DefaultIfEmpty().Max();
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(InRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
             load.Periods().Where(one => IsReached(one) && one.CallsPerThousandSeconds == peak).Select(InRun));
-        return new LoadCourse(peak / 1e3, submitted, secondsPerPoint, lags, steps)
+        return new LoadCourse(peak / 1e3, losses.Submitted, secondsPerPoint, lags, steps)
         {
             PeakSeconds = peaks.Select(one => (one.Until!.Value - one.From).TotalSeconds).DefaultIfEmpty().Max(),
-            Dropped = recovery.Longest(end)?.Bound is Bound.None && !IsFull ? Overdue(finalizedAt) : 0,
+            Dropped = losses.LostBeforeExpiry(
+                finalizedAt, hasBacklog: recovery.Longest(end)?.Bound is not Bound.None || IsFull),
         };
 
         Outage InRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));
@@ -130,21 +101,8 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private bool IsFull => finalizedAt - roomAt > FullByChance
         || Array.Exists(clusters, one => finalizedAt - one.RoomAt > FullByChance);
 
-    private int Overdue(SimTime at) =>
-        waiting.Values.Count(one => !HasExpired(one.Reference) && at - one.At > TransactionTimes.Horizon);
-
-    private bool HasExpired(ulong reference) => reference + pipeline.Clusters.TransactionExpiry < finalized;
-
-    private bool IsTooOld(ulong reference) => reference + greatestAge <= finalized;
-
     private void Finalized(ulong height, Payload.Main payload, SimTime at)
     {
-        foreach (Guarantee guarantee in payload.Guarantees.Items())
-        {
-            foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
-                waiting.Remove(transaction.Id);
-        }
-
         (finalized, finalizedAt) = (height, at);
         RecordLag((int)(height - payload.LastSeal.Height.Value), at);
         if (payload.Seals.Count > 0) smallestLag = Math.Min(lag, smallestLag ?? lag);

@@ -28,6 +28,7 @@ public static class MetricCatalogue
         HealthObserver.Kind,
         ProcedureObserver.Kind,
         LoadObserver.Kind,
+        LossObserver.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
@@ -47,16 +48,28 @@ public static class MetricCatalogue
         ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
         ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
         .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min, HealthObserver.Symptoms,
-        .. ProcedureObserver.Kind.Metrics, .. LoadObserver.Kind.Metrics,
+        .. ProcedureObserver.Kind.Metrics, .. LoadObserver.Kind.Metrics, .. LossObserver.Kind.Metrics,
     ];
 
-    /// <summary>How many releases after 0.4.0 a metric was added: 0, 1 for 0.5.0, 2 or 3.</summary>
+    /// <summary>How many releases after 0.4.0 a metric was added: 0, 1 for 0.5.0, and so on.</summary>
     internal static int ReleasesAfter040(MetricDefinition metric) =>
-        LoadObserver.Kind.Metrics.Contains(metric) ? 3
+        metric == LossObserver.Dropped ? 4
+        : metric == LoadObserver.RecoveryTime || metric == LossObserver.Expired ? 3
         : metric == HealthObserver.Symptoms || metric == WindowMetrics.HaltOrIncorrectSeal
             || IsOnRequest(metric.Name) || WindowMetrics.OfLiveness.Contains(metric)
             || ProcedureObserver.Kind.Metrics.Contains(metric) ? 2
         : After040.Count(one => one == metric);
+
+    /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
+    internal static IEnumerable<MetricDefinition> After070(RunSpec spec)
+    {
+        yield return LossObserver.Dropped;
+        if (!LoadObserver.Kind.Needs!.IsMet(spec)) yield return LossObserver.Expired;
+        if (ObservedCommittee.LastEnd(spec) is not null) yield break;
+        yield return Recovery.Time;
+        yield return Recovery.Unrecovered;
+        yield return Recovery.Overshoot;
+    }
 
     /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
@@ -103,6 +116,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
         health = meters.OfType<HealthObserver>().Single();
+        meters.OfType<LossObserver>().SingleOrDefault()?.Load = meters.OfType<LoadObserver>().SingleOrDefault();
         health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
     }
 

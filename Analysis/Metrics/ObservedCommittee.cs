@@ -24,6 +24,8 @@ public sealed class ObservedCommittee
         MayCruise = CruiseControl.Enabled || spec.LiveValuesOf(LiveSetting.CruiseEnabled).Contains(1);
         StopView = spec.Stop.View;
         LastFaultEnd = LastEnd(spec);
+        RecoveryStart = Recovery.StartOf(spec);
+        StartsAhead = Recovery.InitialDelay(spec) < 0;
         FirstView = directory.FirstView.Value;
         FirstCounted = checked(FirstView + warmupViews);
     }
@@ -55,6 +57,12 @@ public sealed class ObservedCommittee
 
     /// <summary>When the last temporary fault ends; null without one.</summary>
     public SimTime? LastFaultEnd { get; }
+
+    /// <inheritdoc cref="Recovery.StartOf"/>
+    internal SimTime? RecoveryStart { get; }
+
+    /// <summary>Whether the run starts ahead of schedule.</summary>
+    internal bool StartsAhead { get; }
 
     /// <summary>Whether a node is measured.</summary>
     public bool Contains(int node) => members[node];

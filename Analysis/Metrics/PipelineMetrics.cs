@@ -91,7 +91,7 @@ public static class PipelineMetrics
     {
         Needs = Requirement.Transactions,
         IsOccasional = true,
-        Headline = "share of unsealed transactions",
+        Headline = "late or unsealed transaction share",
     };
 
     public static readonly MetricDefinition Refused = new("tx-refused", "share",

@@ -44,9 +44,14 @@ internal static class SetSymptoms
                 && share - LostShare(rival) > LostMargin));
     }
 
-    /// <summary>The share of a sample's transactions that expired or were dropped; null without load steps.</summary>
-    public static double? LostShare(ScopedRuns sample) => sample.Runs.Where(run => run.Health?.Load is not null)
-        .Average(run => (run[LoadObserver.Expired.Name] + run.Health!.Load!.Dropped) / run.Health.Load.Transactions);
+    /// <summary>The share of a sample's transactions that expired or were dropped; null without any.
+    /// Without load steps, only the dropped ones count.</summary>
+    public static double? LostShare(ScopedRuns sample) => sample.Runs.Average(run => run.Health switch
+    {
+        { Load: { } load } => (run[LossObserver.Expired.Name] + load.Dropped) / load.Transactions,
+        { Drops: { } drops } => drops.Share,
+        _ => run[LossObserver.Dropped.Name] is null ? null : 0,
+    });
 
     private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
         && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns

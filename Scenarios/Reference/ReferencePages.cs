@@ -266,7 +266,7 @@ internal static class MetricsPage
         ("Transaction latency", ArrivalObserver.Kind.Metrics),
         ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
         ("Transactions, execution and seals", [.. PipelineObserver.Kind.Metrics, IncorrectSeals.Count]),
-        ("Load steps", LoadObserver.Kind.Metrics),
+        ("Load and lost transactions", [.. LoadObserver.Kind.Metrics, .. LossObserver.Kind.Metrics]),
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count,
             .. ProcedureObserver.Kind.Metrics]),

@@ -31,6 +31,17 @@ internal interface IStageProbe
     {
     }
 
+    /// <summary>A collection node's pool has taken a transaction, and evicted another if it was full.</summary>
+    void Pooled(SimTime at, Transaction added, Transaction? evicted)
+    {
+    }
+
+    /// <summary>A consensus node's pool has taken a guarantee, and evicted another if it was full.</summary>
+    /// <remarks>Guarantees are delivered in batches, so the steps of different nodes may be out of order.</remarks>
+    void Pooled(SimTime at, Guarantee added, Guarantee? evicted)
+    {
+    }
+
     /// <summary>A cluster's leader has chosen the transactions of its block.</summary>
     void Collected(SimTime at, ClusterId cluster, Block clusterBlock)
     {
@@ -71,6 +82,18 @@ internal sealed class StageNotices(IStageProbe[] probes, Func<SimTime> clock)
     public void Ingested(ClusterId cluster, TransactionId transaction)
     {
         foreach (IStageProbe probe in probes) probe.Ingested(clock(), cluster, transaction);
+    }
+
+    public void Pooled(Transaction added, Transaction? evicted)
+    {
+        SimTime now = clock();
+        foreach (IStageProbe probe in probes) probe.Pooled(now, added, evicted);
+    }
+
+    public void Pooled(Guarantee added, Guarantee? evicted)
+    {
+        SimTime now = clock();
+        foreach (IStageProbe probe in probes) probe.Pooled(now, added, evicted);
     }
 
     public void Collected(ClusterId cluster, Block clusterBlock)

@@ -43,9 +43,11 @@ public sealed class ClusterChain : IChainListener
     public bool Knows(TransactionId id) => mempool.Contains(id) || History.Contains(id);
 
     /// <summary>Adds a transaction to the mempool, unless it is finalized.</summary>
-    public void Take(Transaction transaction)
+    public void Take(Transaction transaction) => Take(transaction, stages: null);
+
+    internal void Take(Transaction transaction, StageNotices? stages)
     {
-        if (!History.Contains(transaction.Id)) mempool.Add(transaction);
+        if (!History.Contains(transaction.Id)) mempool.Add(transaction, stages);
     }
 
     public void Incorporated(SimTime now, Block block, Effects into) => tree.Add(block);
@@ -295,11 +297,15 @@ public sealed class Mempool(int limit)
 
     public bool Contains(TransactionId id) => places.Contains(id.Value);
 
-    public void Add(Transaction transaction)
+    public void Add(Transaction transaction) => Add(transaction, stages: null);
+
+    internal void Add(Transaction transaction, StageNotices? stages)
     {
         if (Contains(transaction.Id)) return;
         places.At(transaction.Id.Value) = order.AddLast(transaction);
-        if (order.Count > limit) Remove(order.First!.Value.Id);
+        Transaction? evicted = order.Count > limit ? order.First!.Value : null;
+        if (evicted is not null) Remove(evicted.Id);
+        stages?.Pooled(transaction, evicted);
     }
 
     public void Remove(TransactionId id)

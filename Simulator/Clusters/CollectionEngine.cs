@@ -67,7 +67,7 @@ public sealed class CollectionEngine : IEngine
                 OnSubmission(from, submission, into);
                 break;
             case Message.Pipeline.Offer { Transaction: var offered }:
-                if (ClusterOf(offered) is { } taker) seats.Find(taker)?.Chain.Take(offered);
+                if (ClusterOf(offered) is { } taker) seats.Find(taker)?.Chain.Take(offered, into.Stages);
                 break;
             case Message.Pipeline.CollectionRequest request:
                 into.Send(from,
@@ -108,7 +108,7 @@ public sealed class CollectionEngine : IEngine
         Transaction transaction = submission.Transaction;
         if (ClusterOf(transaction) is not { } cluster) return;
         into.Stages?.Ingested(cluster, transaction.Id);
-        if (seats.Find(cluster) is { } seat) seat.Chain.Take(transaction);
+        if (seats.Find(cluster) is { } seat) seat.Chain.Take(transaction, into.Stages);
         propagation.Offer(transaction, cluster, plan.MembersOf(cluster), into);
         into.Send(from, new Message.Pipeline.Acceptance(transaction.Id, submission.Attempt));
     }

@@ -101,7 +101,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         switch (message)
         {
             case Message.Pipeline.Pledge { Guarantee: var guarantee }:
-                if (WorthOf(message) == Worth.Reading && IsKnown(guarantee)) pool.Add(guarantee);
+                if (WorthOf(message) == Worth.Reading && IsKnown(guarantee)) pool.Add(guarantee, into.Stages);
                 break;
             case Message.Pipeline.Receipt { Signed: var receipt }:
                 Take(receipt);

@@ -230,11 +230,13 @@ internal sealed class GuaranteePool(int capacity)
 
     public bool Contains(CollectionId collection) => places.Contains(collection.Value);
 
-    public void Add(Guarantee guarantee)
+    public void Add(Guarantee guarantee, StageNotices? stages)
     {
         if (Contains(guarantee.CollectionId)) return;
-        if (places.Count >= capacity) Remove(byArrival.First!.Value.CollectionId);
+        Guarantee? evicted = places.Count >= capacity ? byArrival.First!.Value : null;
+        if (evicted is not null) Remove(evicted.CollectionId);
         places.At(guarantee.CollectionId.Value) = byArrival.AddLast(guarantee);
+        stages?.Pooled(guarantee, evicted);
     }
 
     public void Remove(CollectionId collection)

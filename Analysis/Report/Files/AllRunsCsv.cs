@@ -129,11 +129,13 @@ internal static class AllRunsCsv
         bool hasVariants = rows.Any(row => row.Worlds[true].Any());
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
+        HashSet<string> newer = MetricsAfter070(rows);
+        ILookup<bool, Column<RunRow>> isNewer = Metrics(rows).ToLookup(column => newer.Contains(column.Name));
         Column<RunRow>[] rest =
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept))
                 .Concat(SymptomsOf(rows, Enum.GetValues<SymptomKind>().Except(SymptomsAfter060)))
-                .Concat(Metrics(rows)).Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
+                .Concat(isNewer[false]).Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
         ];
         Column<RunRow>[] released =
         [
@@ -142,12 +144,20 @@ internal static class AllRunsCsv
         ];
         Column<RunRow>[] added =
         [
-            .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060),
+            .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name, StringComparer.Ordinal),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 
         bool IsUsed(Column<RunRow> column) => rows.Any(row => column.Text(row).Length > 0);
+    }
+
+    /// <summary>The metrics for which release 0.7.0 had no column with these runs.</summary>
+    private static HashSet<string> MetricsAfter070(IReadOnlyList<RunRow> rows)
+    {
+        RunSpec[] specs = [.. rows.Select(row => row.Spec).OfType<RunSpec>()];
+        return [.. specs.SelectMany(MetricCatalogue.After070).CountBy(metric => metric.Name, StringComparer.Ordinal)
+            .Where(same => same.Value == specs.Length).Select(same => same.Key)];
     }
 
     /// <summary>The count of each role that differs between the runs.</summary>

@@ -143,6 +143,8 @@ public static class FindingCatalogue
             SymptomFindings.SayUnsealed,
             "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
             + "the largest share."),
+        new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
+            "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share."),
         new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "

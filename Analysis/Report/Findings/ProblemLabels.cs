@@ -75,6 +75,7 @@ internal static class ProblemLabels
             + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : ""),
         "unsealed-transactions" =>
             Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
+        DropFindings.Code => Say($"{Largest(some)} of transactions {DropFindings.Predicate}"),
         "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
         "off-schedule" =>
             Say($"the epoch ran at a rate that ends it {Largest(some)} {Stages(some, side => side)}"),

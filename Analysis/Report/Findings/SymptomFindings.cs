@@ -20,12 +20,14 @@ internal static class SymptomFindings
             .Select(one => Of(one.Sample, one.Symptom)));
     };
 
-    /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static Prose SayUnsealed(FindingText text) =>
+        SayShare(text, UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
+
+    /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
+    public static Prose SayShare(FindingText text, string predicate) =>
         text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
             ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
-            + Say($"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions ")
-            + UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
+            + Say($"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions {predicate}"));
 
     public static Prose SayCrashLoops(FindingText text) =>
         text.InRuns(Digits.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));

@@ -88,7 +88,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     {
         get
         {
-            if (spec is null || ObservedCommittee.LastEnd(spec)?.TotalSeconds + run[Recovery.Time.Name] is not { } at)
+            if (spec is null || Recovery.StartOf(spec)?.TotalSeconds + run[Recovery.Time.Name] is not { } at)
                 return null;
             ulong view = ViewAt(at) + Recovery.HoldViews;
             return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));

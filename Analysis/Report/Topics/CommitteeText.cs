@@ -141,11 +141,15 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private Prose Trend()
     {
         string metric = Metrics[0];
+        string? condition = result.Conditions.FirstOrDefault(there =>
+            committees.Any(one => result.Find(metric, one.Set, there)?.Estimate is not null));
+        string end = condition is null || Same(condition, result.Conditions[0]) ? "."
+            : $"{Digits.Under(condition, result)}.";
         CommitteeResult[]? line = Array.Find(lines, sets => sets[0].Size != sets[^1].Size);
         (CommitteeResult Of, IntervalEstimate Value)[] points =
         [
             .. from one in line ?? committees
-               let estimate = result.Find(metric, one.Set)?.Estimate
+               let estimate = result.Find(metric, one.Set, condition)?.Estimate
                where estimate is not null
                select (one, estimate),
         ];
@@ -155,13 +159,13 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         {
             // No two sets differ only in the size, so it alone explains no value.
             return $"{Digits.Capitalized(amounts.Subject)} "
-                + Joined(points.Select(one => Say($"{amounts.Text(one.Value)} with {one.Of.Set}")), "and") + ".";
+                + Joined(points.Select(one => Say($"{amounts.Text(one.Value)} with {one.Of.Set}")), "and") + end;
         }
 
         string start = lines.Length > 1 ? $"With {NameOf(line)}, {amounts.Subject}"
             : Digits.Capitalized(amounts.Subject);
         return $"{start} " + Joined(points.Select((one, i) =>
-            Say($"{amounts.Text(one.Value)} at {one.Of.Size}{(i == 0 ? $" {Nodes}" : "")}")), "and") + ".";
+            Say($"{amounts.Text(one.Value)} at {one.Of.Size}{(i == 0 ? $" {Nodes}" : "")}")), "and") + end;
     }
 
     public SummaryTable Table()

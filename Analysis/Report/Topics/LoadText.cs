@@ -35,10 +35,16 @@ internal static class LoadText
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
         List<Prose> parts = [Say($"The sealing lag reaches {new Figure(lag.Value, Counted, lag.Bound)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
-        if (valueOf(LoadObserver.Expired) is { Value: > 0 } lost)
+        if (valueOf(LossObserver.Expired) is { Value: > 0 } lost)
         {
             string verb = lost.Value == 1 ? "transaction expires" : "transactions expire";
             parts.Add(Say($"{new Figure(lost.Value, Counted, lost.Bound)} {verb}"));
+        }
+
+        if (valueOf(LossObserver.Dropped) is { Value: > 0 } dropped)
+        {
+            string noun = dropped.Value == 1 ? "transaction" : "transactions";
+            parts.Add(Say($"full pools drop {new Figure(dropped.Value, Counted, dropped.Bound)} {noun}"));
         }
 
         return parts.Count == 1 ? parts[0] + "." : Join(", ", parts.SkipLast(1)) + ", and " + parts[^1] + ".";
@@ -52,6 +58,7 @@ internal static class LoadText
     };
 
     private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
+        || health.Drops is not null
         || health.Overloads.Any(one => one.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
 
     private static Prose? Conclusion(ScenarioResult result)
@@ -102,7 +109,7 @@ internal static class LoadText
 
     private static Figure LostIn(ScopedRuns sample)
     {
-        bool isOpen = sample.Runs.Any(run => run.Find(LoadObserver.Expired.Name)?.Bound is Bound.AtLeast);
+        bool isOpen = sample.Runs.Any(run => run.Find(LossObserver.Expired.Name)?.Bound is Bound.AtLeast);
         return new Figure(SetSymptoms.LostShare(sample)!.Value, Notation.Share, isOpen ? Bound.AtLeast : Bound.None);
     }
 }

@@ -24,10 +24,23 @@ internal static class RedefinedMetrics
         bool isBefore060 = CheckScope.TagsOf(before) is null;
         if (isBefore060 && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
 
+        if (now.Planned is { Spec: var spec })
+        {
+            // These needed load steps, or a fault that ends.
+            if (!before.Figures.ContainsKey(metric) && IsAmong([.. MetricCatalogue.After070(spec)])) return true;
+
+            // Without clients, unsealed governance transactions were a symptom.
+            if (IsAmong([HealthObserver.Symptoms]) && !Requirement.Transactions.IsMet(spec)
+                && ValueOf(before, PipelineMetrics.Unsealed.Name) > 0
+                && ValueOf(before, metric) - ValueOf(now, metric) is 1) return true;
+        }
+
         // Crash loops and overloads were no symptoms, and stages that were not simulated counted as stalled.
         bool isBefore070 = before.EndsHalted is null;
         if (isBefore070 && IsAmong([HealthObserver.Symptoms])) return true;
         return isBefore070 && now.Planned is { Spec.Pipeline: null } && IsAmong(DowntimesAfterConsensus);
+
+        static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
         bool IsAmong(MetricDefinition[] metrics) =>
             metrics.Any(one => one.Name.Equals(metric, StringComparison.Ordinal));

@@ -184,6 +184,8 @@ public static class Plan
             PlanRules.Refuse<PlannedRun[]>([.. runs[first..]]);
         }
 
+        foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal))
+            PlanRules.Refuse(new RunsOfVariants([.. variants]));
         return runs;
     }
 

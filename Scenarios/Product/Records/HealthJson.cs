@@ -12,7 +12,7 @@ internal static class HealthJson
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
-        Keyless = "keyless", Overloads = "overloads", Load = "load";
+        Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops";
 
     public static JsonObject? Of(Health? health)
     {
@@ -32,6 +32,8 @@ internal static class HealthJson
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
             (Overloads, Rows(health.Overloads, LoadJson.Of)),
             (Load, health.Load is { } load ? LoadJson.Of(load) : null),
+            (Drops, health.Drops is not { } drops ? null
+                : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Drift, health.Drift),
@@ -70,6 +72,9 @@ internal static class HealthJson
             Keyless = Member(Keyless) is { } keyless ? new(keyless[0].GetInt32(), keyless[1].GetInt32()) : null,
             Overloads = List(Overloads, LoadJson.OverloadOf),
             Load = Member(Load) is { } load ? LoadJson.CourseOf(load) : null,
+            Drops = List(Drops, one => one.GetInt64()) is [var all, var transactions, var guaranteed]
+                ? new PoolDrops(all, transactions, guaranteed)
+                : null,
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),

@@ -31,6 +31,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
 
     private void RefuseFixed(Scenario scenario)
     {
+        QuestionRules.RefuseWithoutBaseCase("a sensitivity analysis", scenario);
         if (OnlyEstimates && !HasEstimates(scenario))
             throw new ScenarioException("--estimate: the estimate from the schedule applies to no set of scenario "
                 + $"{scenario.Name}; it needs an 'upgrade-study' under hcu with a steady load and without a bug, "

@@ -130,7 +130,7 @@ public sealed partial class TrialRuns
             bool isBroken = measured is null or { ForkedSince: not null } || Harm.EndsHalted(measured);
             isOut |= isBroken || Harm.Of(measured!).Any(harm => home is not null && !harm.IsIn(home))
                 || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
-            all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home)));
+            all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home, run)));
         }
 
         return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(world => world[aim]))])
@@ -140,9 +140,14 @@ public sealed partial class TrialRuns
         };
     }
 
-    private double InMargins(MetricDefinition aim, Measurement run, Measurement? home)
+    private double InMargins(MetricDefinition aim, Measurement run, Measurement? home, PlannedRun planned)
     {
-        if (run[aim.Name] is not { } value) return Broken;
+        if (run[aim.Name] is not { } value)
+        {
+            // A condition that cannot measure the objective favours no set.
+            return home?[aim.Name] is null && MetricCatalogue.Lacking(aim, planned.Spec) is not null ? 0 : Broken;
+        }
+
         double margin = tuned.Scenario.Criteria.Of(aim).Margin.InUnit(home?[aim.Name] ?? value) ?? 1;
         int sign = aim.Criterion.IsHigherGood is true ? -1 : 1;
         return sign * aim.Criterion.Compared(value).Value / (margin > 0 ? margin : 1);

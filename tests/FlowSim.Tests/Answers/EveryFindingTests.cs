@@ -42,6 +42,7 @@ public sealed partial class EveryFindingTests
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
+        ["dropped-transactions"] = () => Plain(run => run with { Health = new() { Drops = new(100, 3, 0) } }),
         ["unsealed-transactions"] = () => Plain(run => run with { Health = new() { UnsealedShare = 0.3 } }),
         ["crash-loop"] = () =>
             Plain(run => run with { Health = new() { Crashes = [new("execution-001", CrashCause.Bug, 5)] } }),

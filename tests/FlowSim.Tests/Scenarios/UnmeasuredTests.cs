@@ -27,7 +27,8 @@ public sealed class UnmeasuredTests
         "transactions: a 'rate' above 0 under 'workload'")]
     [TestCase("epoch-end-error", "duration: { views: 70 }", "duration: { views: 50 }",
         "a run that completes an epoch")]
-    [TestCase("recovery-time", "10s..20s", "10s..", "a fault that ends before the run does")]
+    [TestCase("recovery-time", "10s..20s", "10s..",
+        "a fault that ends before the run does, or a 'behind-schedule' of 2s or more")]
     [TestCase("exposed-restarts", "", "", "an 'upgrade'")]
     [TestCase("epoch-switchovers", "", "", "a 'protocol'")]
     [TestCase("tx-finality-p50", "", "", null)]
@@ -95,7 +96,8 @@ public sealed class UnmeasuredTests
 
     [TestCase("limits: [ { metric: recovery-time, max: 100 } ]", "in the base case ('calm')", "list under 'in'")]
     [TestCase("limits: [ { metric: recovery-time, max: 9, in: [outage, late] } ]", "under 'late'", "list under 'in'")]
-    [TestCase("decides: [recovery-time]", "in the base case ('calm')", "move what it requires")]
+    [TestCase("decides: [recovery-time]\n    challenge: [jitter=high]\n    assumed: [{ name: jitter, because: unknown, "
+        + "instead: [{ name: high, network: { jitter: 30% } }] }]", "in the base case ('calm')", "'challenge' tests")]
     public void A_refusal_names_the_condition_that_lacks_the_metric(string line, string where, string fix) =>
         Assert.That(() => Plan.Of(Written.Load($"{Outage}{Sweep}    {line}\n")), Throws.TypeOf<ScenarioException>()
             .With.Message.Contains($"recovery-time cannot be measured {where}, ").And.Message.Contains($"; {fix}"));

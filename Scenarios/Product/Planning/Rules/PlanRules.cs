@@ -73,6 +73,7 @@ internal static class PlanRules
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
+        new Refused<RunsOfVariants>(QuestionRules.PrimaryMetrics),
         new Noted<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
         new Noted<PlannedRun[]>(ImageRules.Unused),
@@ -146,6 +147,7 @@ internal static class PlanRules
         PlannedUpgrade upgrade => upgrade.Scenario,
         ResolvedScenario resolved => resolved.Scenario,
         PlannedRun[] runs => runs[0].Scenario,
+        RunsOfVariants all => all.Runs[0].Scenario,
         _ => null,
     };
 

@@ -8,6 +8,9 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
+/// <summary>The runs of a scenario under all its conditions and model variants, those of the base case first.</summary>
+internal sealed record RunsOfVariants(PlannedRun[] Runs);
+
 /// <summary>Checks that a scenario's runs can measure what the scenario asks for.</summary>
 internal static class QuestionRules
 {
@@ -53,7 +56,40 @@ internal static class QuestionRules
             throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
     }
 
-    /// <summary>Every requested metric must be measurable in some run, or the simulation would be wasted.</summary>
+    /// <summary>A primary metric ranks the sets under the conditions that measure it, so one of them must.</summary>
+    public static void PrimaryMetrics(RunsOfVariants all)
+    {
+        Scenario scenario = all.Runs[0].Scenario;
+        foreach (YamlScalar decides in scenario.Decides)
+        {
+            MetricDefinition metric = MetricCatalogue.Named(decides.Text);
+            bool isInCondition = all.Runs.Any(run => MetricCatalogue.Lacking(metric, run.Spec) is null
+                && (run.Scenario.World is not { } name || scenario.Conditions.Contains(name, StringComparer.Ordinal)));
+            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.World, StringComparer.Ordinal))
+            {
+                bool isChallenged = scenario.Challenge.Any(name => name.Equals(variant.Key ?? name, Ordinal));
+                if (!isInCondition || scenario.Conditions.Count == 0)
+                    RefuseUnmeasured(decides.At, metric, [.. variant]);
+                else if (isChallenged)
+                    RefuseUnmeasured(decides.At, metric, [.. variant], OnlyBaseCase("'challenge'"));
+            }
+        }
+    }
+
+    /// <summary>Refuses a command that varies only the base case, if that lacks a primary metric.</summary>
+    public static void RefuseWithoutBaseCase(string command, Scenario scenario)
+    {
+        if (scenario.Conditions.Count == 0) return;
+        PlannedRun[] runs =
+            [.. scenario.Sets.SelectMany(set => scenario.Seeds.Select(Plan.BySeed(scenario, set, isWatched: true)))];
+        foreach (YamlScalar decides in scenario.Decides)
+            RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
+    }
+
+    private static string OnlyBaseCase(string what) =>
+        $"{what} tests only the base case, so move what it requires to the scenario, or use 'flowsim robustness'";
+
+    /// <summary>Every other requested metric must be measurable in some run.</summary>
     /// <remarks>
     /// All given runs are under the same condition. A limit needs its metric only under the conditions where it
     /// applies, and an expectation only in the base case.
@@ -61,11 +97,6 @@ internal static class QuestionRules
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
-        foreach (YamlScalar decides in scenario.Decides)
-            RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs,
-                scenario.Conditions.Count == 0 ? OtherMetric : $"move what it requires from a condition to the "
-                    + $"scenario, {OtherMetric}, or limit it where it can: "
-                    + $"'limits: [ {{ metric: {decides.Text}, max: VALUE, in: [CONDITION] }} ]'");
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
             RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");

@@ -1,0 +1,14 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The node counts of a parameter set.</summary>
+/// <param name="Settings">A label for the set's other overrides; empty for none.</param>
+public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
+{
+    /// <summary>The counts of all roles.</summary>
+    internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
+
+    /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
+    internal Role Varied { get; init; } = Role.Consensus;
+}

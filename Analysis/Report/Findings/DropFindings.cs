@@ -1,0 +1,25 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reports the transactions that full pools dropped, however few they are.</summary>
+internal static class DropFindings
+{
+    public const string Code = "dropped-transactions";
+
+    /// <summary>What follows <c>35% of transactions</c>.</summary>
+    public const string Predicate = "were dropped from full pools";
+
+    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+        from sample in result.Samples
+        let shares = sample.Runs.Select(run => run.Health?.Drops?.Share).OfType<double>().ToArray()
+        where shares.Length > 0
+        select new Occurrence(sample.Scope, new(shares.Length, sample.Runs.Count) { Value = shares.Max() })
+        {
+            IsIn = run => run.Health?.Drops is not null,
+            CauseIn = run => run.Health?.Drops?.Cause,
+            Detail = (shares.Length > 1 ? "up to " : "") + Digits.Percent(shares.Max()),
+        };
+
+    public static Prose Say(FindingText text) => SymptomFindings.SayShare(text, Predicate);
+}
