@@ -69,7 +69,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
         }
 
         double width = (right - left) / columns.Length;
-        double bottom = columns.Select((axis, i) => DrawAxis(canvas, axis, boxes, left + i * width, width, isBeside)).Max();
+        double bottom = columns.Select((axis, i) => DrawAxis(canvas, axis, boxes, left + i * width, width, isBeside))
+            .Max();
         foreach ((string text, double at) in titles.Where(title => title.Text.Length > 0))
         {
             canvas.Box(Edge - 8, Width - Edge, at, at + HeightOf(text, Across) + 6, Color.FromHex("#e6e9ee"));

@@ -225,7 +225,12 @@ public static class ScenarioFormat
 
     private static WrittenScenario Build(Values at)
     {
-        if (at.Has(StudyFormat.Key)) StudyConflicts.Refuse(at.Only(Section.Fields));
+        if (at.Has(StudyFormat.Key))
+        {
+            StudyConflicts.Refuse(at.Only(Section.Fields));
+            at = new Values((YamlMapping)StudyConflicts.WithoutDerivedLists(at.Only(Section.Fields)));
+        }
+
         foreach (Field<YamlNode> field in WorldFormat.Fields) at.Layer(field);
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
             throw at.Error("'tune' generates its own sets; keep 'tune' or 'sweep', or use two scenarios",

@@ -183,6 +183,21 @@ internal static class StudyConflicts
                 + "one of the two");
     }
 
+    /// <summary>Drops the empty lists of a study's keys that it derives, which would clear what it generates.</summary>
+    public static YamlNode WithoutDerivedLists(YamlNode node) => node switch
+    {
+        YamlList list => list with { Items = [.. list.Items.Select(WithoutDerivedLists)] },
+        YamlMapping keys => keys with
+        {
+            Entries = [.. keys.Entries.Where(entry => !IsEmptyDerivedList(entry))
+                .Select(entry => entry with { Value = WithoutDerivedLists(entry.Value) })],
+        },
+        _ => node,
+    };
+
+    private static bool IsEmptyDerivedList(YamlEntry entry) =>
+        entry.Value is YamlList { Items.Count: 0 } && DerivedProtocol.Contains(entry.Key.Text, StringComparer.Ordinal);
+
     private static void RefuseInSet(YamlMapping set)
     {
         Refuse(set, Derived.Contains,
@@ -212,14 +227,12 @@ internal static class StudyConflicts
 
     private static void RefuseDerivedProtocol(YamlNode? section) => Refuse(section,
         key => DerivedProtocol.Any(derived => Nearest.IsSame(derived, key)),
-        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}",
-        refusesEmptyList: true);
+        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
-    private static void Refuse(
-        YamlNode? section, Func<string, bool> isRefused, Func<string, string> why, bool refusesEmptyList = false)
+    private static void Refuse(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
     {
-        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => isRefused(entry.Key.Text)
-            && !(refusesEmptyList ? entry.Value.IsNull : entry.Value.SaysNothing)) is { Key: var key })
+        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry =>
+            isRefused(entry.Key.Text) && !entry.Value.SaysNothing) is { Key: var key })
             throw key.At.Error(why(key.Text));
     }
 }

@@ -32,8 +32,8 @@ public sealed class EmptyListTests
 
     [Test]
     public void A_list_that_a_study_derives_cannot_be_cleared() => Assert.That(
-        () => Studies.SomeStudy.Runs("joiners: {}", "protocol: { members: [] }"),
-        Throws.TypeOf<ScenarioException>().With.Message.Contain("derives 'members'"));
+        Studies.SomeStudy.Runs("joiners: {}", "protocol: { members: [] }").Select(run => run.Id),
+        Is.EqualTo(Studies.SomeStudy.Runs("joiners: {}").Select(run => run.Id)));
 
     private static string LastRun(string keys) =>
         Plan.Of(Written.Load(ConditionCases.File($"{Network}; warmup-views: 5; {keys}")))[^1].Id;
