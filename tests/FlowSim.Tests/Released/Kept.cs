@@ -21,6 +21,7 @@ internal static class Kept
             now = [.. now.Where((row, line) => line == 0 || known.Contains(row.ElementAtOrDefault(metric) ?? ""))];
         }
 
+        now = WithoutNewExpiries(then, now);
         if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
         for (int line = 0; line < Math.Min(then.Length, now.Length); line++)
         {
@@ -64,6 +65,30 @@ internal static class Kept
     /// </summary>
     public static bool IsRewording(string change) => Regex.IsMatch(
         change, """^\S*\.findings\[\d+\]\.message: "[^"]""", RegexOptions.NonBacktracking);
+
+    /// <summary>Before 0.8.0, only runs with load steps had <c>tx-expired</c>. This removes it from the others.
+    /// </summary>
+    private static string[][] WithoutNewExpiries(string[][] then, string[][] now)
+    {
+        const string Expired = "tx-expired";
+        if (Array.IndexOf(then[0], "metric") is >= 0 and var metric)
+        {
+            string[] scenarios = [.. then.Where(row => row[metric] is Expired).Select(row => row[0])];
+            return [.. now.Where(row =>
+                row.ElementAtOrDefault(metric) is not Expired || scenarios.Contains(row[0], StringComparer.Ordinal))];
+        }
+
+        int value = Array.FindIndex(then[0], heading => heading.Split(' ')[0] is Expired);
+        int censored = Array.IndexOf(then[0], "censored");
+        return [.. now.Select((row, line) =>
+            then.ElementAtOrDefault(line)?.ElementAtOrDefault(value) is null or "" ? [.. row.Select(Without)] : row)];
+
+        string Without(string cell, int column)
+        {
+            if (column == censored) return string.Join(' ', cell.Split(' ').Where(name => name is not Expired));
+            return column == value ? "" : cell;
+        }
+    }
 
     /// <summary>Claims are ordered by rank, so new ones can stand anywhere. Their sentences are prose.</summary>
     private static bool IsSameClaim(JsonNode? released, JsonNode? today) =>
