@@ -14,7 +14,7 @@ internal static class CommitteeFormat
         "networks of different sizes have different leaders or assignments and are not paired";
 
     public static string NotInStudy(string key) => $"'{key}' cannot vary in an 'upgrade-study', whose arms share one "
-        + $"rollout and are compared seed by seed: {Unpaired}; write one of 'conditions' with 'nodes' for each size";
+        + $"rollout and are compared seed by seed: {Unpaired}; write a scenario for each size";
 
     /// <summary>The scenario's nodes with the counts of a set.</summary>
     public static WrittenNodes Resized(WrittenNodes nodes, WrittenSet set) =>

@@ -32,8 +32,8 @@ internal static class KeyHints
         if (CountKey.MeantBy(key) is { } count) return OfCount(count, key);
         if (key is "nodes") return $"name the count of a role: {Counts}";
         if (key.Split('.')[0] is "nodes" or "network")
-            return "all sets share the nodes and the network, apart from counts such as 'consensus-nodes'; write one "
-                + "of 'conditions' for each value";
+            return "all sets share the nodes and the network, apart from counts such as 'consensus-nodes'; write a "
+                + "scenario for each value";
         if (key.Split('.')[0] is "outages" or "faults" or "liars") return OfTroubles(key.Split('.')[0]);
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);

@@ -46,7 +46,8 @@ internal sealed class ExportedEstimates(RenderedStudy study)
     {
         string heading = cell.Heading;
         if (data.Result.At("map") is not null) return ".*:within-limits";
-        if (cell.Caption.Says("^total risk")) return $"risk:{Hyphenated(heading)}:total";
+        if (cell.Caption.Says("^total risk"))
+            return $"risk:{(heading is "halted" ? "halt" : Hyphenated(heading))}:total";
         if (data.Result.At("rareCause") is not null) return "risk:.*:with-cause";
         if (data.IsOfOrderings) return cell.Row.Says("paused") ? ".*:as-planned" : $"orderings:{FirstWord(cell.Row)}";
         if (cell.Caption.Says("criterion")) return $"criterion:{Regex.Escape(cell.Row)}";
