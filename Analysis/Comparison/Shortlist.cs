@@ -104,9 +104,11 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             : figure.N >= Median.Fewest
                 && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
 
-    /// <summary>Whether the limit is on symptoms, and they are not stored for some run that it depends on.</summary>
+    /// <summary>Whether the limit is on symptoms, and they are not known for some run that it depends on.</summary>
     private bool LacksSymptoms(string set, RunsThere there) => Limit.IsOnSymptoms()
-        && ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Runs.All(Symptoms.AreStored) is false);
+        && ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Runs.All(KnowsSymptoms) is false);
+
+    private static bool KnowsSymptoms(Measurement run) => Symptoms.AreStored(run) && !ScheduleDrift.IsUnjudged(run);
 
     private bool IsUntested(string set, RunsThere there) =>
         ((string[])[set, Than ?? set]).Any(one => Find(one, there) is { } runs

@@ -31,7 +31,11 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 
     private ConsensusObserver consensus = null!;
     private CourseRecorder course = null!;
+
+    /// <summary>The error at the start of the run, or at the last change of parameters, and when that was.</summary>
     private double firstError;
+    private SimTime judgedFrom;
+
     private SimTime due;
 
     public void Use(ConsensusObserver views, CourseRecorder heights) =>
@@ -40,6 +44,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
     {
+        if (consensus.ParameterTimes is [.., var changed] && changed > judgedFrom)
+            (judgedFrom, firstError) = (changed, consensus.ScheduleError(at));
         if (at < due) return;
         due = at + Interval;
         long[] lags = samples.Count > Period.Nanoseconds / Interval.Nanoseconds + 1 ? samples.Dequeue().Lags
@@ -74,12 +80,12 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     public double? ScheduleError(SimTime end)
     {
         double error = consensus.ScheduleError(end);
-        // An error that the run began with is its set-up.
+        // An error from the set-up, or from earlier parameters, says nothing about these.
         double own = error - Math.Clamp(firstError, Math.Min(0, error), Math.Max(0, error));
         return Math.Abs(own) >= LeastErrorSeconds && spec.Upgrade is not { Strategy.Spork: not null }
             && samples.LastOrDefault(one => one.At + Period <= end) is { } before
             && Persists(Math.Abs(error), Math.Abs(before.ScheduleError), end - before.At)
-                ? own / end.TotalSeconds
+                ? own / (end - judgedFrom).TotalSeconds
                 : null;
     }
 

@@ -10,6 +10,7 @@ internal sealed class ParameterChanges(RunSpec spec)
     private readonly Parameters?[] flags = new Parameters?[spec.Nodes.Count];
     private readonly int?[] agreed = new int?[spec.Nodes.Count];
     private readonly List<ConsensusRules> inactive = [.. spec.RulesByImage.Where(one => one.Activation is not null)];
+    private readonly NodeSettings settings = new(spec);
     private int? newestAgreed;
 
     public List<SimTime> Times { get; } = [];
@@ -22,10 +23,12 @@ internal sealed class ParameterChanges(RunSpec spec)
             Notice.Runs runs => StartsWith(node, spec.ParametersOf(runs.Image)),
             Notice.ParametersAgreed now => Adopts(node, now.Number),
             Notice.Published published => inactive.Count > 0 && Activates(published.Block),
-            Notice.ConfigSet { Outcome: ConfigOutcome.Applied or ConfigOutcome.Undone } set =>
-                set.Value.IsOfCruiseControl,
+            Notice.ConfigSet { Outcome: ConfigOutcome.Applied, Value: var value } =>
+                value.IsOfCruiseControl && !settings.Has(node, value),
+            Notice.ConfigSet { Outcome: ConfigOutcome.Undone } undone => undone.Value.IsOfCruiseControl,
             _ => false,
         };
+        settings.On(node, notice, at);
         if (!isChange || at == SimTime.Zero) return false;
         Times.Add(at);
         return true;

@@ -101,6 +101,10 @@ internal sealed class ScheduleDrift
         return pooled * own >= 0 ? pooled : null;
     }
 
+    /// <summary>Whether a run ends too soon after a change of parameters to show if it holds its schedule.</summary>
+    public static bool IsUnjudged(Measurement run) =>
+        run is { Change.ParametersChangedAt: not null, Halted: null } && run[Drift.Name] is null;
+
     public static void Observed(ref ViewSlot slot, in ControllerObservation observation) =>
         slot.Clamps += Math.Sign(observation.Target.Nanoseconds.CompareTo(observation.Unconstrained.Nanoseconds));
 

@@ -52,7 +52,7 @@ export const studies = [
     'canaries', 'flag-when-known', 'executors-not-asked']),
   ...of(`${STUDIES}/unverified-sealing.yaml`, ['rare-long-wait'], { repeats: 'none' }),
   ...of(`${STUDIES}/unverified-sealing.yaml`, ['height-moved'], { repeats: 'all' }),
-  ...of(`${STUDIES}/live-approvals.yaml`, ['live-approvals'], { metrics: ['unverified-seals'] }),
+  ...of(`${STUDIES}/live-approvals.yaml`, ['live-approvals', 'verifiers-lag'], { metrics: ['unverified-seals'] }),
   ...of(`${STUDIES}/migration.yaml`, ['migration'], { metrics: ['execution-lost'] }),
   ...of(`${LIBRARY}/later-processing.yaml`, ['history-at-height'], { metrics: ['history-wrong'] }),
   ...of(`${LIBRARY}/scripts.yaml`, ['before-the-beacon', 'own-version-passed-over'], { metrics: ['scripts-wrong'] }),

@@ -8,7 +8,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
 {
     public const string Name = ImpactCsv.Name;
 
-    public string Title { get; } = "Latency over time (run with the median peak)";
+    public string Title { get; } = "Latency over time of each set with a change (run with the median peak)";
 
     /// <summary>The label of the horizontal axis.</summary>
     public string Axis { get; private init; } = "";
@@ -56,7 +56,10 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
             else joined.Add([step.From, step.Until]);
         }
 
-        return [.. joined];
+        // One set's instant must not vanish in another's period.
+        IEnumerable<double> hidden = runs.SelectMany(run => run.Change!.Steps).Where(step => step.From == step.Until)
+            .Select(step => step.From).Except(joined.Select(step => step[0]));
+        return [.. joined, .. hidden.Select(at => (double[])[at, at])];
     }
 
     private static ChangeFacet[] FacetsOf(ScenarioResult result, IGrouping<string, Measurement> runs) =>
@@ -84,7 +87,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         ChangeMeasure.BlockFinality => "finalization time (s)",
         ChangeMeasure.SealingLag => "sealing lag (blocks)",
         ChangeMeasure.BlockInterval => "block interval (s)",
-        _ => "behind schedule (s)",
+        _ => "schedule error (s), late is positive",
     };
 }
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Plots;
 internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
 {
     internal override IEnumerable<string> Footnotes =>
-        ["▼ and shading mark the change. A line has a gap where nothing completed."];
+        ["▼ and shading mark the change. A line has a gap where nothing completed, or cruise control was off."];
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -38,9 +38,10 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
         double bottom = x.DrawAcross(canvas, Chart.Axis, y.To, y.From, x.To - x.From);
         foreach (double[] step in steps)
         {
-            canvas.Box(x.At(step[0]), x.At(step[1]), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
-            canvas.Line(x.At(step[0]), y.To, x.At(step[0]), y.From, NodeGlyphs.Warn, 2);
-            canvas.Write("▼", x.At(step[0]), y.To - 12, Alignment.MiddleCenter, color: NodeGlyphs.Warn);
+            double at = x.At(step[0]);
+            canvas.Box(at, x.At(step[1]), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
+            canvas.Line(at, y.To, at, y.From, NodeGlyphs.Warn, 2);
+            canvas.Shape([(at - 9, y.To - 16), (at + 9, y.To - 16), (at, y.To)], NodeGlyphs.Warn, NodeGlyphs.Warn, 1);
         }
 
         foreach (ChangeCurve curve in facet.Curves) DrawCurve(canvas, curve, x, y);

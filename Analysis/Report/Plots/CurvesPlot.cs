@@ -61,10 +61,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
 
     private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double edge, double top, double width)
     {
-        double[] extent = [.. chart.Facets.SelectMany(one => one.Extent).DefaultIfEmpty()];
-        // Zero is left out only where it would flatten the curves.
-        bool hasZero = extent.Min() < extent.Max() / 2;
-        Scale y = new(hasZero ? [0, .. extent] : extent, top + (Columns == 1 ? 560 : 400), top, room: 0.08);
+        Scale y = new([0, .. chart.Facets.SelectMany(one => one.Extent)], top + (Columns == 1 ? 560 : 400), top,
+            room: 0.08);
         double left = edge + y.MarginFor(facet.Axis), right = edge + width;
         LevelAxis levels = new(Charts.SelectMany(one => one.Levels), Columns);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);

@@ -95,14 +95,11 @@ internal static class ChangeLatencyText
 
     private static Prose? UnjudgedSchedule(ScenarioResult result)
     {
-        string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(IsUnjudged))
+        string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
             .Select(sample => sample.Scope.Set!).Distinct(StringComparer.Ordinal)];
         if (sets is []) return null;
-        bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(IsUnjudged));
+        bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
         return $"{(isAlways ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
             + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
-
-        static bool IsUnjudged(Measurement run) =>
-            run is { Change.ParametersChangedAt: not null, Halted: null } && run[ScheduleDrift.Drift.Name] is null;
     }
 }

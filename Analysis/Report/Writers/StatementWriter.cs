@@ -39,8 +39,12 @@ public static class StatementWriter
 
     internal static IEnumerable<string> Wrapped(string line, int width, string indent)
     {
-        while (line.Length > width && line.LastIndexOf(' ', width) is var end && end > indent.Length)
+        while (line.Length > width)
         {
+            // A word that is wider than the line stays whole, so that it can be copied.
+            int end = line.LastIndexOf(' ', width);
+            if (end <= indent.Length) end = line.IndexOf(' ', Math.Max(width, indent.Length));
+            if (end < 0) break;
             // A unit stays with its number.
             if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'])
                 end = Math.Max(indent.Length + 1, line.LastIndexOf(' ', end - 1));

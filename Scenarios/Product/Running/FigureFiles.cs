@@ -133,6 +133,8 @@ internal sealed class FigureFiles
         List<string> notes = [.. Periods(result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name))];
         if (outcome.Judged?.Shortlist is { Limits: [_, ..] limits })
             notes.Add($"Limits: {string.Join("; ", limits.Select(TextOf))}.");
+        if (result is { Decision.Outcome: DecisionOutcome.Inconclusive, Levels: [] })
+            notes.Add("The runs do not show which set is best.");
         if (result.HaltRisk?.Estimated is [_, ..] estimated) notes.Add(HaltRiskText.Assumptions(estimated));
         if (CompressionText.Hidden(result, WindowMetrics.FinalizationStall.Name) is { } hidden)
             notes.Add($"{Digits.Capitalized(hidden)}.");

@@ -40,6 +40,21 @@ public sealed class ChangeLatencyTests
     }
 
     [Test]
+    public void A_value_that_is_sent_again_is_no_change() => Assert.That(
+        Result($"set-config: [ {{ at: 20s, values: {{ {Lower} }} }}, {{ at: 170s, values: {{ {Lower} }} }} ]")
+            .Samples[0].Runs[0]["schedule-drift"], Is.Negative);
+
+    [Test]
+    public void An_error_from_before_the_last_change_is_no_symptom() => Assert.That(
+        Result("set-config: [ { at: 20s, values: { cruise-ctl-enabled: false } }, "
+            + "{ at: 120s, values: { cruise-ctl-enabled: true } } ]; duration: 250s").Samples[0].Symptoms, Is.Empty);
+
+    [Test]
+    public void A_schedule_that_is_not_judged_confirms_no_limit_on_symptoms() => Assert.That(
+        Result($"{Image(Lower, "170s")}; limits: [ {{ metric: symptoms, max: 0 }} ]").Limits.Select(one => one.State),
+        Is.EqualTo([LimitState.Unconfirmed]));
+
+    [Test]
     public void A_drift_that_a_change_ends_does_not_count() => Assert.That(
         Result($"{Image(Higher, "100s")}; parameters: {{ {Lower} }}; duration: 300s").Samples[0]
             .Runs[0]["schedule-drift"], Is.Zero);

@@ -21,6 +21,8 @@ internal static class Kept
             now = [.. now.Where((row, line) => line == 0 || known.Contains(row.ElementAtOrDefault(metric) ?? ""))];
         }
 
+        // The rows of rollout-impact.csv for further measures and periods follow the released ones.
+        if (then[0] is ["scenario", "set", "label", "measure", ..]) now = [.. now.Take(then.Length)];
         now = WithoutNewExpiries(then, now);
         if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
         for (int line = 0; line < Math.Min(then.Length, now.Length); line++)

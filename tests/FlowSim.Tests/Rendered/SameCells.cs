@@ -33,7 +33,8 @@ internal static class SameCells
         new AnswerWriter(output, width).Write(parts);
         string text = output.ToString(), format = $"a terminal of {Choices.Text(width)} columns";
         return Differences(format, parts, OfTerminal(text, parts)).Concat(text.Split("\nNext\n")[0].Split('\n')
-            .Where(line => line.Length > width).Select(line => $"too wide for {format}: {line}"));
+            .Where(line => line.Length > width && line.Trim().Contains(' ', StringComparison.Ordinal))
+            .Select(line => $"too wide for {format}: {line}"));
     }
 
     private static IEnumerable<string> Differences(string format, AnswerParts parts, IEnumerable<string> read) =>

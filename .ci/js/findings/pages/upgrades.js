@@ -253,8 +253,13 @@ function liveApprovals(s) {
     ...['calm', 'stall-before', 'stall-after'].map(condition => outOf(live.symptom('halt', set, condition)))]));
   s.claim('Only before sealing stalls',
     sets.every(([, set]) => live.symptom('halt', set, 'stall-before').value === live.seeds));
-  s.claim('never on all consensus nodes at once', live.symptom('halt', 'all-at-once').value > 0);
+  s.claim('never on all consensus nodes', live.symptom('halt', 'all-at-once').value > 0);
   s.claim('Seals are then unverified', !live.never('unverified-seals', { set: 'one-node', condition: 'calm' }));
+  const lagging = study('live-approvals/verifiers-lag');
+  s.fill`changing all nodes in turn halted ${outOf(lagging.symptom('halt', 'all-in-turn'))} runs`;
+  s.claim('No run halted without the change, or with one node unchanged',
+    ['no-change', 'all-but-one'].every(set => lagging.symptom('halt', set).value === 0));
+  s.claim('That ended every such halt', lagging.symptom('halt', 'restored').value === 0);
   s.given('after 1 min');
 }
 
