@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;

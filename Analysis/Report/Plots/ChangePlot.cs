@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Report.Page;
-using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 

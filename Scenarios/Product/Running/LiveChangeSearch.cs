@@ -31,11 +31,11 @@ internal static class LiveChangeSearch
         return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = most }];
     }
 
-    private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) =>
-        from one in runs
-        from change in LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1)
-        group one.Run.Key by LiveChangeRules.TooLate(change) into same
-        select Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key);
+    private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) => runs
+        .SelectMany(one => LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1),
+            (one, change) => (one.Run.Key, Detail: LiveChangeRules.TooLate(change)))
+        .GroupBy(one => one.Detail, one => one.Key, StringComparer.Ordinal)
+        .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key));
 
     private static ResultProblem Problem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>
         new(kind, affected.Length, runs) { Example = affected[0], Affected = affected, Detail = detail };

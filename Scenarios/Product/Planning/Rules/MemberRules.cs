@@ -2,7 +2,6 @@ using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Liars;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
