@@ -183,14 +183,14 @@ internal static class StudyConflicts
                 + "one of the two");
     }
 
-    /// <summary>Drops the empty lists of a study's keys that it derives, which would clear what it generates.</summary>
-    public static YamlNode WithoutDerivedLists(YamlNode node) => node switch
+    /// <summary>Drops the empty lists under <c>protocol</c> that would clear what a study derives.</summary>
+    public static YamlNode WithoutDerivedLists(YamlNode node, bool isProtocol = false) => node switch
     {
-        YamlList list => list with { Items = [.. list.Items.Select(WithoutDerivedLists)] },
+        YamlList list => list with { Items = [.. list.Items.Select(item => WithoutDerivedLists(item))] },
         YamlMapping keys => keys with
         {
-            Entries = [.. keys.Entries.Where(entry => !IsEmptyDerivedList(entry))
-                .Select(entry => entry with { Value = WithoutDerivedLists(entry.Value) })],
+            Entries = [.. keys.Entries.Where(entry => !isProtocol || !IsEmptyDerivedList(entry))
+                .Select(one => one with { Value = WithoutDerivedLists(one.Value, one.Key.Text is "protocol") })],
         },
         _ => node,
     };

@@ -96,7 +96,7 @@ public sealed class GridFormatTests
             {
                 "all-runs.csv", "divergence-cases.csv", "divergence-groups.csv", "divergence-rates.csv",
                 "divergence.csv", "divergence.md", "estimates.csv", "grid.csv", "grid.md", "latency-stages.csv",
-                "result.json", "runs.csv", "scoreboard.csv",
+                "result.json", "rollout-impact.csv", "runs.csv", "scoreboard.csv",
             }));
             string tables = File.ReadAllText(Path.Combine(tiny.Derived, "grid.md"));
             Assert.That(tables, Does.Match(
