@@ -10,11 +10,13 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     private readonly List<Place> taken =
         [.. points.Select(point => new Place(point.X - Clear, point.Y - Clear, 2 * Clear, 2 * Clear))];
 
-    /// <summary>Draws a confidence interval, which later labels keep clear of.</summary>
+    private readonly List<Place> intervals = [];
+
+    /// <summary>Draws a confidence interval, which later labels keep clear of if they can.</summary>
     public void Whisker(double across, double up, double toAcross, double toUp, Color color)
     {
         canvas.Whisker(across, up, toAcross, toUp, color);
-        taken.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
+        intervals.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
     }
 
     public void Write(string text, double across, double up, Color color)
@@ -22,8 +24,9 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         string[] lines = PlotCanvas.Wrap(text, Math.Min(MostWidth, (x.To - x.From) / 2 - 2 * Clear));
         if (lines is []) return;
         Place[] places = [.. Around(across, up, lines.Max(PlotCanvas.WidthOf), lines.Length * PlotCanvas.LineHeight)];
-        Place place = places.Where(IsInside).FirstOrDefault(one => !taken.Exists(one.Overlaps))
-            ?? places.FirstOrDefault(IsInside, places[0]);
+        IEnumerable<Place> free = places.Where(one => IsInside(one) && !taken.Exists(one.Overlaps));
+        Place place = free.Where(one => !intervals.Exists(one.Overlaps)).Concat(free).Concat(places.Where(IsInside))
+            .FirstOrDefault(places[0]);
         taken.Add(place);
         (double toX, double toY) = place.NearestTo(across, up);
         canvas.Line(across, up, toX, toY, Colors.Gray, 1);

@@ -8,13 +8,13 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <param name="Charts">At least one.</param>
 internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPicture
 {
-    /// <summary>More points are numbered, as their names would hide them.</summary>
-    private const int MostNamed = 9;
+    /// <summary>If the sets' names have more letters in all, they would hide the points, which get numbers.</summary>
+    private const int MostLetters = 130;
 
     private TradeView[] Views =>
         [.. Charts[0].Views.SelectMany((_, condition) => Charts.Select(chart => chart.Views[condition]))];
 
-    private bool IsNumbered => Charts[0].Series.Count > MostNamed;
+    private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MostLetters;
 
     internal override IEnumerable<string> Footnotes => KeysOf(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
         .Concat(KeyLegend.Of(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
@@ -45,7 +45,9 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
     }
 
     private string NameOf(ChartRow point, int set) =>
-        IsNumbered ? Invariant($"[{set + 1}]") : Descriptions?.ByFactors(point.Label) ?? point.Label;
+        IsNumbered ? Invariant($"[{set + 1}]") : InFull(point.Label);
+
+    private string InFull(string label) => Descriptions?.ByFactors(label) ?? label;
 
     private double DrawView(PlotCanvas canvas, TradeView view, double edge, double top, double width)
     {
