@@ -79,10 +79,13 @@ internal static class SymptomFindings
 
     private static string WhyUnverified(IReadOnlyList<Measurement> runs)
     {
-        const string ByEmergency = ", by emergency sealing", NoneRequired = "leaders required no approvals";
+        const string ByEmergency = ", by emergency sealing";
+        // After a change, the value need not come from the flag.
+        string noneRequired = runs.All(run => run.Change is null) ? "required-construction-seal-approvals is 0"
+            : "leaders required no approvals";
         double emergency = runs.Sum(run => run[Metrics.PipelineMetrics.EmergencySeals.Name] ?? 0);
         double all = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
         if (all <= emergency) return ByEmergency;
-        return emergency > 0 ? $"{ByEmergency} or as {NoneRequired}" : $", as {NoneRequired}";
+        return emergency > 0 ? $"{ByEmergency} or as {noneRequired}" : $", as {noneRequired}";
     }
 }

@@ -43,7 +43,7 @@ public sealed class InputTests
             && !keys.Any(key => key is "uniform" or "exponential" or "lognormal"))];
         string[] leaves =
             [.. study.Where(path => !study.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal)))];
-        Assert.That(leaves.Except(swept, StringComparer.Ordinal).ToArray(), Has.Length.EqualTo(23),
+        Assert.That(leaves.Except(swept, StringComparer.Ordinal).ToArray(), Has.Length.EqualTo(25),
             string.Join(", ", leaves.Except(swept, StringComparer.Ordinal)));
         Assert.That(leaves, Has.Length.AtLeast(66));
     }
