@@ -72,8 +72,8 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             "Execution.Reach(second, at);",
             "Execution.Reach(first, at);"),
         new("who is early counts as back on schedule", "Analysis/Metrics/ControllerMetrics.cs",
-            "if (Math.Abs(slot.MeanError) > BandSeconds) views = 0;",
-            "if (slot.MeanError > BandSeconds) views = 0;"),
+            "if (Math.Abs(error) > BandSeconds) views = 0;",
+            "if (error > BandSeconds) views = 0;"),
     ];
 
     /// <summary>What flow-go did before a fix.</summary>

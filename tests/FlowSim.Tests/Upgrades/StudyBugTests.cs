@@ -245,7 +245,7 @@ public sealed class StudyBugTests
         Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "divergence").Text,
             Does.Contain("zero by construction").And.Contain("no bug"));
         Assert.That(DivergenceTable.Of(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
-        Assert.That(new DivergenceOverview(result).Chart.Title, Does.EndWith("†: by construction, assuming no bug"));
+        Assert.That(new DivergenceOverview(result).Chart.Notes, Has.One.EndWith("by construction, assuming no bug."));
     }
 
     private static string Study(
