@@ -1,4 +1,4 @@
-# Do more consensus nodes slow the network down? Quoted in docs/findings.md.
+# Do more consensus nodes slow the network down? Quoted in docs/findings/consensus.md.
 format: 2
 scenarios:
   - name: nodes-50

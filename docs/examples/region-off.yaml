@@ -1,4 +1,4 @@
-# What if a cloud region fails? Quoted in docs/findings.md.
+# What if a cloud region fails? Quoted in docs/findings/offline-nodes.md.
 format: 2
 scenarios:
   - name: one-region

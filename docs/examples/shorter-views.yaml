@@ -1,5 +1,5 @@
 # Can views be shorter than 0.8 s? Consensus alone; flags by the rule of docs/compare-parameters.md. Quoted in
-# docs/findings.md.
+# docs/findings/consensus.md.
 format: 2
 scenarios:
   - name: shorter-views

@@ -1,5 +1,5 @@
 # What does it cost when a tenth of the consensus nodes is off, and does a shorter timeout help? Quoted in
-# docs/findings.md.
+# docs/findings/offline-nodes.md.
 format: 2
 scenarios:
   - name: all-there

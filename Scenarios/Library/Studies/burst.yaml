@@ -1,4 +1,4 @@
-# Collection nodes shrink their collections when sealing lags. Results: docs/findings.md.
+# Collection nodes shrink their collections when sealing lags. Results: docs/findings/sealing.md.
 # Execution's capacity of 73 transactions per second follows from the profile's assumed processing times.
 format: 2
 scenarios:

@@ -1,5 +1,5 @@
 # A restarted collection node can follow the main chain and still be unable to vote in its cluster.
-# Results: docs/findings.md.
+# Results: docs/findings/flags.md.
 format: 2
 scenarios:
   - &restarts

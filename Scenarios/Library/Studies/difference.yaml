@@ -1,4 +1,4 @@
-# How the kind of divergence changes the risk of a halt and of an incorrect seal. See docs/findings.md.
+# How the kind of divergence changes the risk of a halt and of an incorrect seal. See docs/findings/other-plans.md.
 #
 # A release is rolled out during the first minute. Its bug affects 2% of the first 100 blocks, and the rest of the run
 # shows what follows. Expected:

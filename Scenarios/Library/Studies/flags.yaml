@@ -5,7 +5,7 @@
 # Expected: a node times out as soon as more than a third of the weight has (a partial TC), whatever its own timeout. So
 # the shorter timeout applies once more than a third use it: 50 % is as good as all new, and 25 % as bad as all old. A
 # rollout takes effect in one step, not gradually. Set through the protocol state, all nodes change at the same view.
-# Results: docs/findings.md.
+# Results: docs/findings/consensus.md.
 format: 2
 scenarios:
   - name: alike

@@ -1,6 +1,6 @@
 # What a stop one block after the activation would cost under protocol-version. It needs an old image that can create
 # the new version but not decode it, as flow-go does with its unfinished version 3. The worst case: the release changes
-# every chunk. With 'at-activation', no node can diverge. Results: docs/findings.md.
+# every chunk. With 'at-activation', no node can diverge. Results: docs/findings/hcu.md.
 format: 2
 scenarios:
   - name: late-stop

@@ -1,4 +1,5 @@
-# Where a transaction's time to seal goes, and what verifying before finality would save. Results: docs/findings.md.
+# Where a transaction's time to seal goes, and what verifying before finality would save.
+# Results: docs/findings/sealing.md.
 format: 2
 scenarios:
   - &budget

@@ -1,4 +1,4 @@
-# Can operators switch to no approvals without a restart? See docs/findings.md.
+# Can operators switch to no approvals without a restart? See docs/findings/hcu.md.
 format: 2
 scenarios:
   - name: live-approvals

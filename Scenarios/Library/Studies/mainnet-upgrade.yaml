@@ -28,7 +28,8 @@ scenarios:
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
       - &rolling { name: rolling, upgrade-study: { strategies: [rolling] } }
 
-  # The two sets under which a node can diverge, with the seeds of two-days-by-operator.yaml. See docs/findings.md.
+  # The two sets under which a node can diverge, with the seeds of two-days-by-operator.yaml.
+  # See docs/findings/rejoining.md.
   - { <<: *two-days, name: hcu-or-rolling, seeds: 1..60, sets: [ { name: hcu }, *rolling ] }
 
   # The same upgrade under hcu, stratified by the execution nodes that a schedule puts at risk; see docs/rare-causes.md.

@@ -1,4 +1,5 @@
-# Which procedure is best on today's flow-go, by share of changed chunks and by emergency sealing? See docs/findings.md.
+# Which procedure is best on today's flow-go, by share of changed chunks and by emergency sealing?
+# See docs/findings/hcu.md.
 # Flow's guide upgrades only execution and verification nodes, and no verifier before the height. All times of operators
 # are assumptions. Without a swap delay, execution pauses for 8 s, as on mainnet since February 2026.
 format: 2

@@ -1,5 +1,5 @@
 # A collection node forwards a transaction to 11 members of its cluster, so the other members cannot propose it.
-# Results: docs/findings.md.
+# Results: docs/findings/flags.md.
 format: 2
 scenarios:
   - &cluster

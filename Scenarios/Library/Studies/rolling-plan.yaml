@@ -1,4 +1,4 @@
-# Which part of the recommended rolling upgrade prevents which harm? See docs/findings.md.
+# Which part of the recommended rolling upgrade prevents which harm? See docs/findings/rolling-plan.md.
 # Every bug is an assumption: no source gives its probability or size. Without load, a block has one chunk, so a node
 # executes 375 chunks in 5 min. The sets of a scenario share their seeds and their window.
 format: 2

@@ -1,4 +1,5 @@
 // The pages whose figures come from runs.
+import { readFolder } from '../files.js';
 import { generated, written } from '../page.js';
 import { study } from '../studies.js';
 import { bugs } from './bugs.js';
@@ -20,12 +21,13 @@ const runbook = strategy => generated(`docs/examples/next-upgrade-${strategy}.md
   return [title, origin, ...rest].join('\n\n');
 });
 
+const findings = [upgrades, bugs, plans, flags, software, sealing, consensus].flatMap(topic => Object.entries(topic));
+
 export const pages = [
   written('README.md', readme),
-  written('docs/findings.md', {
-    Findings: section => section.given('95% confidence', 'first 10 s', 'over 30 s'),
-    ...upgrades, ...bugs, ...plans, ...flags, ...software, ...sealing, ...consensus,
-  }),
+  written('docs/findings.md', { Findings: section => section.given('95% confidence', 'first 10 s', 'over 30 s') }),
+  ...Object.entries(readFolder('docs/findings')).map(([name, text]) => written(`docs/findings/${name}`,
+    Object.fromEntries(findings.filter(([heading]) => text.includes(`## ${heading}\n`))))),
   written('docs/model.md', model, 'listed'),
   ...['hcu', 'protocol-version', 'rolling'].map(runbook),
 ];

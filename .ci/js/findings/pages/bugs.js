@@ -162,7 +162,7 @@ function oldVerifiers(s) {
     ['emergency', 'executors-only', 'old, with emergency sealing'],
     ['no-approvals', 'executors-only', 'old, with no approvals'],
   ];
-  const header = ['[The bug changes](reference/scenario-keys.md#pipelinebehaviours)', 'Verifiers', 'Runs that halted',
+  const header = ['[The bug changes](../reference/scenario-keys.md#pipelinebehaviours)', 'Verifiers', 'Runs that halted',
     'Runs with an incorrect seal'];
   s.table(header, () => kinds.flatMap(([kind, changes]) => cases.map(([scenario, plan, verifiers]) => {
     const one = study(`difference/${scenario}`);

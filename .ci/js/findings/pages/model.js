@@ -34,10 +34,11 @@ function haltRisks(s) {
     ["The same, with today's pause", '1%', 'The same', ...againstMainnet('service', '10 s')],
     ["Flow's guide, with the former pause", '1%', 'Up to 5 min after the height', ...againstMainnet('guide', '8 min')],
     ["Flow's guide, with today's pause", '1%', 'The same', ...againstMainnet('guide-service', '10 s')],
-    ['[The same, with a higher load](findings.md#which-upgrade-procedure-loses-the-least-time)', '1%', 'The same',
+    ['[The same, with a higher load](findings/hcu.md#which-upgrade-procedure-loses-the-least-time)', '1%', 'The same',
       '10 s', `${percent(riskOfGuide())}%, estimated`, 'Not compared'],
-    ['[A two-day upgrade](findings.md#how-many-nodes-diverge-in-one-upgrade)', '0.001%', 'Up to 10 s after the height',
-      '10 s', outOf(study('two-days-by-operator/two-days-by-operator').count('halted')), 'Not compared'],
+    ['[A two-day upgrade](findings/rejoining.md#how-many-nodes-diverge-in-one-upgrade)', '0.001%',
+      'Up to 10 s after the height', '10 s', outOf(study('two-days-by-operator/two-days-by-operator').count('halted')),
+      'Not compared'],
   ]);
   s.given('19 verifiers and 1.6 transactions per second, vs 12 and 0.5', 'with 0.1% of chunks', 'with 1% if',
     'only 3 comparable');

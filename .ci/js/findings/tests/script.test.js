@@ -11,7 +11,7 @@ import { Study } from '../study.js';
 
 const PROGRAM = process.env.FLOWSIM_PROGRAM ?? path.join(root, 'flowsim');
 const STUDY = 'later-processing/history-at-height', SCENARIOS = 'Scenarios/Library/later-processing.yaml';
-const SECTION = 'docs/findings.md, "Which other upgrade plans go wrong\\?":\n.* is stale: ';
+const SECTION = 'docs/findings/hcu.md, "Which other upgrade plans go wrong\\?":\n.* is stale: ';
 const SLOWER = [/^ {4}profile: .*/m, '$&\n    processing: { validate: 31ms }'];
 
 function checkout(t) {
@@ -46,13 +46,13 @@ function assertFails(result, ...patterns) {
 
 test('an edited cell, figure or runbook is named, and is written again', t => {
   const copy = checkout(t), runbook = 'docs/examples/next-upgrade-hcu.md';
-  copy.edit('docs/findings.md', /^\| Healthy \| /m, '$&1');
+  copy.edit('docs/findings/flags.md', /^\| Healthy \| /m, '$&1');
   copy.edit('README.md', /become final /, '$&1');
   copy.edit(runbook, /^# Upgrade/, '# Move');
   assertFails(copy.call('check'), 'README.md, "Three findings":\n  differs', `${runbook}:\n  differs`,
-    'docs/findings.md, "How can transactions get faster\\?":\n  differs');
+    'docs/findings/flags.md, "How can transactions get faster\\?":\n  differs');
   assert.equal(copy.call('pages').status, 0);
-  for (const page of ['docs/findings.md', 'README.md', runbook]) assert.equal(read(copy.at(page)), read(page));
+  for (const page of ['docs/findings/flags.md', 'README.md', runbook]) assert.equal(read(copy.at(page)), read(page));
 });
 
 test('another processing time in a scenario makes its table stale', t => {
@@ -84,7 +84,7 @@ test('edited results are not published', t => {
   const copy = checkout(t);
   copy.edit('docs/data/more-nodes/nodes-94/estimates.csv', /0\./, '1.');
   assertFails(copy.call('pages'), '"What limits consensus\\?":\n.*nodes-94 was edited');
-  assert.equal(read(copy.at('docs/findings.md')), read('docs/findings.md'));
+  assert.equal(read(copy.at('docs/findings/consensus.md')), read('docs/findings/consensus.md'));
 });
 
 test('a page may have a byte order mark, carriage returns and spaces after a heading', t => {
