@@ -12,6 +12,11 @@ internal static class PrecautionText
     /// <summary>The script that is saved beside an HCU's runbook.</summary>
     public const string Script = "watch-height.sh";
 
+    /// <summary>The flag that turns a node's admin server on, for its own machine only.</summary>
+    public const string AdminFlag = $"--admin-addr {AdminAddress}";
+
+    private const string AdminAddress = "localhost:9002";
+
     private const string SealedHeight = "consensus_compliance_sealed_height";
 
     private const string Boundary = "Check the boundary", Stop = "Set the stop", Lag = "Check the sealing lag";
@@ -29,7 +34,12 @@ internal static class PrecautionText
 
     public static (string Name, string Text) BackUp => BackUpWith("");
 
-    public static (string Name, string Text) BackUpForAdmin => BackUpWith(" (an execution node with --admin-addr)");
+    public static (string Name, string Text) BackUpForAdmin => BackUpWith($" (an execution node with {AdminFlag})");
+
+    /// <remarks>flow-go's units in deploy/systemd-docker use the host's network.</remarks>
+    public static (string Name, string Text) AdminPort => ("Keep the admin port local", "Anyone who reaches it can "
+        + "stop the node. Bind it to localhost in Docker too: Flow's setup uses --network host, which ignores -p. With "
+        + "another network, run the commands in the container's network namespace.");
 
     public static (string Name, string Text) KeepBackups => ("Keep your backups", "A recovery needs a backup of each "
         + "execution and verification node from before the faulty version. Do not overwrite those.");
@@ -47,6 +57,7 @@ internal static class PrecautionText
             + $"before the time in the table. {(drains ? "Turn automatic upgrades off. " : "")}Confirm which version "
             + "each node runs.");
         yield return BackUpForAdmin;
+        yield return AdminPort;
         if (drains)
         {
             yield return (Stop, $"By {order.Clock.Time(StopsSet)}, send this to each execution node's --admin-addr "
@@ -192,6 +203,6 @@ internal static class PrecautionText
 
     private static string Watch(string arguments) => $"sh {Script} http://localhost:8080/metrics {arguments}";
 
-    public static string Admin(string command, string data) => "curl localhost:9002/admin/run_command -H "
+    public static string Admin(string command, string data) => $"curl {AdminAddress}/admin/run_command -H "
         + $$"""'Content-Type: application/json' -d '{"commandName": "{{command}}", "data": {{data}}}'""";
 }

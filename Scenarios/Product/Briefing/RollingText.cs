@@ -20,11 +20,13 @@ internal static class RollingText
     private const string CaughtUp = "A node has caught up when its execution_runtime_last_executed_block_height is "
         + "within 2 of the other execution nodes'.";
 
-    private const string Answers = "After UNKNOWN, try again in a minute, and then call. MATCH covers only sealed "
-        + "blocks, so call if sealing has stalled.";
+    private const string Answers = "The script waits up to a minute for a new seal, and prints its height. A node that "
+        + "hangs or lags gives UNKNOWN: try again, and then call. While sealing is stalled, no node gives MATCH. One "
+        + "then counts as matching if it 'agrees with the seal' at the network's last sealed height.";
 
-    private static readonly (string, string) ByHandStep = (ByHand, "Send this command with 'read-seals' and the block "
-        + "'final'. Send 'read-seals' again, with that answer's SealID as 'seal' instead of 'block'. Then send the "
+    private static readonly (string, string) ByHandStep = (ByHand, "Send this command to the execution node, with "
+        + "'read-seals' and the block 'final'. The BlockHeight under LastSeal must be the network's current sealed "
+        + "height. Send 'read-seals' again, with that answer's SealID as 'seal' instead of 'block'. Then send the "
         + "command as printed, with the seal's BlockID. The ID in the answer must equal the seal's ResultID.");
 
     private static readonly Dictionary<string, string> Commands = new(StringComparer.Ordinal)
@@ -107,7 +109,7 @@ internal static class RollingText
             + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
             + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
             + "working node at a time. If the tool prints 'no mismatch found', even as 'fatal', restart the node with "
-            + $"--admin-addr, and let it catch up before you stop another. {Answers}");
+            + $"{PrecautionText.AdminFlag}, and let it catch up before you stop another. {Answers}");
         (string, string)[] remedies = isSpork
             ? [("If a node differs", "Extract the root state only from a node that matches the last seal.")]
             :
@@ -120,7 +122,7 @@ internal static class RollingText
             ];
         return new SheetPart(CompareFirst, $"Assume that {faulty} is faulty. Reinstalling {target} repairs no diverged "
             + "node, because the node keeps its incorrect results and builds on them.")
-        { Points = [compare, ByHandStep, .. remedies], Commands = Commands };
+        { Points = [compare, PrecautionText.AdminPort, ByHandStep, .. remedies], Commands = Commands };
     }
 
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
@@ -147,9 +149,9 @@ internal static class RollingText
     {
         (var target, string soak) = (plan.Inventory.To, Exact(rolling.Soak));
         yield return ("Before the first turn", "Turn automatic upgrades off, and make sure that a crash or reboot does "
-            + $"not start {target} before a node's turn. Every execution node needs --admin-addr localhost:9002 (in "
-            + "Docker, 0.0.0.0:9002 and -p 127.0.0.1:9002:9002). Add it at the backup, one node at a time. Then run "
-            + "the comparison on every execution node: all must match.");
+            + $"not start {target} before a node's turn. Every execution node needs {PrecautionText.AdminFlag}. Add "
+            + "it at the backup, one node at a time. Then run the comparison on every execution node: all must match.");
+        yield return PrecautionText.AdminPort;
         string spare = HasSpare(plan.Inventory)
             ? "Begin only if two other execution nodes have caught up and match the seal. " : "";
         yield return ("Restart", $"{spare}Start {target}, and report when the node has caught up. {CaughtUp}");

@@ -64,6 +64,9 @@ public sealed class OperatorNamesTests
         ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),
         ("EndState", "model/flow/chunk.go", 56), ("SealID", "admin/commands/storage/read_seals.go", 32),
+        ("BlockHeight", "admin/commands/storage/read_seals.go", 31),
+        ("LastSeal", "admin/commands/storage/read_seals.go", 39),
+        ("--network", "deploy/systemd-docker/flow-execution.service", 28),
         ("BlockID", "model/flow/seal.go", 42), ("ResultID", "model/flow/seal.go", 43),
         ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
     ];
