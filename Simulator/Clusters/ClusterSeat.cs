@@ -10,6 +10,7 @@ namespace FlowSim.Clusters;
 public sealed class ClusterSeat
 {
     private readonly Replica replica;
+    private readonly ClusterCommons commons;
     private readonly SeatDisk start;
     private readonly NodeId self;
     private readonly Audience members;
@@ -25,7 +26,7 @@ public sealed class ClusterSeat
     public ClusterSeat(NodeId self, ClusterCommons commons, MainChain main, CollectionStore store, SeatDisk disk,
         bool isFirst)
     {
-        this.self = self;
+        (this.self, this.commons) = (self, commons);
         (start, Cluster) = (disk, disk.Cluster);
         Epoch = commons.Plan.EpochOf(disk.Cluster);
         Chain = new ClusterChain(disk.Cluster, commons, main, store, disk);
@@ -73,6 +74,30 @@ public sealed class ClusterSeat
     {
         var publication = new Publication((Message.Proposal)job.Proposal.Inner, job.Target, now);
         Step(now, new Input(InputKind.PublicationDue, default, publication), into);
+    }
+
+    /// <summary>Whether the node has the cluster's newest certified block, and so can vote for the next one.</summary>
+    /// <remarks>Finalized heights cannot show this, as they stay close in a stalled cluster. Without a quorum, no
+    /// proposal makes the node fetch its last few blocks, so it needs only those that synchronization brings.</remarks>
+    /// <param name="running">The replicas of the cluster's running members, including this one.</param>
+    internal bool HasCaughtUpWith(ClusterSeat[] running)
+    {
+        if (AreQuorum(running))
+            return replica.HasBlockOf(running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!);
+        return start.Ledger.Height.Value + commons.IgnoredLag >= running.Max(seat => seat.start.Ledger.Height.Value);
+    }
+
+    private bool AreQuorum(ClusterSeat[] seats)
+    {
+        Committee committee = commons.Plan.CommitteeOf(Cluster);
+        ulong weight = 0;
+        foreach (NodeId member in committee.Members)
+        {
+            if (Array.Exists(seats, seat => seat.self == member))
+                weight += committee.WeightOf(committee.IndexOf(member));
+        }
+
+        return weight >= committee.WeightToCertify;
     }
 
     private void Step(SimTime now, in Input input, Effects into)

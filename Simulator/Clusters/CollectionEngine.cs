@@ -41,6 +41,8 @@ public sealed class CollectionEngine : IEngine
         }
     }
 
+    internal Seats Seats => seats;
+
     public void Start(SimTime now, Effects into)
     {
         foreach (ClusterSeat seat in seats.Current) seat.Start(now, into);

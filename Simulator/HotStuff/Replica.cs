@@ -68,6 +68,12 @@ public sealed partial class Replica : ICore
 
     public int TimeoutsToSpare => timeouts.Spare(pacemaker.CurrentView);
 
+    internal QuorumCertificate NewestQc => pacemaker.NewestQc;
+
+    /// <summary>Whether the node has validated a certified block, or has finalized a later one.</summary>
+    internal bool HasBlockOf(QuorumCertificate qc) =>
+        qc.View <= forks.FinalizedView || forks.Find(qc.BlockId) is not null;
+
     public void Step(SimTime now, in Input input, Effects into)
     {
         switch (input.Kind)

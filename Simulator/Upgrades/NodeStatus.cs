@@ -1,10 +1,13 @@
+using FlowSim.Clusters;
+
 namespace FlowSim.Upgrades;
 
 /// <summary>Whether a node works and has caught up, as far as its operator can see.</summary>
 /// <param name="executedBy">The highest finalized height that a running execution node has executed; null while it
 /// loads its state.</param>
-internal sealed class NodeStatus(
-    IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain, Func<int, Height?> executedBy)
+/// <param name="seatsOf">A running collection node's cluster replicas; null for other nodes.</param>
+internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain,
+    Func<int, Height?> executedBy, Func<int, Seats?> seatsOf)
 {
     /// <summary>How many blocks a node may lag. Healthy nodes differ by this much while a block spreads.</summary>
     private const ulong Tolerance = 2;
@@ -13,9 +16,14 @@ internal sealed class NodeStatus(
     public bool IsWorking(int node) => restarts.IsUp(node) && chain.HasRoot(node)
         && (nodes[node].Role != Role.Execution || executedBy(node) is not null);
 
-    /// <summary>Whether a node works, and has finalized and executed what the network has.</summary>
+    /// <summary>Whether a node works, has finalized and executed what the network has, and can vote in its clusters.
+    /// </summary>
     public bool HasCaughtUp(int node) => IsWorking(node) && IsNear(chain.FinalOf(node), chain.Final)
-        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)));
+        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)))
+        && (seatsOf(node)?.All ?? []).All(seat => seat.HasCaughtUpWith(RunningIn(seat.Cluster)));
+
+    private ClusterSeat[] RunningIn(ClusterId cluster) =>
+        [.. Enumerable.Range(0, nodes.Count).Select(node => seatsOf(node)?.Find(cluster)).OfType<ClusterSeat>()];
 
     private static bool IsNear(Height own, Height network) => own.Value + Tolerance >= network.Value;
 

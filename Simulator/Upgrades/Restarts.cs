@@ -1,3 +1,5 @@
+using FlowSim.Clusters;
+
 namespace FlowSim.Upgrades;
 
 /// <summary>Stops and restarts nodes, and tracks which are back up.</summary>
@@ -175,9 +177,12 @@ internal sealed record OperatorContext(
     /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
     public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
 
+    /// <summary>A running collection node's cluster replicas; null for other nodes, and without a pipeline.</summary>
+    public Func<int, Seats?> SeatsOf { get; init; } = _ => null;
+
     public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
 
-    public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy);
+    public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, SeatsOf);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
 
