@@ -82,6 +82,10 @@ export const percent = decimals(0, 100), minutes = decimals(0, 1 / 60);
 /** @param {Figure} count */
 export const outOf = count => `${whole(count)} of ${whole(count.total ?? NaN)}`;
 
+/** A count that the page adds up, and that no command prints.
+ * @param {{ value: number, total: number }} count */
+export const inTotal = count => `${whole(count.value)} of ${whole(count.total)}`;
+
 /** @param {(Figure | number)[]} amounts */
 export const sum = amounts => amounts.map(valueOf).reduce((total, value) => total + value, 0);
 

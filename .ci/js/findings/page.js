@@ -8,18 +8,20 @@ import { Section } from './section.js';
 /** @typedef {{ place: string, before: string, after: string, problems: string[], studies: Set<Study> }} Part */
 /** @typedef {{ file: string, render: (text: string) => Part[] }} Page */
 
+const PARTS_OF_A_FINDING = ['Results', 'Commands', 'Where it fails', 'Assumptions'].map(name => `### ${name}`);
+
 /** @param {unknown} error */
 export const messageOf = error => error instanceof Error ? error.message : String(error);
 
 /** @param {string} place
  * @param {string} before
- * @param {() => { text: string, problems: string[] }} render
+ * @param {(uses: Uses) => { text: string, problems: string[] }} render
  * @returns {Part} */
 function part(place, before, render) {
   /** @type {Uses} */
   const uses = { studies: new Set(), shown: [] };
   try {
-    const { text, problems } = recording(uses, render);
+    const { text, problems } = recording(uses, () => render(uses));
     return { place, before, after: text, problems, studies: uses.studies };
   } catch (error) {
     return { place, before, after: before, problems: [messageOf(error)], studies: uses.studies };
@@ -29,10 +31,11 @@ function part(place, before, render) {
 /** @param {string} section */
 const headingOf = section => section.split('\n', 1)[0].replace(/^#+ /, '').trim();
 
-/** Splits a page before each heading. A comment in a code block is none.
+/** Splits a page before each heading, but keeps a finding whole. A comment in a code block is no heading.
  * @param {string} page */
 function sectionsOf(page) {
-  const headings = [...page.matchAll(/^```[^]*?^```|^#+ /gm)].filter(match => match[0].startsWith('#'));
+  const headings = [...page.matchAll(/^```[^]*?^```|^#+ .*/gm)]
+    .filter(([text]) => text.startsWith('#') && !PARTS_OF_A_FINDING.includes(text.trim()));
   const starts = [...new Set([0, ...headings.map(heading => heading.index)])];
   return starts.map((start, i) => page.slice(start, starts[i + 1]));
 }
@@ -45,10 +48,11 @@ function sectionsOf(page) {
 export function written(file, fillers, checked = 'all') {
   /** @param {string} heading
    * @param {string} text */
-  const filled = (heading, text) => part(`${file}, "${heading}"`, text, () => {
+  const filled = (heading, text) => part(`${file}, "${heading}"`, text, uses => {
     if (text === '') throw new Error('the page has no such section');
     const section = new Section(text);
     fillers[heading]?.(section);
+    section.finish(uses.studies);
     if (checked === 'all' || heading in fillers) section.requireSources();
     return section;
   });

@@ -2,6 +2,7 @@
 import { recording } from './figures.js';
 
 /** @import { Uses } from './figures.js' */
+/** @import { Study } from './study.js' */
 
 const NUMBER = String.raw`\d+(?:,\d{3})*(?:\.\d+)?`;
 const FIGURE = String.raw`((?:at\s+(?:least|most)\s+)?−?${NUMBER}(?:\s+of\s+${NUMBER})?)`;
@@ -28,6 +29,7 @@ export class Section {
   problems = [];
   /** @type {{ start: number, end: number, text: string }[]} */
   #edits = [];
+  #tablesWritten = 0;
   #original;
   #accounted;
 
@@ -45,7 +47,7 @@ export class Section {
       text.slice(0, edit.start) + edit.text + text.slice(edit.end), this.#original);
   }
 
-  /** Writes the table, and the commands of the studies that it reads. They must print its values.
+  /** Writes the section's next table. The commands of the studies that it reads must print its values.
    * @param {string[]} header
    * @param {() => string[][]} rows */
   table(header, rows) {
@@ -54,13 +56,23 @@ export class Section {
     const lines = [header, ...recording(uses, rows)]
       .map(cells => `|${header.map((_, i) => cells[i] ? ` ${cells[i]} ` : ' ').join('|')}|`);
     lines.splice(1, 0, `|${'---|'.repeat(header.length)}`);
-    const commands = [...uses.studies].map(study => study.command.text);
-    this.#replaceBlock(TABLE, lines, 'table');
-    this.#replaceBlock(COMMANDS, ['```sh', ...commands, '```'], 'sh block');
+    const table = [...this.#original.matchAll(TABLE)][this.#tablesWritten++];
+    if (!table) throw new Error('the section has fewer tables than its function writes');
+    this.#replace(table, lines);
     for (const { figure, numbers } of uses.shown) {
       if (figure.study.prints(figure, numbers)) continue;
       this.problems.push(`${figure.study.name} does not print ${numbers.join(', ')} for set '${figure.set}'`);
     }
+  }
+
+  /** Completes a section that has tables of results, by writing its commands.
+   * @param {Set<Study>} studies Those that its tables and sentences use. */
+  finish(studies) {
+    if (this.#tablesWritten === 0) return;
+    const tables = [...this.#original.matchAll(TABLE)], blocks = [...this.#original.matchAll(COMMANDS)];
+    if (tables.length > this.#tablesWritten) throw new Error('the section has more tables than its function writes');
+    if (blocks.length !== 1) throw new Error(`the section has ${blocks.length} sh blocks instead of one`);
+    this.#replace(blocks[0], ['```sh', ...[...studies].map(study => study.command.text), '```']);
   }
 
   /** Finds a phrase by its words, and writes its figures. Use it as a template's tag.
@@ -112,13 +124,9 @@ export class Section {
     this.#accounted.fill(1, match.index, match.index + match[0].length);
   }
 
-  /** @param {RegExp} pattern
-   * @param {string[]} lines
-   * @param {string} name */
-  #replaceBlock(pattern, lines, name) {
-    const [match, another] = this.#original.matchAll(pattern);
-    if (!match) throw new Error(`the section has no ${name}`);
-    if (another) throw new Error(`the section has a second ${name}; give that a heading of its own`);
+  /** @param {RegExpExecArray} match
+   * @param {string[]} lines */
+  #replace(match, lines) {
     this.#account(match);
     this.#edits.push({ start: match.index, end: match.index + match[0].length, text: lines.join('\n') });
   }

@@ -151,6 +151,12 @@ export class Study {
     return common([...new Set(arms)].map(arm => arms.filter(other => other === arm).length));
   }
 
+  /** The first and the last seed, in words. */
+  get seedRange() {
+    const seeds = this.values('seed');
+    return `${Math.min(...seeds)} to ${Math.max(...seeds)}`;
+  }
+
   /** @template {keyof Facts} Name
    * @param {Name} name
    * @returns {Facts[Name]} */

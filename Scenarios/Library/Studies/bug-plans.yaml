@@ -29,6 +29,20 @@ scenarios:
         name: combined
         upgrade-study: { strategies: [rolling], rollout: &careful { waves: 7, over: 4m, canary: { soak: 5m } } }
 
+  # Run this with '--set guide'. The other sets only give it the schedule of 'plans', which follows from that
+  # scenario's drain, its longest plan and its bugs' longest memory.
+  - <<: *plans
+    name: fresh-seeds
+    question: How often does Flow's guide halt under the unintended change, on other seeds?
+    seeds: 7001..7080
+    upgrade-study: { <<: *study, change: { chunks-affected: 0%, bug: { chunks-affected: 1% } } }
+    conditions: []
+    sets:
+      - *guide
+      - *drain
+      - name: combined-stale-cache
+        upgrade-study: { strategies: [rolling], rollout: *careful, change: { bug: { when: warm, memory: 100 } } }
+
   # A scenario's runs all last as long as its longest plan, so this one stands alone. rolling-plan.yaml varies it.
   - <<: *plans
     name: every-node

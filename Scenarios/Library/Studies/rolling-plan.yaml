@@ -27,9 +27,15 @@ scenarios:
           rollout: &plan { roles: [execution], waves: one-by-one, wait-for: caught-up, soak: 5m, gate: own-result }
       - { name: wait-exit, upgrade-study: { rollout: { <<: *plan, gate: exit } } }
       - { name: wait-never, upgrade-study: { rollout: { <<: *plan, gate: none } } }
-      - { name: rush-compare, upgrade-study: { rollout: { <<: *plan, soak: 0s } } }
+      - &rush { name: rush-compare, upgrade-study: { rollout: { <<: *plan, soak: 0s } } }
       - { name: rush-exit, upgrade-study: { rollout: { <<: *plan, soak: 0s, gate: exit } } }
       - { name: rush-never, upgrade-study: { rollout: { <<: *plan, soak: 0s, gate: none } } }
+
+  - <<: *study
+    name: fresh-seeds
+    question: Does the wait also protect a rolling upgrade on other seeds?
+    seeds: 7001..7005
+    sets: [*one-by-one, *rush]
 
   - <<: *study
     name: together

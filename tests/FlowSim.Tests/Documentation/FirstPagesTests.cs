@@ -44,17 +44,6 @@ public sealed class FirstPagesTests
             Is.Not.Empty.And.EquivalentTo(templates));
     }
 
-    [Test]
-    public void Every_finding_opens_with_its_advice_and_has_one_table_and_a_command()
-    {
-        string[] findings = Regex.Split(Repository.Text("docs/findings.md"), "^##+ ", RegexOptions.Multiline)[1..];
-        Assert.That(findings, Is.Not.Empty);
-        Assert.That(findings.Where(finding => !Regex.IsMatch(finding, @"\A.*\n\n\*\*")
-                || Regex.Count(finding, @"^\|---", RegexOptions.Multiline) != 1
-                || !finding.Contains("```sh\n", StringComparison.Ordinal))
-            .Select(finding => finding.Split('\n')[0]), Is.Empty);
-    }
-
     /// <summary>A page without its code, blocks and link targets.</summary>
     private static string Prose(string page) =>
         Regex.Replace(Repository.Text(page), @"(?s)```.*?```|`[^`]*`|\]\([^)]*\)", "").Replace('\n', ' ');

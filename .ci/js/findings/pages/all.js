@@ -1,13 +1,14 @@
 // The pages whose figures come from runs.
-import { readFolder } from '../files.js';
 import { generated, written } from '../page.js';
 import { study } from '../studies.js';
 import { bugs } from './bugs.js';
 import { consensus } from './consensus.js';
 import { flags } from './flags.js';
 import { model } from './model.js';
+import { offline } from './offline.js';
 import { plans } from './plans.js';
 import { readme } from './readme.js';
+import { rejoining } from './rejoining.js';
 import { sealing } from './sealing.js';
 import { software } from './software.js';
 import { upgrades } from './upgrades.js';
@@ -21,13 +22,19 @@ const runbook = strategy => generated(`docs/examples/next-upgrade-${strategy}.md
   return [title, origin, ...rest].join('\n\n');
 });
 
-const findings = [upgrades, bugs, plans, flags, software, sealing, consensus].flatMap(topic => Object.entries(topic));
+/** What fills each page of docs/findings. */
+const topics = {
+  hcu: upgrades, rejoining, 'rolling-plan': bugs, 'other-plans': plans, flags, 'new-software': software, sealing,
+  'offline-nodes': offline, consensus,
+};
 
 export const pages = [
   written('README.md', readme),
-  written('docs/findings.md', { Findings: section => section.given('95% confidence', 'first 10 s', 'over 30 s') }),
-  ...Object.entries(readFolder('docs/findings')).map(([name, text]) => written(`docs/findings/${name}`,
-    Object.fromEntries(findings.filter(([heading]) => text.includes(`## ${heading}\n`))))),
+  written('docs/findings.md', {
+    'Late and offline consensus nodes': s => s.given('at most 15%'),
+    'How to read a finding': s => s.given('95% confidence', '99th', 'first 10 s', 'over 30 s'),
+  }),
+  ...Object.entries(topics).map(([name, fillers]) => written(`docs/findings/${name}.md`, fillers)),
   written('docs/model.md', model, 'listed'),
   ...['hcu', 'protocol-version', 'rolling'].map(runbook),
 ];

@@ -1,7 +1,9 @@
 // The findings on the recommended rolling upgrade.
-import { mean, minutes, most, outOf, percent, sum, tenths, unseenRisk, whole } from '../figures.js';
+import {
+  common, inTotal, mean, minutes, most, outOf, percent, significant, sum, tenths, unseenRisk, whole,
+} from '../figures.js';
 import { study } from '../studies.js';
-import { HARM } from './upgrades.js';
+import { HARM, HARMS } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
@@ -12,6 +14,7 @@ export const STATE_BUGS = {
   'non-determinism': 'Non-determinism', 'platform-bug': 'Platform bug',
 };
 export const BUGS = [...Object.keys(STATE_BUGS), 'events-only'];
+export const HARM_NAMES = ['Runs that halted', 'Runs with an incorrect seal'];
 export const RARE_BUGS = ['rare-change', 'rare-events'];
 
 /** The runs in which a metric is above zero, over several conditions.
@@ -23,13 +26,6 @@ export function pooled(one, metric, conditions, set) {
   const counts = conditions.map(condition => one.count(metric, set, condition));
   return { ...counts[0], value: sum(counts), total: sum(counts.map(count => count.total)) };
 }
-
-/** The runs that halted, and those that sealed an incorrect result.
- * @param {Study} one
- * @param {string} set
- * @param {string} condition */
-export const bothHarms = (one, set, condition) =>
-  ['halted', 'incorrect-seal'].map(metric => whole(one.count(metric, set, condition))).join(', ');
 
 /** The chance that a wait finds a bug in a random share of chunks.
  * @param {number} share
@@ -49,25 +45,42 @@ function recommendedPlan(s) {
   ].map(([set, ...labels]) => [...labels, ...['calm', ...BUGS].map(bug => whole(plan.count('halted', set, bug)))]));
   s.fill`out of ${plan.seeds}, that halted`;
   s.claim('No run sealed an incorrect result', plan.never('incorrect-seal'));
-  const rushed = pooled(plan, 'halted', BUGS, 'rush-compare');
-  s.fill`Without the wait, ${rushed.value} of the ${rushed.total} runs`;
-  s.fill`never stopped, ${outOf(pooled(plan, 'halted', BUGS, 'wait-never'))} runs halted`;
+  totals(s);
   s.claim('only to stop the events-only bug',
     BUGS.every(condition => plan.never('halted', { set: 'wait-exit', condition }) === (condition in STATE_BUGS)));
   const diverged = BUGS.flatMap(condition => plan.values('execution-nodes-diverged', { set: 'one-by-one', condition }));
-  s.fill`exactly one node diverged in ${diverged.filter(nodes => nodes === 1).length} of the ${diverged.length} runs.
-    Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
-  const unverified = pooled(study('unverified-sealing/one-by-one'), HARM, BUGS);
-  s.claim('The plan also holds with unverified sealing', unverified.value === 0);
-  s.fill`no approvals on ${unverified.study.seeds} seeds, and ${outOf(unverified)} runs`;
+  s.fill`exactly one node diverged in ${diverged.filter(nodes => nodes === 1).length} of the ${diverged.length} runs in
+    the first table's top row. Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
   s.fill`0 in ${plan.seeds} runs means that the true risk could still be up to ${percent(unseenRisk(plan.seeds))}%`;
-  s.fill`probability of ${percent(chanceToFind(0.01, 400))}%`;
   s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades`;
   s.claim('halted one run',
     study('rolling-plan/verifiers').count('halted', undefined, 'unintended-change').value === 1);
   s.fill`Runs last up to ${minutes(most(plan.values('run-length')))} min`;
-  s.given('4/p', '5 min, or 375 chunks', '1% of chunks', 'over 100 finalized', '2% of chunks', 'first 20 blocks',
+  s.given('5 min, or 375 chunks', '1% of chunks', 'over 100 finalized', '2% of chunks', 'first 20 blocks',
     'least 100 blocks', '50% chance', '5 execution nodes', 'February 2026, with 4 verifiers, 4 consensus nodes');
+}
+
+/** @param {Section} s */
+function totals(s) {
+  const plan = study('rolling-plan/wait-and-stop'), fresh = study('rolling-plan/fresh-seeds');
+  const unverified = study('unverified-sealing/one-by-one');
+  /** @param {string} label
+   * @param {Study} one
+   * @param {string} [set] */
+  const row = (label, one, set) => [label, one.seedRange, ...HARMS.map(harm => inTotal(pooled(one, harm, BUGS, set)))];
+  s.table(['Plan', 'Seeds', ...HARM_NAMES], () => [
+    row('Recommended', plan, 'one-by-one'),
+    row('Recommended, on other seeds', fresh, 'one-by-one'),
+    row('Recommended, with each kind of unverified sealing', unverified),
+    row('Without the wait', plan, 'rush-compare'),
+    row('Without the wait, on other seeds', fresh, 'rush-compare'),
+    row('Without the comparison', plan, 'wait-exit'),
+    row('Operators wait, but never stop', plan, 'wait-never'),
+  ]);
+  s.claim('The plan also holds with unverified sealing', unverified.never(HARM));
+  s.fill`it halted in ${outOf(pooled(fresh, 'halted', BUGS, 'one-by-one'))} runs`;
+  const halting = BUGS.filter(condition => !fresh.never('halted', { set: 'one-by-one', condition }));
+  s.claim('under non-determinism', halting.join() === 'non-determinism');
 }
 
 /** @param {Study} one
@@ -110,39 +123,52 @@ function departures(s) {
 /** @param {Section} s */
 function rareBugs(s) {
   const short = study('rolling-plan/rare'), long = study('rolling-plan/rare-long-wait');
-  /** @param {Study} one */
-  const halts = one => RARE_BUGS.map(bug => outOf(one.count('halted', undefined, bug)));
-  s.table(['Wait after catching up', 'Unintended change in 0.1% of chunks', 'Events-only bug in 0.1% of chunks'],
-    () => [['375 chunks (5 min)', ...halts(short)], ['4,000 chunks (53 min)', ...halts(long)]]);
-  s.fill`${percent(chanceToFind(0.001, 375))}% after 375 chunks, and ${percent(chanceToFind(0.001, 4000))}% after
-    4,000`;
+  const waits = [
+    { label: '375 chunks (5 min)', chunks: 375, usual: short, unverified: study('unverified-sealing/rare') },
+    { label: '4,000 chunks (53 min)', chunks: 4000, usual: long,
+      unverified: study('unverified-sealing/rare-long-wait') },
+  ];
+  s.table(['Wait after catching up', 'Chance to find a bug in 0.1% of chunks', 'Unintended change in 0.1% of chunks',
+    'Events-only bug in 0.1% of chunks'], () => waits.map(({ label, chunks, usual }) => [
+    label, `${percent(chanceToFind(0.001, chunks))}%`,
+    ...RARE_BUGS.map(bug => outOf(usual.count('halted', undefined, bug))),
+  ]));
+  s.table(['Wait after catching up', ...HARM_NAMES], () => waits.map(({ label, unverified }) =>
+    [label, ...HARMS.map(harm => inTotal(pooled(unverified, harm, ['calm', 'events-only'])))]));
+  s.claim('a missed bug can be sealed', !waits[0].unverified.never('incorrect-seal'));
+  s.fill`on ${common(waits.map(wait => wait.unverified.seeds))} seeds`;
+  s.fill`probability of ${percent(chanceToFind(0.001, 4000))}%`;
   s.claim('No run sealed an incorrect result, and no run without a bug halted',
     [short, long].every(one => one.never('incorrect-seal') && one.never('halted', { condition: 'calm' })));
   s.fill`runs last ${minutes(most(short.values('run-length')))} min`;
   s.fill`long wait last ${tenths(long.fact('window').untilSeconds / 3600)} h`;
-  const both = ['calm', 'events-only'], missed = study('unverified-sealing/rare');
-  s.fill`on ${missed.seeds} seeds. After a wait of 5 min,
-    ${outOf(pooled(missed, 'incorrect-seal', both))} runs sealed an incorrect result, and
-    ${outOf(pooled(missed, 'halted', both))} halted. After the long wait,
-    ${outOf(pooled(study('unverified-sealing/rare-long-wait'), HARM, both))} runs halted or sealed`;
-  const [first, second, third] = [0.001, 0.0001, 0.00001].map(share => 4 / share / 2.5);
-  s.fill`At 2.5 chunks per second, the wait is ${minutes(first)} min per node for 0.1% of chunks,
-    ${tenths(second / 3600)} h for 0.01%, and ${whole(third / 3600)} h for 0.001%`;
-  s.given('4/p', '1 − (1 − p)', '0.1% of chunks', 'after 1,000 blocks', 'wait of 5 min');
+  s.table(['Share of chunks with the bug', 'Chunks to wait for', 'Wait per node at 1.25 chunks per second',
+    'At 2.5 chunks per second'], () => [0.001, 0.0001, 0.00001].map(waitRow));
+  s.given('4/p', 'least 5 min', 'after 1,000 blocks', 'wait of 5 min');
+}
+
+/** @param {number} share */
+function waitRow(share) {
+  const chunks = 4 / share;
+  const times = [1.25, 2.5].map(rate => chunks / rate)
+    .map(seconds => seconds < 3600 ? `${minutes(seconds)} min` : `${significant(2)(seconds / 3600)} h`);
+  return [`${significant(1, 100)(share)}%`, whole(chunks), ...times];
 }
 
 /** @param {Section} s */
 function verifierOrder(s) {
   const order = study('rolling-plan/verifiers');
-  s.table(['Bug', 'Verifiers last', 'Verifiers first'], () => [
+  s.table(['Bug', 'Verifiers last: halted', 'Verifiers last: incorrect seal', 'Verifiers first: halted',
+    'Verifiers first: incorrect seal'], () => [
     ['calm', 'None'],
     ['unintended-change', 'Unintended change in 1% of chunks'],
     ['rare-change', 'Unintended change in 0.1% of chunks'],
     ['rare-events', 'Events-only bug in 0.1% of chunks'],
     ['rare-events-emergency', 'The same, with emergency sealing'],
     ['rare-events-no-approvals', 'The same, with no approvals'],
-  ].map(([bug, label]) => [label, bothHarms(order, 'verifiers-last', bug), bothHarms(order, 'verifiers-first', bug)]));
-  s.fill`out of ${order.seeds} runs`;
+  ].map(([bug, label]) => [label, ...['verifiers-last', 'verifiers-first']
+    .flatMap(set => HARMS.map(harm => whole(order.count(harm, set, bug))))]));
+  s.fill`out of ${order.seeds}`;
   s.claim(`as in all ${order.seeds} runs with a bug in 1% of chunks`,
     order.never('execution-nodes-diverged', { set: 'verifiers-first', condition: 'unintended-change' }));
   s.claim('In either order, a bug', ['verifiers-last', 'verifiers-first']
@@ -151,31 +177,9 @@ function verifierOrder(s) {
   s.given('4 verifiers', 'wait of 5 min');
 }
 
-/** @param {Section} s */
-function oldVerifiers(s) {
-  const kinds = [
-    ['state', 'The state'], ['events', 'Only the emitted events'], ['register', 'The registers that are read'],
-  ];
-  const cases = [
-    ['difference', 'together', 'upgraded too'],
-    ['difference', 'executors-only', 'old'],
-    ['emergency', 'executors-only', 'old, with emergency sealing'],
-    ['no-approvals', 'executors-only', 'old, with no approvals'],
-  ];
-  const header = ['[The bug changes](../reference/scenario-keys.md#pipelinebehaviours)', 'Verifiers', 'Runs that halted',
-    'Runs with an incorrect seal'];
-  s.table(header, () => kinds.flatMap(([kind, changes]) => cases.map(([scenario, plan, verifiers]) => {
-    const one = study(`difference/${scenario}`);
-    const harms = ['halted', 'incorrect-seal'].map(harm => outOf(one.count(harm, `${kind}+${plan}+0`)));
-    return [changes, verifiers, ...harms];
-  })));
-  s.given('7 execution nodes', 'chance of 2%', 'first 100 blocks', '4 verifiers', '240 s instead of 140 s');
-}
-
 export const bugs = {
   'What if the release has a bug?': recommendedPlan,
   'What if operators depart from the plan?': departures,
   'What if the bug is rare?': rareBugs,
   'When should verifiers upgrade?': verifierOrder,
-  'Do verifiers catch every bug?': oldVerifiers,
 };

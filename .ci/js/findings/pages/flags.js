@@ -1,6 +1,6 @@
 // The findings on latency without new software.
 import {
-  common, gain, hundredths, minutes, most, outOf, percent, reach, tenths, unseenRisk, whole,
+  common, gain, hundredths, least, mean, minutes, most, outOf, percent, reach, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
 
@@ -23,8 +23,6 @@ const stress = study('no-new-software/stress');
 const SETS = ['shipped', 'two-flags', 'three-flags'];
 const NETWORKS = [
   ['calm', 'Healthy'],
-  ['build-250ms', 'A collection takes 250 ms to build'],
-  ['build-700ms', 'A collection takes 700 ms to build'],
   ['busy', '20 transactions per second, with slower execution and building'],
   ['slow-collectors', '20% of collection nodes send 300 ms late'],
   ['consensus-offline', '10% of consensus nodes are offline'],
@@ -45,17 +43,20 @@ function threeFlags(s) {
   certainty(s);
   const alone = study('no-new-software/flags-alone');
   s.fill`alone gain about ${percent(gainOf(alone, 'three-flags'))}%`;
-  s.fill`median from ${hundredths(alone.estimate(FINAL, 'shipped'))} to
-    ${hundredths(alone.estimate(FINAL, 'three-flags'))} s in ${alone.seeds} runs`;
-  const lost = 1 - gainOf(stress, 'two-flags', 'build-250ms') / gainOf(stress, 'two-flags');
-  s.claim('If it is 250 ms, the combined gain of two flags and 600 ms views falls by almost half',
-    lost > 0.4 && lost < 0.5);
-  s.given('800 to 600 ms', '33% more', 'assumed 10 ms', '99th', '25 collection nodes', '800 ms views');
+  s.table(['Settings', 'Median time to finality', 'Runs'],
+    () => [["flow-go's defaults", 'shipped'], ['Three flags alone', 'three-flags']]
+      .map(([label, set]) => [label, `${hundredths(alone.estimate(FINAL, set))} s`, whole(alone.seeds)]));
+  const [usual, faster] = ['shipped', 'two-flags']
+    .map(set => mean(study('latency/ranking').values('messages-cluster-proposal', { set, condition: 'calm' })));
+  s.fill`builds ${percent(faster / usual - 1)}% more collections`;
+  s.given('800 to 600 ms', '33% more', 'need 10 ms', '99th', '25 collection nodes', '800 ms views', 'default 250 ms',
+    'default 1 s');
 }
 
 /** @param {Section} s */
 function certainty(s) {
-  const online = NETWORKS.slice(0, 5).map(([name]) => name), offline = NETWORKS.slice(5).map(([name]) => name);
+  const online = ['calm', 'build-250ms', 'build-700ms', 'busy', 'slow-collectors'];
+  const offline = ['consensus-offline', 'collectors-offline'];
   s.claim(`the median and p99 in all ${stress.seeds} runs`, online.every(network =>
     [FINAL, TAIL].every(metric => stress.change(metric, 'three-flags', network).lower === stress.seeds)));
   const [median, tail] = [FINAL, TAIL]
@@ -71,6 +72,74 @@ function certainty(s) {
   const stalls = SETS.map(set => outOf(stress.symptom('collection-stall', set, 'collectors-offline')));
   s.fill`in ${common(stalls)} runs with each`;
   s.given('90% CIs');
+}
+
+/** @param {string} set */
+function overloadsAtPeak(set) {
+  const peak = study('latency/peak-load');
+  const counts = peak.fact('overloads').filter(one => one.set === set).map(one => one.runs);
+  return `${counts.length === 0 ? 0 : common(counts)} of ${peak.seeds}`;
+}
+
+/** @param {string} set */
+function scheduleWithoutRegion(set) {
+  const region = study('latency/region-offline'), drifts = region.values('schedule-drift', { set });
+  if (region.symptom('off-schedule', set).value === 0) return 'as planned';
+  return `${percent(least(drifts))} to ${percent(most(drifts))}% longer than planned`;
+}
+
+/** @param {Section} s */
+function shorterViews(s) {
+  const slow = study('latency/stress'), sets = ['shipped', 'proposed'];
+  s.table(['Situation', 'Measure', '800 ms views', '600 ms views'], () => [
+    ['Clients send 62 transactions per second', 'Runs in which execution fell behind', ...sets.map(overloadsAtPeak)],
+    ['A block takes 650 ms to execute', 'Runs in which execution fell behind',
+      ...sets.map(set => outOf(slow.symptom('overload', set, 'slow-execution')))],
+    ['The same', 'Median time to seal',
+      ...sets.map(set => `${tenths(slow.estimate(SEALED, set, 'slow-execution'))} s`)],
+    ['A region with 21% of the consensus nodes is offline', 'Length of views',
+      ...['shipped', 'views-600ms'].map(scheduleWithoutRegion)],
+  ]);
+  s.table(['Length of a view', 'Views per epoch', 'In the staking phase', 'In each phase of the DKG'],
+    () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
+  s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
+    && slow.symptom('overload', 'shipped', 'slow-execution').value === 0);
+  s.fill`region has ${study('latency/region-offline').seeds} runs`;
+  s.given('62 transactions', 'shrinks by 25%');
+}
+
+/** @param {string} time
+ * @param {Study} one
+ * @param {string} network
+ * @param {'two-flags' | 'three-flags' | 'proposed'} set */
+function buildingRow(time, one, network, set) {
+  const label = { 'two-flags': 'Two flags', 'three-flags': 'Three flags', proposed: 'New-software set' }[set];
+  /** @param {string} metric */
+  const change = (metric, digits = hundredths) =>
+    `${digits(one.estimate(metric, 'shipped', network))} → ${digits(one.estimate(metric, set, network))} s`;
+  return [time, label, change(FINAL), `${percent(gainOf(one, set, network))}%`,
+    one === stress ? change(TAIL, tenths) : '–', whole(one.seeds)];
+}
+
+/** @param {Section} s */
+function slowCollections(s) {
+  const software = study('latency/slow-clusters');
+  /** @param {string} time
+   * @param {string} network */
+  const withFlags = (time, network) =>
+    [buildingRow(time, stress, network, 'two-flags'), buildingRow(time, stress, network, 'three-flags')];
+  s.table(['Time to build a collection', 'Settings', 'Median', 'Gain', 'p99', 'Runs'], () => [
+    ...withFlags('10 ms', 'calm'),
+    buildingRow('10 ms', software, 'calm', 'proposed'),
+    ...withFlags('250 ms', 'build-250ms'),
+    ...withFlags('700 ms', 'build-700ms'),
+    buildingRow('700 ms', software, 'build-700ms', 'proposed'),
+    buildingRow('As needed for 20 transactions per second', study('latency/stress'), 'busy', 'proposed'),
+    buildingRow('As needed for 62 transactions per second', study('latency/peak-load'), 'deduplication', 'proposed'),
+  ]);
+  const lost = 1 - gainOf(stress, 'two-flags', 'build-250ms') / gainOf(stress, 'two-flags');
+  s.claim('at 250 ms, the combined gain of two flags and 600 ms views falls by almost half', lost > 0.4 && lost < 0.5);
+  s.given('takes 10 ms', 'over 250 ms', '1.6 transactions', '600 ms views');
 }
 
 /** @param {Section} s */
@@ -104,7 +173,7 @@ function rollout(s) {
   s.table(['Case', 'Healthy', '3 collection nodes stay offline'],
     () => cases.map(([set, label]) => [label, ...cells(set)]));
   s.fill`during the ${minutes(25 * 30)} min of restarts`;
-  s.fill`from ${one.seeds} runs with 10 consensus nodes and 800 ms views`;
+  s.fill`from ${one.seeds} runs`;
   s.claim('No run halted', one.never('halted'));
   const stalls = ['restarts-only', 'rollout'].map(set => outOf(one.symptom('collection-stall', set, 'three-offline')));
   s.fill`With 3 nodes offline, collection stalled for a minute in ${common(stalls)} runs`;
@@ -112,7 +181,7 @@ function rollout(s) {
     .map(metric => tenths(reach(cases.map(([set]) => one.estimate(metric, set, network)), 0.1))));
   s.fill`90% CIs lie within ${healthy[0]} s of each median and ${healthy[1]} s of each p99 in a healthy network. With
     offline nodes, they lie within ${offline[0]} s of each median and ${offline[1]} s of each p99`;
-  s.given('25 collection nodes and 19 verifiers', 'assumed 30 s');
+  s.given('25 collection nodes and 19 verifiers', 'assumed 30 s', '10 consensus nodes and 800 ms views');
 }
 
 /** @param {Section} s */
@@ -135,6 +204,8 @@ function catchingUp(s) {
 
 export const flags = {
   'How can transactions get faster?': threeFlags,
+  'What do shorter views cost?': shorterViews,
+  'What if collections are slow to build?': slowCollections,
   'How many collection nodes should get a transaction?': redundancy,
   'How should the flags be rolled out?': rollout,
   'Why must a collection node catch up?': catchingUp,

@@ -1,10 +1,11 @@
 // The findings on plans that we do not recommend.
-import { common, mean, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
+import { common, inTotal, mean, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
 import { study } from '../studies.js';
-import { STATE_BUGS, bothHarms, pooled } from './bugs.js';
-import { HARM, UNVERIFIED } from './upgrades.js';
+import { HARM_NAMES, STATE_BUGS, pooled } from './bugs.js';
+import { HARM, HARMS, UNVERIFIED } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
+/** @import { Study } from '../study.js' */
 
 const compared = study('bug-plans/plans');
 const BUGS = Object.keys(STATE_BUGS);
@@ -19,51 +20,89 @@ function comparison(s) {
     ['short-canary', 'Canaries, then a wait of 10 s'],
     ['long-canary', 'Canaries, then a wait of 5 min'],
     ['combined', 'Combined: canaries, a wait of 5 min, then 7 waves'],
-  ].map(([set, label]) => [label, ...BUGS.map(bug => bothHarms(compared, set, bug))]));
+  ].map(([set, label]) =>
+    [label, ...BUGS.map(bug => HARMS.map(harm => whole(compared.count(harm, set, bug))).join(', '))]));
   s.fill`out of ${compared.seeds} runs`;
   s.fill`With only ${compared.seeds} runs, a count of 0 means that the true risk could still be up to
     ${percent(unseenRisk(compared.seeds))}%`;
   s.claim('Without a bug, no plan halted', compared.never(HARM, { condition: 'calm' }));
-  s.fill`${outOf(pooled(study('unverified-sealing/hcu-with-bug'), 'incorrect-seal', UNVERIFIED))} HCUs`;
-  s.fill`5 min halted in ${outOf(pooled(study('unverified-sealing/canaries'), 'halted', UNVERIFIED))} runs`;
-  const seeds = ['hcu-with-bug', 'canaries'].map(name => study(`unverified-sealing/${name}`).seeds);
-  s.fill`both settings, on ${common(seeds)} seeds`;
-  const [halts, seals] = ['halted', 'incorrect-seal']
-    .map(harm => outOf(study('unverified-sealing/hcu-with-bug').count(harm, 'guide')));
-  s.fill`There, ${halts} runs of the guide halted, and ${seals} sealed`;
+  s.fill`unintended change in ${outOf(compared.count('incorrect-seal', 'drain', 'unintended-change'))} runs`;
+  moreSeeds(s);
+  unverifiedSealing(s);
   fullSize(s);
-  breakingRelease(s);
   s.given('only 4 min', "mainnet's 260 nodes", '7 execution nodes', '6 verifiers');
+}
+
+/** @param {Study} one
+ * @param {string} set
+ * @param {string} [bug] */
+const harmCells = (one, set, bug) => HARMS.map(harm => outOf(one.count(harm, set, bug)));
+
+/** @param {Section} s */
+function moreSeeds(s) {
+  const fresh = study('bug-plans/fresh-seeds'), short = study('unverified-sealing/hcu-with-bug');
+  s.table(["Study of Flow's guide", 'Seeds', ...HARM_NAMES], () => [
+    ['The first table', compared.seedRange, ...harmCells(compared, 'guide', 'unintended-change')],
+    ['The same upgrade, on other seeds', fresh.seedRange, ...harmCells(fresh, 'guide')],
+    ['An upgrade at a lower height, where the bug strikes other chunks', short.seedRange, ...harmCells(short, 'guide')],
+  ]);
+  const risk = mean(fresh.values('halted'));
+  s.claim('halts about half of the runs', Math.abs(risk - 0.5) <= 0.1);
+  s.claim('count is high by chance',
+    mean(compared.values('halted', { set: 'guide', condition: 'unintended-change' })) > risk);
+}
+
+/** @param {Section} s */
+function unverifiedSealing(s) {
+  const hcus = study('unverified-sealing/hcu-with-bug'), canaries = study('unverified-sealing/canaries');
+  /** @param {Study} one
+   * @param {string} [set] */
+  const cells = (one, set) => HARMS.map(harm => inTotal(pooled(one, harm, UNVERIFIED, set)));
+  s.table(['Plan', 'Bug', ...HARM_NAMES], () => [
+    ["HCU by Flow's guide", 'Unintended change', ...cells(hcus, 'guide')],
+    ['HCU with a drain', 'Unintended change', ...cells(hcus, 'drain')],
+    ['Canaries, then a wait of 5 min', 'Platform bug', ...cells(canaries)],
+  ]);
+  s.claim('HCUs and canaries also fail', [hcus, canaries].every(one => pooled(one, HARM, UNVERIFIED).value > 0));
+  s.fill`both settings, on ${common([hcus.seeds, canaries.seeds])} seeds`;
 }
 
 /** @param {Section} s */
 function fullSize(s) {
   const start = study('bug-plans/full-start'), change = study('bug-plans/full-change');
-  /** @param {string} metric
-   * @param {string} set */
-  const reduced = (metric, set) => compared.count(metric, set, 'start-up-bug').value;
-  s.claim('two of them came out worse',
-    ['drain', 'guide'].every(set => start.count(HARM, set).value > reduced(HARM, set)));
-  s.fill`result in ${outOf(start.count('incorrect-seal', 'drain'))} runs, vs ${reduced('incorrect-seal', 'drain')} in`;
-  s.claim('No run with a drain halted', start.never('halted', { set: 'drain' }));
-  s.fill`guide halted in ${outOf(start.count('halted', 'guide'))} runs, vs ${reduced('halted', 'guide')} in the smaller
-    network. The guide sealed an incorrect result in ${outOf(start.count('incorrect-seal', 'guide'))} runs, vs
-    ${reduced('incorrect-seal', 'guide')}`;
-  s.fill`A drain sealed an incorrect result in ${outOf(change.count('incorrect-seal', 'drain'))} runs`;
+  /** @param {string} label
+   * @param {string} set
+   * @param {keyof typeof STATE_BUGS} bug
+   * @param {Study} full */
+  const row = (label, set, bug, full) =>
+    [label, STATE_BUGS[bug], ...harmCells(compared, set, bug), ...harmCells(full, set)];
+  s.table(['Plan', 'Bug', 'Small network: halted', 'Small network: incorrect seal', '260 nodes: halted',
+    '260 nodes: incorrect seal'], () => [
+    row("HCU by Flow's guide", 'guide', 'start-up-bug', start),
+    row('HCU with a drain', 'drain', 'start-up-bug', start),
+    row('HCU with a drain', 'drain', 'unintended-change', change),
+    row('Combined', 'combined', 'unintended-change', change),
+  ]);
+  s.claim('two of four cases are worse',
+    ['drain', 'guide'].every(set => start.count(HARM, set).value > compared.count(HARM, set, 'start-up-bug').value));
   s.claim('both networks gave the same outcomes', ['drain', 'combined'].every(set => {
     const reducedRisk = compared.count(HARM, set, 'unintended-change').value / compared.seeds;
     return change.count(HARM, set).value / change.seeds === reducedRisk;
   }));
-  s.claim('"Combined", no run halted or sealed', change.never(HARM, { set: 'combined' }));
 }
 
 /** @param {Section} s */
 function breakingRelease(s) {
   const breaking = study('bug-plans/breaking');
-  s.fill`1% of chunks, Flow's guide halted in ${outOf(breaking.count('halted', 'guide'))} runs`;
-  s.claim('a drain in none', breaking.never('halted', { set: 'drain', condition: 'calm' }));
-  s.fill`the guide halted or sealed an incorrect result in ${outOf(pooled(breaking, HARM, BUGS, 'guide'))} runs. A drain
-    did so in ${outOf(pooled(breaking, HARM, BUGS, 'drain'))} runs`;
+  s.table(['Plan', 'No bug: halted', 'With a bug: halted', 'With a bug: halted or sealed an incorrect result'], () => [
+    ['guide', "HCU by Flow's guide"],
+    ['drain', 'HCU with a drain'],
+    ['combined-when-ready', 'Combined, and a failed canary stops the new rules (not in flow-go)'],
+  ].map(([set, label]) => [label, outOf(breaking.count('halted', set)),
+    ...['halted', HARM].map(harm => inTotal(pooled(breaking, harm, BUGS, set)))]));
+  s.claim('Expect the bug to halt the network or to be sealed',
+    ['guide', 'drain'].map(set => pooled(breaking, HARM, BUGS, set)).every(harmed => harmed.value > harmed.total / 2));
+  s.given('1% of chunks');
   s.fill`still halted in ${outOf(pooled(breaking, 'halted', BUGS, 'combined-when-ready'))} runs with a bug,
     ${whole(breaking.count('halted', 'combined-when-ready', 'platform-bug'))} of them`;
 }
@@ -99,41 +138,29 @@ function otherSizes(s) {
   s.given('only 5 min', 'after 1,000 blocks');
 }
 
-/** @param {string} scenario */
-function harmsOf(scenario) {
-  const one = study(`unverified-sealing/${scenario}`);
-  const settings = ['calm', ...UNVERIFIED];
-  const halts = settings.map(sealing => outOf(one.count('halted', 'base', sealing)));
-  const sealed = common(settings.map(sealing => one.count('incorrect-seal', 'base', sealing).value));
-  return [...halts, `${sealed} of ${one.seeds}`];
-}
-
 /** @param {Section} s */
-function otherFailures(s) {
-  s.table(['If', 'Then', 'Runs that halted with approvals required', 'With emergency sealing', 'With no approvals',
-    'Runs with an incorrect seal, under each setting'], () => [
-    ['Nodes do not stop at the height, but each switches its rules once the chain tells it that the height has passed',
-      'Execution nodes and verifiers switch at different blocks', ...harmsOf('flag-when-known')],
-    ['The height is compiled into the release, and a second release postpones it',
-      'Execution forks if two of five execution nodes still run the first release', ...harmsOf('height-moved')],
-    ['The new rules begin as soon as enough consensus nodes have upgraded',
-      'Sealing halts if most execution nodes have not upgraded by then', ...harmsOf('executors-not-asked')],
-  ]);
-  const migrations = study('migration/migration');
-  const [atHeight, beforehand] = ['hcu', 'rolling'].map(strategy => {
-    const [usual, migrating] = ['without', 'with']
-      .map(migration => mean(migrations.values('execution-lost', { set: `${strategy}+${migration}+1` })));
-    return whole(migrating - usual);
-  });
-  s.fill`needs 40 s to migrate, an HCU pauses execution ${atHeight} s longer`;
-  s.fill`grows by only ${beforehand} s`;
-  s.claim('cannot execute blocks from before', !study('later-processing/history-at-height').never('history-wrong'));
-  s.claim('can give clients incorrect answers', !study('scripts/before-the-beacon').never('scripts-wrong'));
-  s.claim("any upgrade before the HCU's height", !study('scripts/own-version-passed-over').never('scripts-wrong'));
+function oldVerifiers(s) {
+  const kinds = [
+    ['state', 'The state'], ['events', 'Only the emitted events'], ['register', 'The registers that are read'],
+  ];
+  const cases = [
+    ['difference', 'together', 'upgraded too'],
+    ['difference', 'executors-only', 'old'],
+    ['emergency', 'executors-only', 'old, with emergency sealing'],
+    ['no-approvals', 'executors-only', 'old, with no approvals'],
+  ];
+  const header = ['[The bug changes](../reference/scenario-keys.md#pipelinebehaviours)', 'Verifiers', ...HARM_NAMES];
+  s.table(header, () => kinds.flatMap(([kind, changes]) => cases.map(([scenario, plan, verifiers]) => {
+    const one = study(`difference/${scenario}`);
+    const harms = HARMS.map(harm => outOf(one.count(harm, `${kind}+${plan}+0`)));
+    return [changes, verifiers, ...harms];
+  })));
+  s.given('7 execution nodes', 'chance of 2%', 'first 100 blocks', '4 verifiers', '240 s instead of 140 s');
 }
 
 export const plans = {
   'How do other plans compare?': comparison,
+  'What if a release that changes results has a bug?': breakingRelease,
   'Which bugs get past every plan?': otherSizes,
-  'Which other upgrade plans go wrong?': otherFailures,
+  'Do verifiers catch every bug?': oldVerifiers,
 };

@@ -4,7 +4,8 @@ import { study } from '../studies.js';
 import { BUGS, RARE_BUGS, chanceToFind, pooled } from './bugs.js';
 import { gainOf } from './flags.js';
 import { haltsOf, validation } from './model.js';
-import { HARM, UNVERIFIED, chunkRate, formulaRisk, riskCurveOf } from './upgrades.js';
+import { chunkRate, formulaRisk, riskCurveOf } from './rejoining.js';
+import { HARM, UNVERIFIED } from './upgrades.js';
 
 /** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */

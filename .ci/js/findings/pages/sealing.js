@@ -35,7 +35,7 @@ const timeOfKind = (kind, set = 'shipped') =>
 
 /** @param {Section} s */
 function stages(s) {
-  s.table(['Stage', 'Kind', "flow-go's defaults", 'Proposed set'], () => STAGES.map(([stage, kind, label]) =>
+  s.table(['Stage', 'Kind', "flow-go's defaults", 'New-software set'], () => STAGES.map(([stage, kind, label]) =>
     [label, kind, hundredths(timeOf(stage)), hundredths(timeOf(stage, 'proposed'))]));
   s.fill`verification take only ${hundredths(sum([timeOf('execution'), timeOf('verification')]))} s of the
     ${hundredths(timeOf('total'))} s until a seal. Consensus takes ${tenths(timeOfKind('consensus'))} s, and waiting for
@@ -68,16 +68,17 @@ function verifyingEarlier(s) {
   const [healthy, ...others] = networks
     .map(network => reach(sets.map(([set]) => early.estimate(SEALED, set, network)), 0.1));
   s.fill`90% CIs lie within ${tenths(healthy)} s in a healthy network, and otherwise within ${tenths(most(others))} s`;
-  const [calm, offline, forks] = networks.map(network => early.change(TAIL, 'early', network));
-  s.claim('so they are inconclusive', [calm, offline, forks].every(isInconclusive));
-  s.fill`p99 fell in ${calm.lower} of ${calm.pairs} healthy runs, typically by ${hundredths(-calm.value)} s. With
-    offline nodes, it fell in ${offline.lower} of ${offline.pairs} runs, typically by ${hundredths(-offline.value)} s.
-    With forks, it fell in ${forks.lower} of ${forks.pairs} runs`;
+  const tails = networks.map(network => early.change(TAIL, 'early', network));
+  s.table(['', 'Healthy', 'Offline', 'Sending 2 s late'], () => [
+    ['Runs in which p99 fell', ...tails.map(change => `${change.lower} of ${change.pairs}`)],
+    ['Typical change of p99', ...tails.map(change => `${hundredths(change.value)} s`)],
+  ]);
+  s.claim('The gains at p99 are inconclusive', tails.every(isInconclusive));
   const unverified = study('latency-budget/early-without-approvals');
-  s.fill`saves only ${tenths(-unverified.change(SEALED, 'early').value)} s`;
-  s.claim(`it saves nothing (${unverified.seeds} runs each`,
-    tenths(unverified.change(SEALED, 'early', 'all-nodes')) === '0.0');
-  s.given('30% of the consensus');
+  const saved = ['calm', 'all-nodes'].map(nodes => -unverified.change(SEALED, 'early', nodes).value);
+  s.table(['Consensus nodes that require no approvals', 'Median time saved', 'Runs'],
+    () => ['30%', 'All'].map((share, i) => [share, `${tenths(saved[i])} s`, whole(unverified.seeds)]));
+  s.claim('The switch saves less', most(saved) < -early.change(SEALED, 'early').value);
 }
 
 const FINALIZED = 'finalized-references', HALVES = 'halve-from-30';
@@ -97,7 +98,7 @@ function throttle(s) {
     ['Latest finalized', 'Default, or none', ...cells(FINALIZED, 'shipped', 'no-throttle')],
     ['Latest finalized', 'Halves as above', ...cells(FINALIZED, HALVES)],
   ]);
-  s.fill`handles ${whole(burst.fact('capacity'))} per second`;
+  s.fill`handles ${whole(burst.fact('capacity'))} transactions per second`;
   const estimates = LOAD.flatMap(([metric]) => burst.rows('estimates.csv', { metric }))
     .map(row => burst.estimate(row.metric, row.set, row.condition)).filter(one => one.value > 0);
   s.fill`has ${burst.seeds} runs of 33 nodes, and its 90% CIs lie within
@@ -116,13 +117,16 @@ function throttle(s) {
 /** @param {Section} s */
 function longOverload(s) {
   const long = study('burst/long-overload');
-  const [free, throttled] = ['no-throttle', 'shipped']
-    .map(set => whole(long.estimate('load-recovery', set, FINALIZED)));
-  s.fill`the recovery from ${free} to ${throttled} s`;
-  s.fill`But ${whole(long.estimate('tx-expired', 'shipped', FINALIZED))} of about ${whole(12.5 * 1800)} transactions`;
-  s.fill`and ${whole(long.estimate('tx-expired', 'shipped'))} transactions expired`;
-  s.claim('none without a throttle', long.never('tx-expired', { set: 'no-throttle', condition: FINALIZED }));
-  s.claim('the throttle changed nothing',
+  s.table(['Reference block', 'Throttle', 'Recovery after the overload', 'Expired transactions'], () => [
+    ['shipped', 'calm', 'Latest sealed', 'Default, or none'],
+    ['shipped', FINALIZED, 'Latest finalized', 'Default'],
+    ['no-throttle', FINALIZED, 'Latest finalized', 'None'],
+  ].map(([set, references, ...labels]) => [...labels, `${whole(long.estimate('load-recovery', set, references))} s`,
+    whole(long.estimate('tx-expired', set, references).value)]));
+  s.fill`with about ${whole(12.5 * 1800)} transactions`;
+  const [free, throttled] = ['no-throttle', 'shipped'].map(set => long.estimate('load-recovery', set, FINALIZED));
+  s.claim('does limit a longer overload', throttled.value < free.value);
+  s.claim('has nothing left to hold back',
     LOAD.every(([metric]) => long.estimate(metric, 'shipped').value === long.estimate(metric, 'no-throttle').value));
   s.fill`only ${long.seeds} seeds`;
   s.given('overload of 30 min', 'about 20 times');

@@ -1,6 +1,6 @@
 // The findings on latency with new software.
 import {
-  common, hundredths, least, mean, most, outOf, percent, significant, tenths, unseenRisk, whole,
+  common, hundredths, inTotal, least, most, percent, significant, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
 import { FINAL, SEALED, gainOf } from './flags.js';
@@ -46,7 +46,7 @@ function changes(s) {
     rankingRow('`KI` 0.06', 'lower-gain'),
     rankingRow('`build-late`', 'build-late'),
     rankingRow('Two flags, `KI` 0.06 and `build-late`', 'flags-gain-late'),
-    rankingRow('The proposed set', 'proposed'),
+    rankingRow('The new-software set', 'proposed'),
     ['**With a protocol change**'],
     rankingRow('Early finality and a 1.5 s timeout', 'early-finality', protocol),
     rankingRow('All of the above, and reputation', 'everything', protocol),
@@ -58,6 +58,8 @@ function changes(s) {
   s.fill`only ${common([ranking.seeds, protocol.seeds])} runs of 250 measured views`;
   s.fill`up to ${tenths(spreadUnder('calm'))} s in a healthy network, and by up to
     ${tenths(most(FAULTS.map(spreadUnder)))} s`;
+  s.fill`finality by ${percent(gainOf(ranking, 'flags-gain-late'))}%, and the time to a seal by
+    ${percent(gainOf(ranking, 'flags-gain-late', 'calm', SEALED))}%`;
   limits(s);
   s.given('`KI` 0.06', 'value of 0.6', '10% of the consensus', '300 ms longer');
 }
@@ -65,97 +67,79 @@ function changes(s) {
 /** @param {Section} s */
 function limits(s) {
   const late = study('latency/ship-build-late'), slow = study('latency/slow-leaders');
-  s.claim('20 consensus nodes adopted it one by one, no node diverged and no run halted',
-    late.never('diverged-run') && late.never('halted'));
-  s.fill`With only ${late.seeds} runs, the true risk could still be up to ${percent(unseenRisk(late.seeds))}%`;
-  s.fill`300 ms views, it shortens the wait for a finalized block by only
-    ${hundredths(-study('rules/short-views').change('wait-to-finality-p50', 'early-finality').value)} s`;
-  s.fill`40 consensus nodes and slow links, ${whole(slow.estimate('lost-views', 'early-finality'))} of 1,000 views
-    fail`;
-  s.fill`the leader in ${outOf(study('rules/ship-reputation').count('leader-disputes', 'rolling+all+0'))} runs`;
+  const early = study('rules/short-views').change('wait-to-finality-p50', 'early-finality');
   const usual = study('rules/ordinary-outages').change('wait-to-finality-p50', 'reputation');
+  const disputes = study('rules/ship-reputation').count('leader-disputes', 'rolling+all+0');
+  const failed = slow.estimate('lost-views', 'early-finality');
+  s.table(['Rule', 'Situation', 'Result'], () => [
+    ['`build-late`', '20 consensus nodes adopt it one by one',
+      `Nodes diverged in ${inTotal(late.count('diverged-run'))} runs, and ${late.count('halted').value} halted`],
+    ['Early finality', 'Views take 300 ms',
+      `The wait for a finalized block is only ${hundredths(-early.value)} s shorter`],
+    ['Early finality', "40 consensus nodes have flow-go's default timeout, and some have slow links",
+      `${whole(failed.value)} of 1,000 views fail`],
+    ['Reputation', 'Nodes adopt it one by one', `They disagreed about the leader in ${inTotal(disputes)} runs`],
+    ['Reputation', "Nodes fail at mainnet's usual rate", `The median latency changes by ${tenths(usual.value)} s`],
+  ]);
+  s.claim('did no harm', late.never('diverged-run') && late.never('halted'));
+  s.fill`with only ${late.seeds} runs, the true risk could still be up to ${percent(unseenRisk(late.seeds))}%`;
   s.claim('does not lower the median latency', tenths(usual) === '0.0');
   s.claim('can skip every turn', slow.estimate('block-share-min', 'with-reputation').value === 0);
 }
 
 /** @param {Section} s */
-function proposedSet(s) {
-  s.fill`finality by ${percent(gainOf(ranking, 'flags-gain-late'))}%, and the time to a seal by
-    ${percent(gainOf(ranking, 'flags-gain-late', 'calm', SEALED))}%`;
-  confirmation(s);
-  drawbacks(s);
-  const shorter = study('latency/views-500ms');
-  const isClose = [FINAL, SEALED].every(metric =>
-    gainOf(shorter, 'views-500ms', 'calm', metric) > 0.8 * gainOf(shorter, 'proposed', 'calm', metric));
-  s.claim(`In ${shorter.seeds} runs, the two flags with 500 ms views gained almost as much`, isClose);
-  const [usual, faster] = ['shipped', 'two-flags']
-    .map(set => mean(ranking.values('messages-cluster-proposal', { set, condition: 'calm' })));
-  s.fill`builds ${percent(faster / usual - 1)}% more collections`;
-  s.given('800 ms views', '600 ms', 'default 250 ms', 'default 1 s', '1,008,000 views', 'has 960,000', 'has 4,000',
-    '`KI` 0.06', 'block 50 ms', 'shrinks by 25%', '756,000 views per epoch, 720,000', '3,000 for each');
-}
-
-/** @param {Section} s */
-function confirmation(s) {
+function otherConditions(s) {
   const fresh = study('latency/confirmation');
-  const [final, sealed] = [FINAL, SEALED].map(metric => fresh.change(metric, 'proposed'));
-  s.given(fresh.command.text);
-  s.fill`in ${fresh.seeds} new runs. Finality came ${hundredths(-final.value)} s sooner (90% CI:
-    ${hundredths(-final.high)} to ${hundredths(-final.low)}), and the seal ${tenths(-sealed.value)} s sooner
-    (${tenths(-sealed.high)} to ${tenths(-sealed.low)})`;
+  s.table(['Median time', 'Paired change (90% CI)'], () => [
+    ['To finality', hundredths.withInterval(fresh.change(FINAL, 'proposed'), ' s')],
+    ['To a seal', tenths.withInterval(fresh.change(SEALED, 'proposed'), ' s')],
+  ]);
+  s.fill`network, in ${fresh.seeds} runs`;
   s.claim('did not make more views fail',
     fresh.rows('changes.csv', { metric: 'lost-views' }).every(change => Number(change.value) <= 0));
+  s.table(['Condition', 'Finality comes sooner by', 'Runs per case'], () => [...variantRows(), ...stressRows()]);
+  s.claim('speed up finality under stress too',
+    stress.rows('changes.csv', { metric: FINAL }).every(change => Number(change.value) < 0));
+  evenShorterViews(s);
+}
+
+function variantRows() {
   const variants = study('latency/assumptions').rows('sensitivity.csv')
-    .filter(variant => variant.instead !== '700ms' && !variant.assumption.startsWith('all'));
-  const gains = variants.map(variant => -Number(variant.answer));
-  s.fill`with ${common(variants.map(variant => variant.n))} runs each. Finality still came ${tenths(least(gains))} to
-    ${tenths(most(gains))} s sooner`;
-  const [worst, ...others] = ['quarter-offline', 'outage', 'slow-collectors', 'slow-building', 'busy', 'slow-execution']
-    .map(network => -stress.change(FINAL, 'proposed', network).value);
-  s.fill`25% of the consensus nodes offline, the gain was ${hundredths(worst)} s. It was ${hundredths(least(others))} s
-    or more in five other stress tests, of ${stress.seeds} runs each`;
-  s.given('needed 300 ms');
+    .filter(variant => !variant.assumption.startsWith('all'));
+  const slow = common(variants.filter(variant => variant.instead === '700ms'));
+  const gains = variants.filter(variant => variant !== slow).map(variant => -Number(variant.answer));
+  const runs = common(variants.map(variant => variant.n));
+  return [
+    ['A collection takes 700 ms to build', `${tenths(-Number(slow.answer))} s`, runs],
+    ['Each other assumption, one at a time', `${tenths(least(gains))} to ${tenths(most(gains))} s`, runs],
+  ];
 }
 
-/** @param {Section} s */
-function drawbacks(s) {
-  const region = study('latency/region-offline'), drifts = region.values('schedule-drift', { set: 'views-600ms' });
-  s.fill`21% of the consensus nodes goes offline, views take ${percent(least(drifts))} to ${percent(most(drifts))}%
-    longer`;
-  s.claim('the network stays on schedule', region.symptom('off-schedule', 'shipped').value === 0);
-  const peak = study('latency/peak-load');
-  const behind = peak.fact('overloads').filter(one => one.set === 'proposed');
-  s.fill`views, they fell behind in ${common(behind.map(one => `${one.runs} of ${one.ofRuns}`))} runs, but`;
-  s.claim('they kept up', peak.estimate(SEALED, 'shipped').bound === '');
-  s.fill`When a block took 650 ms to execute, the nodes fell behind in
-    ${outOf(stress.symptom('overload', 'proposed', 'slow-execution'))} runs`;
-  s.claim('again only with', stress.symptom('overload', 'shipped', 'slow-execution').value === 0);
-  const [usual, overloaded] = ['shipped', 'proposed'].map(set => stress.estimate(SEALED, set, 'slow-execution'));
-  s.fill`rose from ${tenths(usual)} s to ${tenths(overloaded)} s`;
-  s.given('62 transactions');
-}
+const stressRows = () => [
+  ['quarter-offline', '25% of the consensus nodes are offline'],
+  ['outage', '40% of the consensus nodes are offline for 30 s'],
+  ['slow-collectors', '20% of the collection nodes send 300 ms late'],
+  ['slow-building', 'A leader needs 300 ms to build a block'],
+  ['busy', 'Clients send 20 transactions per second, and nodes are slower'],
+  ['slow-execution', 'A block takes 650 ms to execute'],
+].map(([network, label]) =>
+  [label, `${hundredths(-stress.change(FINAL, 'proposed', network).value)} s`, whole(stress.seeds)]);
 
 /** @param {Section} s */
-function slowCollections(s) {
-  s.table(['Time to build a collection', 'Transactions per second', 'Time to finality, defaults → proposed set', 'Gain',
-    'Runs'], () => [
-    ['slow-clusters', 'calm', '10 ms', '1.6'],
-    ['slow-clusters', 'build-700ms', '700 ms', '1.6'],
-    ['stress', 'busy', 'Grows with the load', '20'],
-    ['peak-load', 'deduplication', 'Grows with the load', '62'],
-  ].map(([scenario, network, ...labels]) => {
-    const one = study(`latency/${scenario}`);
-    const times = ['shipped', 'proposed'].map(set => hundredths(one.estimate(FINAL, set, network)));
-    return [...labels, `${times.join(' → ')} s`, `${percent(gainOf(one, 'proposed', network))}%`, whole(one.seeds)];
-  }));
-  const [slow, fast] = ['build-700ms', 'calm']
-    .map(network => gainOf(study('latency/slow-clusters'), 'proposed', network));
-  s.fill`700 ms, the proposed set cuts the time to finality by only ${percent(slow)}%, instead of ${percent(fast)}%`;
-  s.given('takes 10 ms', 'over 250 ms', '62 transactions', '800 ms views');
+function evenShorterViews(s) {
+  const shorter = study('latency/views-500ms');
+  const [software, views] = ['proposed', 'views-500ms']
+    .map(set => [FINAL, SEALED].map(metric => gainOf(shorter, set, 'calm', metric)));
+  s.table(['Settings', 'Gain in the time to finality', 'Gain in the time to a seal'], () => [
+    ['The new-software set', ...software.map(share => `${percent(share)}%`)],
+    ['Two flags and 500 ms views', ...views.map(share => `${percent(share)}%`)],
+  ]);
+  s.claim(`In ${shorter.seeds} runs, the two flags with 500 ms views gained almost as much`,
+    views.every((share, i) => share > 0.8 * software[i]));
+  s.given('500 ms views');
 }
 
 export const software = {
   'What would new software add?': changes,
-  'The proposed set': proposedSet,
-  'If collections are slow to build': slowCollections,
+  'Does the gain hold under other conditions?': otherConditions,
 };

@@ -1,7 +1,5 @@
 // The findings on releases that change results.
-import {
-  common, decimals, mean, minutes, outOf, percent, significant, sum, tenths, unseenRisk, whole,
-} from '../figures.js';
+import { common, decimals, inTotal, mean, minutes, outOf, percent, significant, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
 
 /** @import { Section } from '../section.js' */
@@ -9,7 +7,9 @@ import { study } from '../studies.js';
 
 /** The names of the two kinds of unverified sealing, as scenarios, sets or conditions. */
 export const UNVERIFIED = ['emergency', 'no-approvals'];
-export const HARM = 'halt-or-incorrect-seal';
+export const HARM = 'halt-or-incorrect-seal', HARMS = ['halted', 'incorrect-seal'];
+const SEALING_NAMES = ['Approvals required', 'Emergency sealing', 'No approvals'];
+const PROCEDURE_NAMES = ["Flow's guide (`guide`)", 'Fast restarts (`at-height`)', 'Drain (`drain`)'];
 const PROCEDURES = ['guide', 'at-height', 'drain'];
 const SHARES = [['0.01%', '0.0001'], ['1%', '0.01'], ['100%', '1']];
 
@@ -41,7 +41,7 @@ function downtimeCell(one, procedure, share) {
 /** @param {string} sealing
  * @param {Study} one */
 const downtimeRows = (sealing, one) => SHARES.map(([share]) =>
-  [`${sealing} (median)`, share, ...PROCEDURES.map(procedure => downtimeCell(one, procedure, share))]);
+  [sealing, share, ...PROCEDURES.map(procedure => downtimeCell(one, procedure, share))]);
 
 /** The share at which fast restarts lose as much as a drain with their operators.
  * Small risks are linear in the share. */
@@ -53,16 +53,27 @@ function breakEven() {
 }
 
 /** @param {Section} s */
-function procedures(s) {
-  s.table(['Sealing', 'Changed chunks', "Flow's guide (`guide`)", 'Fast restarts (`at-height`)',
-    'Drain (`drain`)'], () => [
-    ...SHARES.map(([label, share]) => ['Approvals required (mean)', label, ...PROCEDURES.map(set => {
-      const lost = expectedDowntime(set, share);
-      return `${decimals(lost.value < 600 ? 1 : 0, 1 / 60)(lost)} min`;
-    })]),
-    ...downtimeRows('Emergency sealing', emergency),
-    ...downtimeRows('No approvals', noApprovals),
+function downtimeTables(s) {
+  const backlog = study('procedures/backlog');
+  /** @param {string} set
+   * @param {string} share */
+  function cell(set, share, one = required) {
+    const lost = expectedDowntime(set, share, one);
+    return `${decimals(lost.value < 600 ? 1 : 0, 1 / 60)(lost)} min`;
+  }
+  s.table(['Changed chunks', ...PROCEDURE_NAMES], () => [
+    ...SHARES.map(([label, share]) => [label, ...PROCEDURES.map(set => cell(set, share))]),
+    ['1%, and execution is 40 s behind at the height', 'not simulated', cell('at-height', '0.01', backlog),
+      cell('drain', '0.01', backlog)],
   ]);
+  s.fill`from ${required.seeds} runs per procedure, or ${backlog.seeds} in the last row`;
+  s.table(['Sealing', 'Changed chunks', ...PROCEDURE_NAMES],
+    () => [...downtimeRows('Emergency sealing', emergency), ...downtimeRows('No approvals', noApprovals)]);
+}
+
+/** @param {Section} s */
+function procedures(s) {
+  downtimeTables(s);
   /** @param {Study} one */
   const savings = one => SHARES.flatMap(([share]) => ['guide', 'at-height']
     .map(other => downtime(one, other, share).value - downtime(one, 'drain', share).value));
@@ -72,49 +83,56 @@ function procedures(s) {
   s.fill`Execution pauses for ${whole(required.estimate('execution-paused', 'drain'))} s`;
   s.claim('never paused for over 10 s',
     ['guide', 'at-height'].every(set => required.never('execution-paused', { set })));
-  s.fill`from ${required.seeds} runs per procedure`;
   s.fill`CI reaches ${tenths(expectedDowntime('drain', '1').high / 60)} min`;
   s.fill`medians of ${common([emergency.seeds, noApprovals.seeds])} runs with 90% CIs`;
-  s.claim('No run in these rows halted or sealed', emergency.never(HARM) && noApprovals.never(HARM));
+  s.claim('No run in this table halted or sealed', emergency.never(HARM) && noApprovals.never(HARM));
   const [guide, fast, drain] = PROCEDURES
     .map(set => whole(mean(emergency.values('emergency-seals', { set: `${set}+chunks-affected=100%` }))));
   s.fill`left ${guide} seals unverified on average. Fast restarts left ${fast} seals unverified, and a drain left
     ${drain}`;
   s.claim('every run had unverified seals', noApprovals.rows('runs.csv')
     .every(run => noApprovals.symptom('unverified-seals', run.set).value === noApprovals.seeds));
-  s.fill`downtime is ${whole(windows.estimate('sealing-lost', 'within-10s'))} s if`;
-  s.fill`and ${whole(windows.estimate('sealing-lost', 'within-5m'))} s if they need 5 min`;
   const even = common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height'));
   s.fill`more than about ${significant(1, 100)(even.share)}% of chunks`;
   s.claim('is faster if the release changes very few', even.share > 0.0001);
   s.fill`1% of chunks, the estimated risk of a halt is ${percent(riskOfGuide())}%`;
-  const [behind, drained] = ['at-height', 'drain']
-    .map(set => expectedDowntime(set, '0.01', study('procedures/backlog')));
-  s.fill`40 s behind at the height and 1% of chunks change. Fast restarts then have a downtime of ${minutes(behind)}
-    min, vs ${tenths(drained.value / 60)} min`;
   s.fill`from about ${significant(1, 100)(breakEven())}%`;
   const outage = common(required.rows('halt-risk.csv').map(row => Number(row['outage [s]'])));
   s.fill`need ${minutes(outage)} min to repair`;
-  mistakes(s);
   s.given('within 5 min', 'within 10 s', 'within 1 min', '5 execution nodes and 19 verifiers', 'takes 10 s',
-    'needs 8 s', '1.6 transactions', 'lasted 240 min', "mainnet's 94");
+    'needs 8 s', '1.6 transactions', "mainnet's 94");
 }
 
 /** @param {Section} s */
 function mistakes(s) {
-  const hazards = study('procedures/hazards'), absent = study('procedures/absent'), early = study('procedures/early');
-  s.claim('No drain halted', hazards.never('halted') && absent.never('halted'));
-  s.fill`only ${absent.seeds} or ${hazards.seeds} runs`;
-  s.fill`verifiers, ${whole(mean(hazards.values('emergency-seals', { set: 'auto-upgrade' })))} blocks were sealed`;
-  s.fill`20 min late, the downtime was ${minutes(absent.estimate('sealing-lost'))} min, and
-    ${whole(mean(absent.values('emergency-seals')))} blocks`;
-  s.fill`1% of chunks changed, ${outOf(early.count('halted', 'drain'))} runs halted`;
+  s.table(['During the drain', 'Median downtime', 'Unverified seals, on average', 'Runs that halted'], () => [
+    ['All verifiers restart within 10 s', 'windows', 'within-10s'],
+    ['Verifiers need 5 min to restart', 'windows', 'within-5m'],
+    ['Three verifiers restart 20 min late', 'absent', 'drain'],
+    ['One execution node fails to stop', 'hazards', 'lost-stop'],
+    ['One execution node resumes without waiting for the verifiers', 'hazards', 'auto-upgrade'],
+  ].map(([label, scenario, set]) => {
+    const one = study(`procedures/${scenario}`);
+    return [label, `${whole(one.estimate('sealing-lost', set).value)} s`,
+      whole(mean(one.values('emergency-seals', { set }))), inTotal(one.count('halted', set))];
+  }));
+  s.claim('No drain halted', ['hazards', 'absent'].every(name => study(`procedures/${name}`).never('halted')));
+  earlyNodes(s);
+}
+
+/** @param {Section} s */
+function earlyNodes(s) {
+  const early = study('procedures/early');
+  s.table(['Early execution nodes, of 5', 'Sealing', 'Drains that halted', 'Drains with an incorrect seal'], () => [
+    ['calm', '2', 'Approvals required'], ['four', '4', 'Approvals required'],
+    ['four-emergency', '4', 'Emergency sealing'], ['four-no-approvals', '4', 'No approvals'],
+  ].map(([condition, ...labels]) => [...labels, ...HARMS.map(harm => outOf(early.count(harm, 'drain', condition)))]));
   s.claim('which unverified sealing does not prevent',
     UNVERIFIED.every(condition => !study('unverified-sealing/early-nodes').never('halted', { condition })));
-  s.claim('every run halted if', early.count('halted', 'drain', 'four').value === early.seeds);
-  s.claim("every run sealed the four nodes' incorrect results",
-    UNVERIFIED.every(sealing => early.count('incorrect-seal', 'drain', `four-${sealing}`).value === early.seeds));
+  s.claim('turns the halt into an incorrect seal', early.count('halted', 'drain', 'four').value === early.seeds
+    && UNVERIFIED.every(sealing => early.count('incorrect-seal', 'drain', `four-${sealing}`).value === early.seeds));
   s.claim('Fast restarts do not protect', !early.never('halted', { set: 'at-height' }));
+  s.given('1% of chunks');
 }
 
 function mechanismRows() {
@@ -141,106 +159,12 @@ function mechanisms(s) {
   s.table(['', "Today's HCU", 'HCU in which verifiers also stop', 'The same, with a maximum version',
     '`protocol-version`'], mechanismRows);
   const early = study('unverified-sealing/early-nodes');
-  const [usual, capped] = ['hcu', 'max-version']
-    .map(set => ['calm', ...UNVERIFIED].map(sealing => early.count(HARM, set, sealing).value));
-  s.fill`${usual[0]} of ${early.seeds} runs halted or sealed an incorrect result. A maximum version cut that to
-    ${capped[0]} of ${early.seeds} runs`;
-  s.claim('Neither kind of unverified sealing changed these counts',
-    [usual, capped].every(counts => new Set(counts).size === 1));
+  s.table(['Mechanism', ...SEALING_NAMES], () => [["Today's HCU", 'hcu'], ['With a maximum version', 'max-version']]
+    .map(([label, set]) => [label, ...['calm', ...UNVERIFIED].map(sealing => outOf(early.count(HARM, set, sealing)))]));
+  s.claim('also protects against nodes', early.never(HARM, { set: 'max-version' }));
   const { unsafe, total } = common(study('late-stop/late-stop-orderings').fact('mechanisms')).execution;
   s.fill`${unsafe} of an execution node's ${total} orderings`;
   s.given('0.42.1', "25 of mainnet's 37 HCUs", 'version (3)');
-}
-
-const starts = study('risk-per-start/risk-per-start');
-export const chunkRate = () => tenths(starts.fact('chunksPerSecond'));
-
-/** @param {number} share The share of changed chunks. */
-export const riskCurveOf = share =>
-  common(starts.fact('riskCurves').filter(curve => Math.abs(curve.share / share - 1) < 0.001));
-
-/** A risk in percent that never reads as certain, rounded as FlowSim prints it.
- * @param {number} risk */
-export function formulaRisk(risk) {
-  if (risk > 0.99) return 'over 99';
-  if (risk < 0.00095) return decimals(2, 100)(risk);
-  return decimals(risk < 0.0995 ? 1 : 0, 100)(risk);
-}
-
-/** @param {number} share */
-function riskRow(share) {
-  const curve = riskCurveOf(share);
-  return [`${significant(1, 100)(share)}%`, ...curve.risks.map(risk => `${formulaRisk(risk)}%`),
-    `${curve.censored > 0 ? 'at least ' : ''}${curve.diverged} of ${curve.starts}`, tenths(curve.expected)];
-}
-
-/** @param {Section} s */
-function exposedStarts(s) {
-  s.table(['Changed chunks', 'Data ends 1 min before the height', '10 min', '1 h', '1 day',
-    'Simulated starts that diverged', 'Expected by the formula'], () => [0.000001, 0.00001, 0.0001].map(riskRow));
-  s.fill`about ${chunkRate()} chunks per second`;
-  s.fill`in ${starts.seeds} runs per row`;
-  s.fill`md) ${starts.fact('compression')} times`;
-  const [diverged, exposed] = ['events', 'total'].map(column => common(study('unverified-sealing/restores')
-    .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row[column])));
-  s.fill`with or without it, ${diverged} of ${exposed} exposed starts`;
-  s.claim('no execution node diverged in any other situation',
-    starts.fact('exposure').every(arm => arm.otherDiverged === 0));
-  s.given('1 − (1 − p)', '1.6 transactions');
-}
-
-/** @param {Section} s */
-function twoDays(s) {
-  const today = study('two-days-by-operator/two-days-by-operator'), other = study('mainnet-upgrade/hcu-or-rolling');
-  const { fromSeconds, untilSeconds } = other.fact('window');
-  const twoDigits = significant(2).withInterval;
-  /** @param {Study} one
-   * @param {string} [set] */
-  const cells = (one, set) => [
-    twoDigits(one.estimate('diverged-per-upgrade', set)), twoDigits(one.estimate('exposed-starts', set)),
-    percent.withInterval(one.estimate('diverged-per-exposed-start', set), '%'), outOf(one.count('halted', set)),
-  ];
-  s.table(['Strategy', 'Diverged execution nodes per upgrade, of 7', 'Exposed starts per upgrade',
-    'Risk per exposed start', 'Runs that halted'], () => [
-    ['HCU, as in flow-go', ...cells(today)],
-    ['HCU in which verifiers also stop at the height', ...cells(other, 'hcu')],
-    [`\`rolling\`, over the ${tenths((untilSeconds - fromSeconds) / 3600)} h observed`,
-      twoDigits(other.estimate('diverged-per-upgrade', 'rolling')), 'not applicable', '',
-      outOf(other.count('halted', 'rolling'))],
-  ]);
-  const exposures = [today.estimate('exposed-starts'), other.estimate('exposed-starts', 'hcu')];
-  s.claim('the same exposed starts', exposures[0].value === exposures[1].value);
-  s.fill`a minute or more in ${outOf(other.symptom('collection-stall', 'hcu'))} runs`;
-  s.claim('access nodes were offline', other.fact('collectionOutageCause') === 'unavailable-access-nodes');
-  s.fill`Sealing stalled in ${outOf(other.symptom('sealing-stall', 'hcu'))} runs`;
-  rareHalts(s);
-  const changedPerDay = today.fact('chunksPerSecond') * 86_400 * 0.00001;
-  for (const phrase of ['about two a day', 'two chunks a day']) s.claim(phrase, whole(changedPerDay) === '2');
-  const { kinds: { restore, join, restart }, otherDiverged } = common(today.fact('exposure'));
-  s.claim('These routine restarts were never exposed', !restart && otherDiverged === 0);
-  s.claim('its runs often halted', other.count('halted', 'rolling').value > other.seeds / 2);
-  const perUpgrade = decimals(2, 1 / today.seeds);
-  s.fill`restores caused ${perUpgrade(restore.starts)} exposed starts and ${perUpgrade(restore.diverged)} diverged
-    nodes`;
-  s.fill`In ${join.starts} of ${today.seeds} runs, it starts with the new software`;
-  s.fill`early joins caused ${perUpgrade(join.diverged)} diverged nodes`;
-  s.fill`happened in ${whole(today.symptom('stuck-nodes'))} of the ${today.seeds} runs`;
-  s.claim('No run of that HCU halted', today.never('halted'));
-  s.fill`could be up to ${percent(unseenRisk(today.seeds))}%`;
-  s.fill`actions ${today.fact('compression')} times shorter`;
-  s.given('0.001% of chunks', 'every 10 days', 'every 30 days', '7 execution nodes and 19 verifiers', 'factor of 18',
-    'factor of 8', 'within 10 s', 'up to 2.6 days');
-}
-
-/** @param {Section} s */
-function rareHalts(s) {
-  const halts = study('mainnet-upgrade/two-days-halts').fact('screenedHalts');
-  const strata = halts.strata.filter(one => one.fewestLost >= 3);
-  s.fill`predict that ${significant(2, 100)(sum(strata.map(one => one.weight)))}% of its upgrades`;
-  s.fill`We simulated ${sum(strata.map(one => one.runs))} upgrades with such a schedule`;
-  s.claim('and none halted', strata.every(one => one.events === 0));
-  s.fill`under ${Math.ceil(10_000 * sum(strata.map(one => one.high)))} halts per 10,000`;
-  s.fill`a halt is under ${Math.ceil(100 * halts.high)}%`;
 }
 
 /** @param {Section} s */
@@ -254,19 +178,58 @@ function liveApprovals(s) {
   s.claim('Only before sealing stalls',
     sets.every(([, set]) => live.symptom('halt', set, 'stall-before').value === live.seeds));
   s.claim('never on all consensus nodes', live.symptom('halt', 'all-at-once').value > 0);
-  s.claim('Seals are then unverified', !live.never('unverified-seals', { set: 'one-node', condition: 'calm' }));
+  s.claim('Seals are unverified after', !live.never('unverified-seals', { set: 'one-node', condition: 'calm' }));
   const lagging = study('live-approvals/verifiers-lag');
-  s.fill`changing all nodes in turn halted ${outOf(lagging.symptom('halt', 'all-in-turn'))} runs`;
-  s.claim('No run halted without the change, or with one node unchanged',
+  s.table(['Nodes set to zero', 'Runs in which sealing halted'], () => [
+    ['None', 'no-change'], ['All but one', 'all-but-one'], ['All in turn', 'all-in-turn'],
+    ['All in turn, and later set back', 'restored'],
+  ].map(([label, set]) => [`${label} (\`${set}\`)`, outOf(lagging.symptom('halt', set))]));
+  s.claim('Taking turns is not enough', lagging.symptom('halt', 'all-in-turn').value > 0);
+  s.claim('keep at least one unchanged',
     ['no-change', 'all-but-one'].every(set => lagging.symptom('halt', set).value === 0));
   s.claim('That ended every such halt', lagging.symptom('halt', 'restored').value === 0);
   s.given('after 1 min');
 }
 
+/** @param {string} scenario */
+function harmsOf(scenario) {
+  const one = study(`unverified-sealing/${scenario}`);
+  const settings = ['calm', ...UNVERIFIED];
+  const halts = settings.map(sealing => outOf(one.count('halted', 'base', sealing)));
+  const sealed = common(settings.map(sealing => one.count('incorrect-seal', 'base', sealing).value));
+  return [...halts, `${sealed} of ${one.seeds}`];
+}
+
+/** @param {Section} s */
+function otherFailures(s) {
+  s.table(['If', 'Then', 'Runs that halted with approvals required', 'With emergency sealing', 'With no approvals',
+    'Runs with an incorrect seal, under each setting'], () => [
+    ['Nodes do not stop at the height, but each switches its rules once the chain tells it that the height has passed',
+      'Execution nodes and verifiers switch at different blocks', ...harmsOf('flag-when-known')],
+    ['The height is compiled into the release, and a second release postpones it',
+      'Execution forks if two of five execution nodes still run the first release', ...harmsOf('height-moved')],
+    ['The new rules begin as soon as enough consensus nodes have upgraded',
+      'Sealing halts if most execution nodes have not upgraded by then', ...harmsOf('executors-not-asked')],
+  ]);
+  const migrations = study('migration/migration');
+  const [atHeight, beforehand] = ['hcu', 'rolling'].map(strategy => {
+    const [usual, migrating] = ['without', 'with']
+      .map(migration => mean(migrations.values('execution-lost', { set: `${strategy}+${migration}+1` })));
+    return whole(migrating - usual);
+  });
+  s.table(['If', 'Then'], () => [
+    ['Each execution node needs 40 s to migrate its database at the height', `Execution pauses ${atHeight} s longer`],
+    ['The nodes can instead migrate beforehand, two at a time', `Execution pauses only ${beforehand} s longer`],
+  ]);
+  s.claim('cannot execute blocks from before', !study('later-processing/history-at-height').never('history-wrong'));
+  s.claim('can give clients incorrect answers', !study('scripts/before-the-beacon').never('scripts-wrong'));
+  s.claim("any upgrade before the HCU's height", !study('scripts/own-version-passed-over').never('scripts-wrong'));
+}
+
 export const upgrades = {
   'Which upgrade procedure loses the least time?': procedures,
+  'What can go wrong in a drain?': mistakes,
+  'Which other upgrade plans go wrong?': otherFailures,
   'Can operators drop approvals without a restart?': liveApprovals,
   'Which mechanism removes which limitation?': mechanisms,
-  'How often do rolling or rejoining nodes diverge?': exposedStarts,
-  'How many nodes diverge in one upgrade?': twoDays,
 };

@@ -6,8 +6,8 @@ import { Study } from '../study.js';
 
 const render = (text, fill) => written('page.md', { Title: fill }).render(`# Title\n\n${text}\n`)[0];
 
-function studyPrinting(output) {
-  const study = new Study('made/up', { text: 'flowsim run made.yaml' });
+function studyPrinting(output, text = 'flowsim run made.yaml') {
+  const study = new Study('made/up', { text });
   study.files = {
     'estimates.csv': 'condition,set,metric,value,low,high,qualifiers\ncalm,old,time,4.26,4.1,4.4,\n'
       + 'calm,new,time,9,8,,lower-bound\n',
@@ -39,7 +39,9 @@ for (const [name, text, fill, problem] of [
   ['a number that only ends like an input', 'Wait 5 min or 15 min.', s => s.given('5 min'), /15 has no source/],
   ['a reworded phrase', 'It lasted 5 s.', s => s.fill`took ${5} s`, /occurs 0 times/],
   ['an ambiguous phrase', 'It took 5 s, or took 6 s.', s => s.fill`took ${5} s`, /occurs 2 times/],
-  ['a second table', '| a |\n\n| b |\n\n```sh\n```', s => s.table([], () => []), /a second table/],
+  ['an unwritten table', '| a |\n\n| b |\n\n```sh\n```', s => s.table([], () => []), /more tables than/],
+  ['a missing table', '```sh\n```', s => s.table([], () => []), /fewer tables than/],
+  ['a table without commands', '| a |', s => s.table([], () => []), /0 sh blocks/],
   ['a false statement', 'None halted.', s => s.claim('None halted', false), /contradict "None halted"/],
   ['one figure for unequal cases', 'Both took 5 s.', s => s.fill`took ${common([5, 6])} s`, /differ: 5, 6/],
   ['a value that a run lacks', 'None.', s => s.claim('None', studyPrinting('-').never('halted')), /lacks halted/],
@@ -52,6 +54,16 @@ for (const [name, text, fill, problem] of [
 test('a table comes with its command', () => {
   const part = tableOf(studyPrinting('old   4.3 s (4.1 to 4.4)'));
   assert.equal(part.after, '# Title\n\n| Time |\n|---|\n| 4.3 s (4.1–4.4) |\n\n```sh\nflowsim run made.yaml\n```\n');
+  assert.deepEqual(part.problems, []);
+});
+
+test('a finding has its tables in order, and the commands of its tables and sentences', () => {
+  const [tabled, quoted] = ['first', 'second'].map(command => studyPrinting('old 4, new 9', command));
+  const part = render('| x |\n\n| y |\n\n### Commands\n\n```sh\n```\n\n### Assumptions\n\nIt took 1 s.', s => {
+    for (const set of ['old', 'new']) s.table([set], () => [[whole(tabled.estimate('time', set))]]);
+    s.fill`took ${whole(quoted.estimate('time', 'old'))} s`;
+  });
+  assert.match(part.after, /old[^]*\| 4 \|[^]*new[^]*\| at least 9 \|[^]*```sh\nfirst\nsecond\n```[^]*took 4 s/);
   assert.deepEqual(part.problems, []);
 });
 

@@ -1,0 +1,106 @@
+// The findings on late and offline consensus nodes.
+import { common, least, minutes, most, outOf, significant, whole } from '../figures.js';
+import { study } from '../studies.js';
+
+/** @import { Section } from '../section.js' */
+
+const STALL = 'finalization-stall', GAP = 'longest-finality-gap', EFM = 'epoch-fallback';
+const TAIL = 'wait-to-finality-p99';
+
+/** @param {string} scenario */
+const late = scenario => study(`late-operators/${scenario}`);
+
+/** @param {number} seconds */
+function duration(seconds) {
+  if (seconds < 60) return `${whole(seconds)} s`;
+  return seconds < 3600 ? `${significant(2)(seconds / 60)} min` : `${significant(2)(seconds / 3600)} h`;
+}
+
+/** @param {Section} s */
+function lateNodes(s) {
+  wholeDays(s);
+  wholeUpgrades(s);
+  keys(s);
+  s.fill`from ${common(['phases', 'unhealthy', 'keys', 'all-roles'].map(name => late(name).seeds))} runs per case`;
+  s.given('about 8 h', 'most 15%', 'only 15%', 'default 6', 'under 6 h', '94 consensus nodes', 'only 7 nodes',
+    'needs 10 s', 'most 25%', 'for 20 nodes');
+}
+
+/** @param {Section} s */
+function wholeDays(s) {
+  s.table(['Late consensus nodes', 'Days with a stall', 'Longest time without a finalized block'], () => [
+    ['10% (2 of 20)', 'whole-day', 'calm'],
+    ['15% (3 of 20)', 'whole-day-15', 'calm'],
+    ["15% (14 of mainnet's 94)", 'whole-day-94', 'calm'],
+    ['20% (4 of 20)', 'whole-day', 'offline-20'],
+    ['25% (5 of 20)', 'whole-day', 'offline-25'],
+    ['25% (5 of 20), with the flag', 'whole-day-flag', 'calm'],
+  ].map(([share, scenario, condition]) => [share, outOf(late(scenario).symptom(STALL, undefined, condition)),
+    duration(most(late(scenario).values(GAP, { condition })))]));
+  s.fill`15% of the nodes late, ${outOf(late('whole-day-15').symptom(STALL))} days`;
+  s.claim('at most 10% if even a short stall', late('whole-day').symptom(STALL).value === 0);
+}
+
+/** @param {string} scenario
+ * @param {string} [set]
+ * @param {string} [condition] */
+function outcomeCells(scenario, set, condition) {
+  const [stalls, fallbacks] = [STALL, EFM].map(kind => late(scenario).symptom(kind, set, condition));
+  return [outOf(stalls), stalls.value === 0 ? '–' : stalls.size.bound + duration(stalls.size.value), outOf(fallbacks)];
+}
+
+/** @param {Section} s */
+function wholeUpgrades(s) {
+  s.table(['Late nodes', 'Late by', 'Other nodes offline', 'Runs with a stall', 'Longest stall',
+    'Runs with EFM'], () => [
+    ...['25%', '32%'].map(share => [share, '10 min', 'none', ...outcomeCells('unhealthy', `late=${share}`)]),
+    ...['10%', '20%', '25%', '32%']
+      .map(share => [share, '10 min', '9 of 94', ...outcomeCells('unhealthy', `late=${share}`, 'offline')]),
+    ['15% of every role', '1 h', 'none', ...outcomeCells('all-roles')],
+    ['40%', '1 day', 'none', ...outcomeCells('phases', 'version+phase=staking+late=40%')],
+    ['40%, with a compatible release', '1 day', 'none', ...outcomeCells('phases', 'compatible+phase=staking+late=40%')],
+  ]);
+  const one = late('unhealthy');
+  s.fill`25% of the nodes were late by only 10 min, finalization paused for up to
+    ${whole(most(one.values(GAP, { set: 'late=25%', condition: 'calm' })))} s`;
+  s.claim('With 40% late, or with 32% late and others offline, the quorum is lost',
+    one.fact('lostQuorum').some(arm => arm.set === 'late=32%' && arm.condition === 'offline'));
+  s.claim('has no limit on late nodes',
+    late('phases').rows('symptoms.csv', { kind: STALL }).every(stall => !stall.set.startsWith('compatible')));
+}
+
+/** @param {Section} s */
+function keys(s) {
+  const one = late('keys');
+  s.table(['Nodes that restart during the DKG, of 94', 'Runs with EFM', 'The same, with 9 nodes offline'],
+    () => ['late=85%', 'late=75%', 'late=65%'].map(set => [whole(94 - one.fact('lateNodes')[set]),
+      ...['calm', 'offline'].map(condition => outOf(one.symptom(EFM, set, condition)))]));
+  s.claim('The committed phase after the DKG is safe',
+    late('phases').rows('symptoms.csv', { kind: EFM }).every(row => row.set.includes('phase=dkg')));
+  s.given("28 of mainnet's 94");
+}
+
+/** @param {Section} s */
+function offlineNodes(s) {
+  s.table(['Offline consensus nodes, of 94', 'Blocks per second', 'p99 finality latency', 'Runs'], () => [
+    ['none', 'tenth-off/all-there'], ['9', 'tenth-off/tenth-off'],
+    ['20, assumed to be the largest region', 'region-off/one-region'], ['31', 'third-off/off-31'],
+  ].map(([offline, name]) => {
+    const [rate, tail] = ['block-rate', TAIL].map(metric => significant(3)(study(name).estimate(metric, 'shipped')));
+    return [offline, rate, `${tail} s`, whole(study(name).seeds)];
+  }));
+  const region = study('region-off/one-region').estimate(TAIL);
+  s.fill`90% CI is ${whole(region.low)} to ${whole(region.high)} s`;
+  const gaps = late('unhealthy').values(GAP, { set: 'late=32%', condition: 'calm' });
+  s.fill`30 nodes that were 10 min late stalled finalization for ${minutes(least(gaps))} to ${minutes(most(gaps))} min`;
+  s.claim('With 32 nodes offline, too few are left', study('third-off/off-32').never('block-rate'));
+  const partition = study('scenarios/partition');
+  s.claim('100 s, finalization resumes as soon as', partition.symptom(STALL, 'ki-shipped').size.value < 105);
+  s.fill`needs ${whole(partition.estimate('recovery-time', 'ki-shipped'))} s to bring`;
+  s.given('99th', '31 of the 94');
+}
+
+export const offline = {
+  'When may consensus nodes restart, and how many may be late?': lateNodes,
+  'What do offline nodes cost?': offlineNodes,
+};

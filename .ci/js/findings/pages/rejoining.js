@@ -1,0 +1,128 @@
+// The findings on rolling and rejoining nodes.
+import { common, decimals, outOf, percent, significant, sum, tenths, unseenRisk, whole } from '../figures.js';
+import { study } from '../studies.js';
+
+/** @import { Section } from '../section.js' */
+/** @import { Study } from '../study.js' */
+
+const starts = study('risk-per-start/risk-per-start');
+export const chunkRate = () => tenths(starts.fact('chunksPerSecond'));
+
+/** @param {number} share The share of changed chunks. */
+export const riskCurveOf = share =>
+  common(starts.fact('riskCurves').filter(curve => Math.abs(curve.share / share - 1) < 0.001));
+
+/** A risk in percent that never reads as certain, rounded as FlowSim prints it.
+ * @param {number} risk */
+export function formulaRisk(risk) {
+  if (risk > 0.99) return 'over 99';
+  if (risk < 0.00095) return decimals(2, 100)(risk);
+  return decimals(risk < 0.0995 ? 1 : 0, 100)(risk);
+}
+
+/** @param {Section} s */
+function riskTables(s) {
+  const curves = [0.000001, 0.00001, 0.0001].map(riskCurveOf);
+  const shares = curves.map(curve => `${significant(1, 100)(curve.share)}%`);
+  s.table(['Changed chunks', 'Data ends 1 min before the height', '10 min', '1 h', '1 day'],
+    () => curves.map((curve, i) => [shares[i], ...curve.risks.map(risk => `${formulaRisk(risk)}%`)]));
+  s.table(['Changed chunks', 'Simulated starts that diverged', 'Expected by the formula'],
+    () => curves.map((curve, i) => [shares[i],
+      `${curve.censored > 0 ? 'at least ' : ''}${curve.diverged} of ${curve.starts}`, tenths(curve.expected)]));
+}
+
+/** @param {Section} s */
+function exposedStarts(s) {
+  riskTables(s);
+  s.fill`about ${chunkRate()} chunks per second`;
+  s.fill`in ${starts.seeds} runs per row`;
+  s.fill`md) ${starts.fact('compression')} times`;
+  const [diverged, exposed] = ['events', 'total'].map(column => common(study('unverified-sealing/restores')
+    .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row[column])));
+  s.fill`with or without it, ${diverged} of ${exposed} exposed starts`;
+  s.claim('no execution node diverged in any other situation',
+    starts.fact('exposure').every(arm => arm.otherDiverged === 0));
+  s.given('1.6 transactions');
+}
+
+const today = study('two-days-by-operator/two-days-by-operator'), other = study('mainnet-upgrade/hcu-or-rolling');
+
+/** @param {Section} s */
+function twoDays(s) {
+  const { fromSeconds, untilSeconds } = other.fact('window');
+  const twoDigits = significant(2).withInterval;
+  /** @param {Study} one
+   * @param {string} [set] */
+  const cells = (one, set) => [
+    twoDigits(one.estimate('diverged-per-upgrade', set)), twoDigits(one.estimate('exposed-starts', set)),
+    percent.withInterval(one.estimate('diverged-per-exposed-start', set), '%'), outOf(one.count('halted', set)),
+  ];
+  s.table(['Strategy', 'Diverged execution nodes per upgrade, of 7', 'Exposed starts per upgrade',
+    'Risk per exposed start', 'Runs that halted'], () => [
+    ['HCU, as in flow-go', ...cells(today)],
+    ['HCU in which verifiers also stop at the height', ...cells(other, 'hcu')],
+    [`\`rolling\`, over the ${tenths((untilSeconds - fromSeconds) / 3600)} h observed`,
+      twoDigits(other.estimate('diverged-per-upgrade', 'rolling')), 'not applicable', '',
+      outOf(other.count('halted', 'rolling'))],
+  ]);
+  const exposures = [today.estimate('exposed-starts'), other.estimate('exposed-starts', 'hcu')];
+  s.claim('the same exposed starts', exposures[0].value === exposures[1].value);
+  causes(s);
+  differences(s);
+  rareHalts(s);
+  const changedPerDay = today.fact('chunksPerSecond') * 86_400 * 0.00001;
+  for (const phrase of ['about two a day', 'two chunks a day']) s.claim(phrase, whole(changedPerDay) === '2');
+  s.claim('its runs often halted', other.count('halted', 'rolling').value > other.seeds / 2);
+  s.fill`happened in ${whole(today.symptom('stuck-nodes'))} of the ${today.seeds} runs`;
+  s.claim("No run of flow-go's HCU halted", today.never('halted'));
+  s.fill`could be up to ${percent(unseenRisk(today.seeds))}%`;
+  s.fill`actions ${today.fact('compression')} times shorter`;
+  s.given('0.001% of chunks', '7 execution nodes and 19 verifiers', 'factor of 18', 'factor of 8', 'up to 2.6 days');
+}
+
+/** @param {Section} s */
+function causes(s) {
+  const { kinds: { restore, join, restart }, otherDiverged } = common(today.fact('exposure'));
+  /** @param {{ starts: number, diverged: number }} [kind] */
+  const perUpgrade = kind => [kind?.starts ?? 0, kind?.diverged ?? 0].map(decimals(2, 1 / today.seeds));
+  s.table(['What operators do', 'Exposed starts per upgrade', 'Diverged nodes per upgrade'], () => [
+    ['Each node restarts every 10 days on average', ...perUpgrade(restart)],
+    ['Each execution node restores a day-old backup every 30 days on average', ...perUpgrade(restore)],
+    ['One new execution node joins during each upgrade', ...perUpgrade(join)],
+  ]);
+  s.claim('routine restarts are never exposed', !restart && otherDiverged === 0);
+  s.fill`In ${join.starts} of ${today.seeds} runs, the joining node starts with the new software`;
+}
+
+/** @param {Section} s */
+function differences(s) {
+  /** @param {string} kind */
+  const runsWith = kind => [today.symptom(kind), other.symptom(kind, 'hcu')].map(outOf);
+  s.table(['', 'HCU, as in flow-go', 'HCU in which verifiers also stop'], () => [
+    ['Collection nodes', '5', '2'],
+    ['A restart takes', '10 s', '2 min'],
+    ['Verifiers get the new software', 'within 10 s of the height', '5 min after they stop'],
+    ['Runs in which collection stalled', ...runsWith('collection-stall')],
+    ['Runs in which sealing stalled', ...runsWith('sealing-stall')],
+  ]);
+  s.claim('access nodes were offline', other.fact('collectionOutageCause') === 'unavailable-access-nodes');
+  s.claim('sealing resumed after each stall', other.never('halted', { set: 'hcu' }));
+}
+
+/** @param {Section} s */
+function rareHalts(s) {
+  const halts = study('mainnet-upgrade/two-days-halts').fact('screenedHalts');
+  const risky = halts.strata.filter(one => one.fewestLost >= 3);
+  /** @param {typeof risky} strata */
+  const halted = strata => `${sum(strata.map(one => one.events))} of ${sum(strata.map(one => one.runs))}`;
+  s.table(['Upgrades', 'Predicted share', 'Runs that halted', 'Halts that they cause'], () => [
+    ['Those that lose three or more execution nodes', `${significant(2, 100)(sum(risky.map(one => one.weight)))}%`,
+      halted(risky), `under ${Math.ceil(10_000 * sum(risky.map(one => one.high)))} per 10,000 upgrades`],
+    ['All', '100%', halted(halts.strata), `under ${Math.ceil(100 * halts.high)} per 100 upgrades`],
+  ]);
+}
+
+export const rejoining = {
+  'How often do rolling or rejoining nodes diverge?': exposedStarts,
+  'How many nodes diverge in one upgrade?': twoDays,
+};
