@@ -75,8 +75,8 @@ internal static class BriefVerb
         };
         Option<string?> bugShare = new("--find-share")
         {
-            Description = "With rolling: the share of chunks in which each node's soak should find a bug, as in 0.1% "
-                + "(default: the smallest that the window allows).",
+            Description = "With rolling or protocol-version: the share of chunks in which each node's soak should find "
+                + "a bug, as in 0.1% (default: the smallest that the window allows).",
         };
         Option<string?> emergency = new("--emergency-sealing")
         {
@@ -242,7 +242,7 @@ internal static class BriefVerb
     {
         if (NodeByNode.TimesOf(order) is null)
             throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "
-                + "rolling and an execution node to upgrade");
+                + "rolling or protocol-version, and an execution node to upgrade");
         long share = order.Affecting("--find-share", text).ChunksAffected;
         return share > 0 ? share : throw new ScenarioException("--find-share: write at least 0.0001%");
     }

@@ -311,4 +311,8 @@ public sealed record ProtocolSpec
 
 /// <summary>A transaction of the service account.</summary>
 /// <param name="At">When an access node receives it.</param>
-public sealed record GovernanceAct(SimTime At, ContractCall Call);
+public sealed record GovernanceAct(SimTime At, ContractCall Call)
+{
+    /// <summary>Whether it also waits until the upgrade's rollouts have finished, and passed a last check.</summary>
+    internal bool AwaitsRollouts { get; init; }
+}

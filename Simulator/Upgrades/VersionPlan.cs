@@ -23,6 +23,7 @@ internal sealed class VersionPlan
 
     private Height? sporked;
     private Height? activation;
+    private bool awaitsRollouts;
 
     /// <summary>Finds the upgrade's activation point.</summary>
     /// <param name="upgrade">The upgrade, which has a runbook.</param>
@@ -40,7 +41,8 @@ internal sealed class VersionPlan
     /// <summary>Whether the upgrade's service event was emitted; true if it needs none.</summary>
     public bool IsAnnounced { get; private set; }
 
-    public bool IsRolling => upgrade.Strategy is RollingUpgrade;
+    /// <summary>Whether no activation is ahead, so that operators can simply abandon the release.</summary>
+    public bool IsRolling => upgrade.Strategy is RollingUpgrade || (awaitsRollouts && !IsAnnounced);
 
     /// <summary>Whether the release may also process the blocks before its activation.</summary>
     public bool HasOldRules => upgrade.Strategy is not (HeightCoordinatedUpgrade or SporkUpgrade);
@@ -62,6 +64,12 @@ internal sealed class VersionPlan
     public void Withdraw(SimTime now) => FixAt ??= now + runbook.FixAfter;
 
     public void CallOff() => IsCalledOff = true;
+
+    /// <summary>Records whether governance holds a call back until the rollouts have finished.</summary>
+    public void Hold(ContractCall call, bool isHeld)
+    {
+        if (call is ContractCall.Emit emit && change?.IsAnnouncedBy(emit.Event) == true) awaitsRollouts = isHeld;
+    }
 
     /// <summary>Tracks the announcement and activation from trace events.</summary>
     public void On(Notice notice)

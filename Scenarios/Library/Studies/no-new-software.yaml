@@ -67,7 +67,7 @@ scenarios:
       - name: rollout
         upgrade:
           rollouts: &one-by-one
-            - { image: new, of: { role: collection }, from: 40s, max-offline: 1% }
-            - { image: new, of: { role: verification }, from: 40s, max-offline: 1% }
+            - { image: new, of: { role: collection }, from: 40s, max-offline: 1%, wait-for: caught-up }
+            - { image: new, of: { role: verification }, from: 40s, max-offline: 1%, wait-for: caught-up }
       - { name: restarts-only, upgrade: { images: [ *old, { name: new, version: 0.50.0 } ], rollouts: *one-by-one } }
       - { name: half-done, upgrade: { initial: [ { image: new, of: { role: collection, share: 50% } } ] } }

@@ -37,18 +37,18 @@ public sealed class BriefCommand(
         string file = Path.Combine(options.Out, name);
         // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        string? script = ScriptOf(order);
+        if (script is not null) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
         if (order.Plan.Steps.Count == 0)
         {
             Sheet done = BriefSheet.Done(order);
-            output.Write($"{done.Title}\n\n{done.Parts[0].Question} {done.Parts[0].Answer}\n"
+            output.Write($"{done.Title}\n\n{done.Parts[^1].Question} {done.Parts[^1].Answer}\n"
                 + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, Page)}\n");
             return ExitCode.Ok;
         }
 
         bool compares = order is { Playbook: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        string? script = ScriptOf(order);
-        if (script is not null) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
         WriteFirst(order with { IsTimingOpen = compares }, file, folder, unfinished);
         WriteStudy(order, file, command);
         Made? compared = null;
@@ -111,6 +111,7 @@ public sealed class BriefCommand(
     private void WriteFirst(BriefOrder order, string file, ResultsFolder folder, string page)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        if (RestartText.Warning(order) is { Length: > 0 } warning) output.Write($"{warning.TrimEnd()}\n\n");
         output.Write($"{sheet.Title}\n\n{order.Playbook.Told(order)}\n"
             + $"{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
         if (order.Plan.Boundary is { } boundary)

@@ -90,7 +90,9 @@ public sealed partial record BriefOrder(
     internal bool Drains => Playbook is ByHeight && Timing.Drains;
 
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
-    internal bool IsRollingDowngrade => Playbook is NodeByNode && Inventory.IsDowngrade;
+    internal bool IsRollingDowngrade => Playbook is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
+
+    internal RestartRule RestartRule => new(Inventory, Clusters);
 
     /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
     internal (string Faulty, Upgrades.SemanticVersion Trusted) Suspicion =>

@@ -27,8 +27,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     public Sheet Make() => new(
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
-        (outcomes.Count == 0 ? Draft : Warning) + order.Playbook.Told(order),
-        [.. First(), .. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
+        RestartText.Warning(order) + (outcomes.Count == 0 ? Draft : Warning) + order.Playbook.Told(order),
+        [.. First(), .. Day(), .. Ready(order), Check(), Trouble(), .. Simulated()],
         [
             outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
@@ -77,7 +77,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     /// <summary>The runbook for a fleet without outdated nodes, which needs no simulation.</summary>
     public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
-        "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
+        "No node is outdated.", Ready(order), [.. Fleet(order.Plan)]);
 
     public static string AssumedShare(BriefOrder order) =>
         order.Replay is { } measured ? $"{measured} Simulated: {order.Change}."
@@ -108,7 +108,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             string advice = order.Playbook is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
             string halts = Planned.Stuck == 0 ? ""
                 : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
-            if (plan.InTurns is not null && Planned.Stopped > 0)
+            if (order.Playbook is NodeByNode && Planned.Stopped > 0)
                 halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
             string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms);
             return others.Length == 0 ? halts : $"{halts}{others} ";
@@ -124,17 +124,17 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private string Condition => order.IsRollingDowngrade ? $"if no bug of {plan.Abandoned} strikes meanwhile"
         : FirstAnswer.AsPlanned;
 
-    /// <summary>Which bugs a rolling upgrade finds in its window; empty for other plans.</summary>
+    /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
     public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order) =>
-        NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : [];
+        RestartText.Overrun(order).Concat(NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : []);
 
     /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
     private IEnumerable<string> TimeNotes()
     {
         if (order.Factor > 1)
         {
-            yield return FormattableString.Invariant($"Time is compressed {order.Factor} times, so restarts overlap ")
-                + "more often than in reality, and no DKG is simulated.";
+            yield return FormattableString.Invariant($"Time is compressed {order.Factor} times, so restarts follow ")
+                + "each other more closely than in reality, and no DKG is simulated.";
         }
 
         if (order.Playbook is ByHeight)
@@ -150,6 +150,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
             + $"{order.TransactionRate} transactions per second. A block has one chunk per collection, and one more. "
             + "With half as many chunks, soak twice as long.";
+        if (order.Playbook is ByProtocolVersion) yield break;
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
 
@@ -181,7 +182,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         : checks.Fatal is { } fatal ? [new SheetPart(MayHalt, fatal)]
         : [];
 
-    private SheetPart[] Ready() => order.Playbook.Needed.Count == 0 ? [] : [new LateNodes(order, order.Clusters).Part];
+    private static SheetPart[] Ready(BriefOrder order)
+    {
+        if (order.Playbook.Needed.Count == 0 && order.Plan.Steps.Count > 0) return [];
+        SheetPart late = new LateNodes(order, order.Clusters).Part;
+        return order.Playbook is ByProtocolVersion ? [ByProtocolVersion.Activation(order), late] : [late];
+    }
 
     private SheetPart[] First() =>
         plan.IsDowngrade ? [RollingText.BeforeDowngrade(plan, order.Playbook is BySpork)] : [];
@@ -191,8 +197,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order), own = [.. table.Skip(Duties.Heads)];
         SheetPart first = new("Who does what?", "")
         { Table = table, Heads = Duties.Heads, Points = order.Playbook.Precautions(order) };
-        if (plan.InTurns is { } turns) return [RollingText.Turns(order, plan, turns), first];
-        if (order.Playbook is not ByHeight) return [first];
+        if (plan.InTurns is { } turns) return [RollingText.Turns(order, plan, turns), first, .. RestartText.Part(plan)];
+        if (order.Playbook is not ByHeight) return [first, .. RestartText.Part(plan)];
         SheetPart[] rest = PrecautionText.Later(order, plan);
         if (own.Count > MostRows || own.Sum(row => row.Sum(cell => cell.Length)) > MostRows * MostPerRow)
         {

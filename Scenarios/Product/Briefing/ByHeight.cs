@@ -17,8 +17,11 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// VALIDATION.md).</remarks>
     public const double Sensitivity = 0.0001;
 
+    /// <summary>The downtime of a restart by script.</summary>
+    private static readonly SimDuration Quick = SimDuration.FromSeconds(10);
+
     /// <summary>The <c>operators</c> section for restarts by script.</summary>
-    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", "10s"));
+    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", Quick));
 
     /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
     private static readonly SimDuration Late = SimDuration.FromSeconds(20);
@@ -31,9 +34,6 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
 
     /// <summary>The earliest simulated time at which a node reverts to the previous version.</summary>
     private static readonly SimDuration Now = SimDuration.FromSeconds(10);
-
-    /// <summary>The interval between batches of nodes that revert to the previous version.</summary>
-    private static readonly SimDuration Slot = SimDuration.FromSeconds(300);
 
     /// <summary>When governance changes the boundary in the variants that do so: once it is sealed.</summary>
     private static readonly SimDuration Changed = SimDuration.FromSeconds(35);
@@ -77,9 +77,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : this;
 
     /// <summary>The HCU's restart schedule.</summary>
-    /// <remarks>Nothing stops an execution node that is too new for a block, so such nodes first revert to the previous
-    /// version. Where possible, two execution nodes stay online, because a seal needs two receipts. Verification nodes
-    /// that are too new revert if there are enough of them to be a chunk's only verifiers.</remarks>
+    /// <remarks>Execution and verification nodes cannot follow the <see cref="RestartRule"/> at the height, because a
+    /// node that waits has the wrong version.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -87,25 +86,20 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             throw new ScenarioException($"{inventory.File}: {inventory.To} is a downgrade from {inventory.Replaced}, "
                 + "and a version boundary stops only nodes that are too old; use --strategy rolling or spork");
         SemanticVersion previous = PreviousOf(inventory, Role.Execution, Role.Verification) ?? inventory.Usual;
-        NodeSpec[] executors = [.. inventory.Of(Role.Execution)];
-        NodeSpec[][] batches = [.. executors.Except(inventory.Older)
-            .Chunk(Math.Max(1, executors.Count(node => node.Weight > 0) - 2))];
-        NodeSpec[] early = [.. inventory.Of(Role.Verification).Except(inventory.Older)];
-        if (early.Count(node => node.Weight > 0) >= Preparations.PerChunk) batches = [.. batches, early];
-        else early = [];
-        SimDuration first = SimDuration.Zero - Half(order) - Slot.Times(batches.Length, 1);
+        PlanStep[] reverts = EarlyNodes.Reverts(order, previous, SimDuration.Zero - Half(order));
+        IEnumerable<NodeSpec> early = reverts.SelectMany(step => step.Nodes);
         return new FleetSchedule(inventory, previous,
         [
-            .. batches.Select((batch, i) =>
-                new PlanStep(StepKind.Revert, batch, previous, first + Slot.Times(i, 1), first + Slot.Times(i, 1))),
-            new PlanStep(StepKind.AtHeight, executors, inventory.To, SimDuration.Zero, SimDuration.Zero),
+            .. reverts,
+            new(StepKind.AtHeight, [.. inventory.Of(Role.Execution)], inventory.To, SimDuration.Zero, SimDuration.Zero),
             .. Restarts(order, inventory.Of(Role.Verification).Intersect([.. inventory.Older, .. early]),
                     SimDuration.Zero - order.Timing.Before, order.Timing.After)
                 .Select(step => order.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
-            .. base.PlanFor(order).Steps.Where(step => step.Roles[0] != Role.Verification),
+            .. InBatches(order, inventory.Older.Where(node => node.Role == Role.Access), Half(order), Quick),
         ])
         {
             Boundary = BoundaryOf(inventory, previous),
+            Downtime = Quick,
         };
     }
 
@@ -156,8 +150,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         {
             (StepKind.Revert, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
                     + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
-                $"Restart with {step.Version}.",
-                (i == 0 || i >= batches ? "Now" : $"{Words.Time(Slot)} after the previous batch")
+                $"Restart with {step.Version}.{RestartText.Limits(step)}",
+                (i == 0 || i >= batches ? "Now" : "Once the previous batch has caught up")
                     + (order.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
                         : $", at the latest {order.Clock.Text(step.From)}"),
                 role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),
@@ -168,7 +162,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
                 order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", $"{executing}, without a crash"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
-                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
+                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
                 role == Role.Verification && order.IsTimingOpen ? Open
                     : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
                         + (order.Timing.Drains ? $"the block before {height} is sealed"
@@ -231,7 +225,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         if (order.Timing.Drains) upgrade = Drained();
         // Spread restarts have begun before this backlog forms, so it is too late for a drain.
         bool switches = order.Timing is { IsScripted: true, Drains: false };
-        var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);
+        var planned = Rehearsal.AsPlanned(upgrade,
+            height + SimDuration.Max(Half(order), plan.End) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
             .ThenBy(own => own.Key, StringComparer.Ordinal).First();

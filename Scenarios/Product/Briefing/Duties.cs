@@ -51,6 +51,6 @@ internal static class Duties
                 .OrderBy(build => build.Key, StringComparer.Ordinal)
                 .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
                     : $" (tag v{chore.Step?.Version ?? inventory.To}{build.Key})")))
-            + (limit is null or { IsNetworkWide: true } ? ""
+            + (limit is null ? ""
                 : FormattableString.Invariant($" (at most {limit.MostOffline} offline at a time)")));
 }

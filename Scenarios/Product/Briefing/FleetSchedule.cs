@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>How the nodes in one step of an upgrade plan change their version.</summary>
 internal enum StepKind : byte
 {
-    /// <summary>Each node restarts at a random time in the window.</summary>
+    /// <summary>Each node restarts in the window: in its turn, in its batch, or at a random time.</summary>
     Restart,
 
     /// <summary>Nodes that were upgraded before the upgrade height restart with the previous version.</summary>
@@ -31,31 +31,26 @@ internal sealed record PlanStep(
     public IReadOnlyList<Role> Roles =>
         [.. NodesFormat.Roles.Select(one => one.Role).Where(role => Nodes.Any(node => node.Role == role))];
 
-    /// <summary>Operators who must restart their nodes of a role in batches.</summary>
-    public IReadOnlyList<BatchLimit> Limits { get; init; } = [];
+    /// <summary>The roles that restart batch by batch, across all operators.</summary>
+    public IReadOnlyList<RestartBatches> Batches { get; init; } = [];
+
+    /// <summary>Operators who must not restart all their nodes of a role at once, if no coordinator calls them.
+    /// </summary>
+    public IReadOnlyList<OperatorLimit> Limits { get; init; } = [];
 
     /// <summary>Whether scripts restart all of this step's nodes at once, at a block height.</summary>
     public bool IsScripted { get; init; }
 
-    /// <summary>
-    /// The soak time: how long the canaries (one node per role) run the new version before this step's window begins;
-    /// null without canaries. Their own restart window begins at the upgrade's reference time.
-    /// </summary>
-    public SimDuration? Soak { get; init; }
-
-    /// <summary>How the nodes follow each other; null if they restart at random times.</summary>
+    /// <summary>How execution nodes follow each other; null for other steps.</summary>
     public ExecutionTurns? Turns { get; init; }
 
-    /// <summary>Whether the step waits until the last execution node has passed its comparison.</summary>
-    public bool AwaitsTurns { get; init; }
+    /// <summary>Whether the step waits until the one before has finished.</summary>
+    public bool AwaitsPrevious { get; init; }
 }
 
-/// <summary>Nodes of one role, of which only some may be offline at a time.</summary>
-internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline)
+/// <summary>An operator's nodes of one role, of which only some may be offline at a time.</summary>
+internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline)
 {
-    /// <summary>Whether the nodes belong to several operators.</summary>
-    public bool IsNetworkWide => Nodes.DistinctBy(node => node.Operator, StringComparer.Ordinal).Count() > 1;
-
     /// <summary>The time for all batches. Each gets a little more than the mean downtime.</summary>
     public SimDuration LengthWith(SimDuration medianDowntime) =>
         medianDowntime.Times(5, 4).Times((Nodes.Count + MostOffline - 1) / MostOffline);
@@ -73,13 +68,18 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>Whether nodes move back from a newer version.</summary>
     public bool IsDowngrade { get; init; }
 
+    /// <summary>The median downtime of a restart.</summary>
+    public SimDuration Downtime { get; init; } = RestartTimes.UsualDowntime;
+
     /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
     public SemanticVersion? Boundary { get; init; }
 
     /// <summary>
     /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
     /// </summary>
-    public SimDuration Overrun => OverrunWith(RestartTimes.UsualDowntime);
+    public SimDuration Overrun => Steps.SelectMany(step => step.Limits,
+            (step, limit) => limit.LengthWith(RestartTimes.UsualDowntime) - (step.Until - step.From).Times(1, 2))
+        .Aggregate(SimDuration.Zero, SimDuration.Max);
 
     /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
     public string Abandoned => string.Join(" or ", Inventory.Newer.Select(one => one.Version).Order()
@@ -98,18 +98,32 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         {
             From = clock.Simulated(step.From),
             Until = clock.Simulated(step.Until),
-            Soak = step.Soak is { } soak ? clock.Simulated(soak) : null,
             Turns = step.Turns?.Compressed(clock),
         })],
     };
 
-    /// <summary>The time until all nodes are back, if restarts have this median downtime.</summary>
-    public SimDuration LengthWith(SimDuration downtime, RestartTimes restarts)
+    /// <summary>The time until all nodes are back, even if the downtime is not the one that the steps allow for.
+    /// </summary>
+    public SimDuration LengthWith(RestartTimes restarts)
     {
-        SimDuration length = End + OverrunWith(downtime) + downtime.Times(2);
-        if (InTurns is not { Turns: { } turns } step) return length;
-        SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(downtime) - turns.Restart);
-        return length + delayPerTurn.Times(turns.Of(step.Nodes).Length);
+        (SimDuration previous, SimDuration last) = (SimDuration.Zero, End);
+        foreach (PlanStep step in Steps)
+        {
+            SimDuration from = step.AwaitsPrevious ? SimDuration.Max(step.From, previous) : step.From;
+            previous = from + Needed(step);
+            last = SimDuration.Max(last, previous);
+        }
+
+        return last + Downtime.Times(2);
+
+        SimDuration Needed(PlanStep step)
+        {
+            SimDuration period = step.Until - step.From;
+            if (step.Turns is not { } turns)
+                return step.Batches.Select(role => role.LengthWith(Downtime)).Aggregate(period, SimDuration.Max);
+            SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(Downtime) - turns.Restart);
+            return period + delayPerTurn.Times(turns.Of(step.Nodes).Length);
+        }
     }
 
     /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
@@ -140,44 +154,27 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
     ];
 
-    private SimDuration OverrunWith(SimDuration downtime) => Steps
-        .SelectMany(step => step.Limits,
-            (step, limit) => limit.LengthWith(downtime) - (step.Until - step.From).Times(1, 2))
-        .Aggregate(SimDuration.Zero, SimDuration.Max);
-
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
         if (step.Turns is { } turns) return turns.Rollouts(Rehearsal.ImageOf(step.Version), nodes, moment + step.From);
 
-        // A failed comparison stops all roles.
-        bool sharesGate = InTurns?.Turns!.Plan is not null;
-
-        // The canaries' window is as long as the other nodes' window. WaveTime delays the other nodes until this step's
-        // window begins.
-        if (step.Soak is { } soak)
-        {
-            PlannedRollout canaries = Rollout(nodes, null) with
-            {
-                From = moment,
-                WaveTime = step.From - soak,
-                Waves = [new Upgrades.Wave.Canaries(1, soak), new Upgrades.Wave.Rest(SimDuration.Zero)],
-                Gate = RolloutGate.Health,
-            };
-            return [canaries];
-        }
-
-        IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
-        return step.Roles.Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
+        // In a rolling upgrade, a failed check stops all roles.
+        RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
+        IEnumerable<PlannedRollout> inBatches =
+            from role in step.Batches
+            let present = role with { Nodes = [.. role.Nodes.Intersect(nodes)] }
+            where present.Count > 0
+            select present.Applied(Rollout([.. present.Nodes], null) with { Gate = gate }, Downtime);
+        IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
+            .Except(step.Batches.SelectMany(role => role.Nodes));
+        return inBatches.Concat(step.Roles
+            .Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
             .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
-            .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit));
+            .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
 
         PlannedRollout Rollout(NodeSpec[] some, long? limit) =>
             new(Rehearsal.ImageOf(step.Version), Choice(some), moment + step.From, step.Until - step.From, limit)
-            {
-                AwaitsPrevious = step.AwaitsTurns,
-                Waves = sharesGate ? [new Wave.Rest(SimDuration.Zero)] : [],
-                Gate = sharesGate ? RolloutGate.Exit : null,
-            };
+            { AwaitsPrevious = step.AwaitsPrevious };
     }
 
     private YamlMapping Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)
@@ -186,14 +183,13 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     /// <summary>
     /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
-    /// The limit admits only <c>MostOffline</c> of the lightest nodes, but is never below the heaviest node's weight.
+    /// The limit admits only <c>MostOffline</c> of the lightest nodes. A heavier node restarts alone.
     /// </summary>
-    private long ShareOf(BatchLimit limit)
+    private long ShareOf(OperatorLimit limit)
     {
         NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];
-        ulong total = Spares.WeightOf(Inventory.Of(byWeight[0].Role));
-        ulong weight = Math.Max(byWeight[^1].Weight,
-            Spares.WeightOf(byWeight.Take(limit.MostOffline)) + byWeight[limit.MostOffline].Weight / 2);
+        ulong total = RestartRule.WeightOf(Inventory.Of(byWeight[0].Role));
+        ulong weight = RestartRule.WeightOf(byWeight.Take(limit.MostOffline)) + byWeight[limit.MostOffline].Weight / 2;
         return (long)(((UInt128)weight * Million + total - 1) / total);
     }
 }

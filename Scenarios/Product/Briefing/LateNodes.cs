@@ -26,7 +26,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     private const int Receipts = 2;
 
     private readonly Inventory inventory = order.Inventory;
-    private readonly Spares spares = new(order.Inventory, clusters);
+    private readonly RestartRule rule = new(order.Inventory, clusters);
 
     /// <summary>
     /// The runbook's section on how many nodes may be outdated. If the strategy has a deadline, the section also says
@@ -47,7 +47,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
                 Name(role), Counted(role, [.. Of(role)]),
                 .. order.Playbook.HasDeadline ? (string[])[Counted(role, Late(role))] : [],
                 role == Role.Access ? "all" : IsWeighed(role)
-                    ? FormattableString.Invariant($"a weight of {MayWeigh(role)}")
+                    ? FormattableString.Invariant($"a weight of {rule.AbsentWeight(role)}")
                         + (role == Role.Consensus ? $", and {Words.Count(WithoutShare, "node")} at most" : "")
                     : Number(Permitted(role)),
                 OneMore(role),
@@ -64,8 +64,8 @@ public sealed class LateNodes(BriefOrder order, int clusters)
                 && (Missing(role) > 0 || TooHeavy(role) > 0))];
             if (wanting.Length == 0)
                 return Roles.Any(role => Late(role).Length > 0)
-                    ? "Yes. Outdated nodes stop at that view, and the network stays live."
-                    : "Yes. All nodes are upgraded.";
+                    ? "Yes, after the last check. Outdated nodes stop at that view, and the network stays live."
+                    : "Yes, after the last check. All nodes are upgraded.";
             return $"No. First upgrade {Words.List([.. wanting.Select(Wanted)])}.";
         }
     }
@@ -78,13 +78,10 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     /// <summary>Whether a role's limit on outdated nodes is a weight rather than a node count.</summary>
     private bool IsWeighed(Role role) => (role == Role.Consensus || (role == Role.Collection && clusters == 1))
-        && spares.AreWeighed(role);
-
-    /// <summary>The weight that may be outdated.</summary>
-    private ulong MayWeigh(Role role) => role == Role.Consensus ? spares.AbsentWeight : spares.Weight(role);
+        && rule.AreWeighed(role);
 
     private string Counted(Role role, NodeSpec[] nodes) => Number(nodes.Length) + (IsWeighed(role)
-        ? FormattableString.Invariant($" with a weight of {Spares.WeightOf(nodes)}")
+        ? FormattableString.Invariant($" with a weight of {RestartRule.WeightOf(nodes)}")
         : "");
 
     /// <summary>The most outdated nodes with which the network works for a day without a long stall.</summary>
@@ -93,7 +90,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         int all = Of(role).Count();
         return role switch
         {
-            Role.Consensus => spares.AbsentNodes,
+            Role.Consensus => rule.AbsentNodes(role),
             Role.Collection => Enumerable.Range(0, all + 1).Last(late => Stuck(late, all) <= Unlucky),
             Role.Execution => all - Receipts,
             Role.Verification => Enumerable.Range(0, all + 1).Last(late => SecondsToHalt(late, all) >= Day),
@@ -116,7 +113,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         return role switch
         {
             Role.Consensus => "Finalization may stall; it halts without a quorum",
-            Role.Collection => clusters == 1 ? "No transactions are collected" : "A cluster may stall",
+            Role.Collection => "A cluster may stall",
             Role.Execution => "Sealing halts",
             Role.Verification when Permitted(role) == all => "",
             Role.Verification => "Sealing halts within "
@@ -126,10 +123,10 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         };
     }
 
-    /// <summary>A union bound on the probability that some cluster loses its quorum to outdated nodes.</summary>
+    /// <summary>A union bound on the probability that some cluster has more outdated nodes than it can spare.</summary>
     private double Stuck(int late, int all)
     {
-        int cluster = all / clusters, most = spares.Of(Role.Collection)!.Value;
+        int cluster = all / clusters, most = rule.AbsentNodes(Role.Collection);
         return late <= most ? 0 : clusters * (1 - Hypergeometric.CDF(all, late, cluster, most));
     }
 
@@ -147,7 +144,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     /// <summary>How much more weight must upgrade; 0 if the limit is a node count.</summary>
     private long TooHeavy(Role role) =>
-        IsWeighed(role) ? (long)Spares.WeightOf(Late(role)) - (long)MayWeigh(role) : 0;
+        IsWeighed(role) ? (long)RestartRule.WeightOf(Late(role)) - (long)rule.AbsentWeight(role) : 0;
 
     /// <summary>How many consensus nodes the random beacon can spare. Each holds one key share, regardless of weight.
     /// </summary>

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns, in an upgrade by the
-/// <see cref="RollingPlan"/>.</summary>
+/// <see cref="RollingPlan"/>. The other roles restart in batches, by the <see cref="RestartRule"/>.</summary>
 internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 {
     /// <summary>The name of the scenario in which a bug changes the state.</summary>
@@ -31,8 +31,7 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         if (plan.IsDowngrade)
             return $"This runbook assumes that {plan.Abandoned} is faulty. First compare each execution node's result "
                 + $"with the seal, because reinstalling {order.Inventory.To} repairs no diverged node.";
-        string compatible = $"{order.Inventory.To} must be compatible with the current versions, and must not be meant "
-            + "to change any execution result.";
+        string compatible = Release(order);
         if (plan.InTurns?.Turns!.Plan is not { } rolling)
             return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
                 + $"{RollingText.Script} prints MATCH on it.";
@@ -59,8 +58,8 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     /// <summary>The times of the rolling plan; null unless execution nodes upgrade in turns.</summary>
     internal static RollingTimes? TimesOf(BriefOrder order)
     {
-        if (order.Playbook is not NodeByNode || order.Inventory.IsDowngrade) return null;
-        int executors = Changing(order.Inventory).Count(TakesTurn);
+        if (order.Playbook is not NodeByNode || order.IsRollingDowngrade) return null;
+        int executors = Changing(order).Count(TakesTurn);
         return executors == 0 ? null : new RollingTimes(order, executors, Verifiers(order)?.Until ?? SimDuration.Zero);
     }
 
@@ -69,13 +68,16 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         Inventory inventory = order.Inventory;
         PlanStep[] ordered = [.. Ordered(order)];
         SimDuration others = order.Window;
-        if (ordered.Length > 0 || inventory.IsDowngrade)
+        if (ordered.Length > 0 || order.IsRollingDowngrade)
             others = SimDuration.Min(others, ordered.Select(step => step.Until).Append(LeastForOthers).Max());
-        IEnumerable<NodeSpec> rest = Changing(inventory).Except(ordered.SelectMany(step => step.Nodes));
-        return new FleetSchedule(inventory, inventory.Replaced,
-            [.. ordered, .. Restarts(order, rest, SimDuration.Zero, others).Select(step => Limited(step, order))])
+        // Collection nodes take the longest, and must not stretch the consensus nodes' restarts into a DKG.
+        IEnumerable<PlanStep> rest = Changing(order).Except(ordered.SelectMany(step => step.Nodes))
+            .GroupBy(node => node.Role != Role.Collection).OrderBy(nodes => nodes.Key)
+            .SelectMany(nodes => InBatches(order, nodes, others, RestartTimes.UsualDowntime));
+        var previous = order.IsRollingDowngrade ? inventory.Replaced : inventory.Usual;
+        return new FleetSchedule(inventory, previous, [.. ordered, .. rest])
         {
-            IsDowngrade = inventory.IsDowngrade,
+            IsDowngrade = order.IsRollingDowngrade,
         };
     }
 
@@ -92,11 +94,8 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         [PlanFor(order).IsDowngrade ? PrecautionText.KeepBackups : PrecautionText.BackUpForAdmin,
             PrecautionText.WatchSealing];
 
-    public override IReadOnlyList<Chore> Day(BriefOrder order)
-    {
-        FleetSchedule plan = PlanFor(order);
-        return [.. plan.Steps.Select(step => Describe(step, plan, order.Clock))];
-    }
+    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
+        [.. PlanFor(order).Steps.Select(step => Describe(step, order.Clock))];
 
     public override string CallOff(BriefOrder order)
     {
@@ -117,23 +116,32 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        BriefClock clock = ClockFor(order);
-        FleetSchedule plan = PlanFor(order).Compressed(clock);
-        UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
-        Rehearsal planned = With(RestartTimes.UsualDowntime);
+        FleetSchedule plan = Simulated(order, RestartTimes.UsualDowntime);
+        Rehearsal planned = Rollout(order, RestartTimes.UsualDowntime);
         return
         [
-            planned, .. plan.IsDowngrade ? RollingDowngrade.Variants(planned, plan, Start) : Bugs(order, planned, plan),
-            With(SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
+            planned,
+            .. plan.IsDowngrade ? RollingDowngrade.Variants(planned, plan, Start)
+                : Bugs(order, FirstTurns(planned, plan)),
+            Rollout(order, SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
         ];
-
-        Rehearsal With(SimDuration downtime) => clock.WithDowntime(Rehearsal.AsPlanned(upgrade,
-            Start + plan.LengthWith(clock.Downtime(downtime), new RestartTimes(order)) + Rest), downtime);
     }
 
-    /// <summary>The variants with the rarest bug that the soak should find. They end with the third turn, by when the
-    /// rollout has stopped, or the bug has met two nodes.</summary>
-    private static IEnumerable<Rehearsal> Bugs(BriefOrder order, Rehearsal planned, FleetSchedule plan)
+    /// <summary>What the runbook requires of the release.</summary>
+    private protected virtual string Release(BriefOrder order) => $"{order.Inventory.To} must be compatible with the "
+        + "current versions, and must not be meant to change any execution result.";
+
+    /// <summary>The scenario of the whole schedule, with the given median downtime.</summary>
+    private protected Rehearsal Rollout(BriefOrder order, SimDuration downtime)
+    {
+        FleetSchedule plan = Simulated(order, downtime);
+        UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
+        SimDuration length = Start + plan.LengthWith(new RestartTimes(order)) + Rest;
+        return ClockFor(order).WithDowntime(Rehearsal.AsPlanned(upgrade, length), downtime);
+    }
+
+    /// <summary>The variants with the rarest bug that the soak should find.</summary>
+    private protected static IEnumerable<Rehearsal> Bugs(BriefOrder order, Rehearsal planned)
     {
         if (TimesOf(order) is not { } times)
         {
@@ -142,38 +150,31 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         }
 
         double share = times.Plan.ShareFound(times.ChunksPerSecond);
-        SimDuration end = SimDuration.Min(planned.Length, Start + plan.InTurns!.Turns!.Length.Times(3));
-        UpgradePlan begun = planned.Upgrade with { Rollouts = [.. planned.Upgrade.Rollouts.Where(HasBegun)] };
-        Rehearsal Changes(string name, string what, string? difference) => (planned with { Length = end }).Variant(name,
+        Rehearsal Changes(string name, string what, string? difference) => planned.Variant(name,
             $"If a bug of {order.Inventory.To} changes {what} of {RollingText.Share(share)} of chunks",
-            begun.WithBug("slip", share, ("difference", difference)));
+            planned.Upgrade.WithBug("slip", share, ("difference", difference)));
         return [Changes(Bug, "the state", null), Changes("events-bug", "only the events", "events")];
-
-        bool HasBegun(PlannedRollout rollout) => rollout.From + Start < end;
     }
 
-    /// <summary>Applies the offline limits to the whole network, since operators who each keep to their own can still
-    /// cause a stall. The step gets the time that its batches need.</summary>
-    private static PlanStep Limited(PlanStep step, BriefOrder order)
+    /// <summary>A scenario up to the end of the third turn, by when a bug has stopped the rollout or met two nodes.
+    /// </summary>
+    private static Rehearsal FirstTurns(Rehearsal planned, FleetSchedule plan)
     {
-        Spares spares = new(order.Inventory, order.Clusters);
-        foreach (Role role in (Role[])[Role.Collection, Role.Consensus, Role.Verification])
-        {
-            NodeSpec[] nodes = [.. step.Nodes.Where(node => node.Role == role)];
-            int most = spares.Of(role)!.Value;
-            if (most == 0 || nodes.Length <= most) continue;
-            IEnumerable<BatchLimit> others = step.Limits.Where(limit => limit.Nodes[0].Role != role);
-            BatchLimit all = new(nodes, most);
-            SimDuration needed = RollingTimes.Minutes(all.LengthWith(RestartTimes.UsualDowntime));
-            step = step with { Limits = [.. others, all], Until = SimDuration.Max(step.Until, needed) };
-        }
-
-        return step;
+        if (plan.InTurns is not { Turns: { } turns }) return planned;
+        SimDuration end = SimDuration.Min(planned.Length, Start + turns.Length.Times(3));
+        PlannedRollout[] begun = [.. planned.Upgrade.Rollouts.Where(rollout => rollout.From + Start < end)];
+        return planned with { Length = end, Upgrade = planned.Upgrade with { Rollouts = begun } };
     }
 
-    private static IEnumerable<NodeSpec> Changing(Inventory inventory) => inventory.IsDowngrade
-        ? inventory.Nodes.Where(node => inventory.Current(node).CompareTo(inventory.To) != 0)
-        : inventory.Older;
+    private FleetSchedule Simulated(BriefOrder order, SimDuration downtime)
+    {
+        BriefClock clock = ClockFor(order);
+        return PlanFor(order).Compressed(clock) with { Downtime = clock.Downtime(downtime) };
+    }
+
+    private static IEnumerable<NodeSpec> Changing(BriefOrder order) => order.IsRollingDowngrade
+        ? order.Inventory.Nodes.Where(node => order.Inventory.Current(node).CompareTo(order.Inventory.To) != 0)
+        : order.Inventory.Older;
 
     private static bool TakesTurn(NodeSpec node) => node is { Role: Role.Execution, Weight: > 0 };
 
@@ -182,8 +183,8 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     /// </remarks>
     private static IEnumerable<PlanStep> Ordered(BriefOrder order)
     {
-        NodeSpec[] executors = ExecutionTurns.InOrder(Changing(order.Inventory).Where(TakesTurn));
-        if (order.Inventory.IsDowngrade) executors = [.. executors.OrderByDescending(order.Inventory.Current)];
+        NodeSpec[] executors = ExecutionTurns.InOrder(Changing(order).Where(TakesTurn));
+        if (order.IsRollingDowngrade) executors = [.. executors.OrderByDescending(order.Inventory.Current)];
         if (executors.Length == 0) yield break;
         RollingTimes? times = TimesOf(order);
         ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(order, executors);
@@ -191,23 +192,15 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         yield return new(StepKind.Restart, executors, order.Inventory.To, SimDuration.Zero, end) { Turns = turns };
         if (Verifiers(order) is not { } verifiers) yield break;
         yield return times is null ? verifiers
-            : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsTurns = true };
+            : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsPrevious = true };
     }
 
     /// <summary>The verification nodes' step at its shortest; null if none restarts.</summary>
-    private static PlanStep? Verifiers(BriefOrder order)
-    {
-        NodeSpec[] nodes = [.. Changing(order.Inventory).Where(node => node.Role == Role.Verification)];
-        if (nodes.Length == 0) return null;
-        BatchLimit limit = new(nodes, new Spares(order.Inventory, order.Clusters).Of(Role.Verification)!.Value);
-        SimDuration length = RollingTimes.Minutes(limit.LengthWith(RestartTimes.UsualDowntime));
-        return new PlanStep(StepKind.Restart, nodes, order.Inventory.To, SimDuration.Zero, length)
-        {
-            Limits = nodes.Length > limit.MostOffline ? [limit] : [],
-        };
-    }
+    private static PlanStep? Verifiers(BriefOrder order) => InBatches(order,
+        Changing(order).Where(node => node is { Role: Role.Verification, Weight: > 0 }), SimDuration.Zero,
+        RestartTimes.UsualDowntime).SingleOrDefault();
 
-    private static Chore Describe(PlanStep step, FleetSchedule plan, Clock clock)
+    private static Chore Describe(PlanStep step, Clock clock)
     {
         string period = Sentence(clock.Text(step.From, step.Until));
         if (step.Turns is not null)
@@ -216,23 +209,14 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
                 period, $"{RollingText.Script} prints MATCH at the end of the turn");
         }
 
-        string action = $"Restart with {step.Version} on the coordinator's word.{LimitsOf(step)}";
+        string action = $"Restart with {step.Version} on the coordinator's word.{RestartText.Limits(step)}";
+        string nodes = Sentence($"{Words.List([.. step.Roles.Select(NodesFormat.NameOf)])} nodes");
         if (step.Roles is not [Role.Verification])
-        {
-            return Chore.Of(step, plan.InTurns is null ? Heading(step, plan.Inventory) : "Other nodes", action, period,
-                "The node follows new blocks");
-        }
+            return Chore.Of(step, nodes, action, period, "The node has caught up");
 
-        return Chore.Of(step, "Verification nodes", action,
-            period + (step.AwaitsTurns ? ", once the last execution node has passed" : ""),
+        return Chore.Of(step, nodes, action,
+            period + (step.AwaitsPrevious ? ", once the last execution node has passed" : ""),
             "The node's verification_verifier_result_approvals_total rises");
-    }
-
-    private static string LimitsOf(PlanStep step)
-    {
-        string[] limits = [.. step.Limits.Where(limit => limit.IsNetworkWide)
-            .Select(limit => Words.Count(limit.MostOffline, $"{NodesFormat.NameOf(limit.Nodes[0].Role)} node"))];
-        return limits.Length == 0 ? "" : $" In the whole network, at most {Words.List(limits)} may be offline.";
     }
 }
 
@@ -246,7 +230,7 @@ internal sealed class AfterHeight() : NodeByNode("hcu")
             + "restart.";
 
     public override IReadOnlyList<Duty> Duties(BriefOrder order) =>
-        [new Duty(Role.Access, SimDuration.Zero, order.Window)];
+        [new Duty(Role.Access, SimDuration.Zero, OpenFor(order))];
 
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
@@ -257,6 +241,6 @@ internal sealed class AfterHeight() : NodeByNode("hcu")
                 + "rolling");
         return new FleetSchedule(order.Inventory,
             Inventory.MostCommon(nodes.Select(order.Inventory.Current)) ?? order.Inventory.To,
-            [.. Restarts(order, nodes, SimDuration.Zero, order.Window)]);
+            [.. InBatches(order, nodes, order.Window, RestartTimes.UsualDowntime)]);
     }
 }

@@ -117,24 +117,37 @@ public abstract partial class Playbook(string name, string moment)
     internal virtual BriefClock? ClockFor(BriefOrder order) => null;
 
     /// <summary>
-    /// The plan step in which the given nodes restart with the target version; empty if there are no nodes.
+    /// The plan step in which the given nodes restart with the target version at random times, so that each operator
+    /// can limit only its own. Empty if there are no nodes.
     /// </summary>
     private protected static IEnumerable<PlanStep> Restarts(
         BriefOrder order, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
     {
         if (nodes.ToArray() is not { Length: > 0 } all) yield break;
-        Spares spares = new(order.Inventory, order.Clusters);
+        RestartRule rule = order.RestartRule;
         yield return new PlanStep(StepKind.Restart, all, order.Inventory.To, begin, end)
         {
             Limits =
             [
-                .. from ofRole in all.GroupBy(node => node.Role)
-                   let most = spares.Of(ofRole.Key) ?? 0
+                .. from ofRole in all.Where(RestartRule.Covers).GroupBy(node => node.Role)
+                   let most = rule.MostTogether(ofRole.Key)
                    from own in ofRole.GroupBy(node => node.Operator, StringComparer.Ordinal)
-                   where most > 0 && own.Count() > most
-                   select new BatchLimit([.. own], most),
+                   where own.Count() > most
+                   select new OperatorLimit([.. own], most),
             ],
         };
+    }
+
+    /// <summary>The plan step in which the given nodes restart by the <see cref="RestartRule"/>. It exceeds the period
+    /// if its batches need longer. Empty if there are no nodes.</summary>
+    private protected static IEnumerable<PlanStep> InBatches(
+        BriefOrder order, IEnumerable<NodeSpec> nodes, SimDuration period, SimDuration medianDowntime)
+    {
+        if (nodes.ToArray() is not { Length: > 0 } all) yield break;
+        RestartBatches[] batches = RestartBatches.Of(all, order.RestartRule);
+        SimDuration end = batches.Select(role => RollingTimes.Minutes(role.LengthWith(medianDowntime)))
+            .Aggregate(period, SimDuration.Max);
+        yield return new(StepKind.Restart, all, order.Inventory.To, SimDuration.Zero, end) { Batches = batches };
     }
 
     /// <summary>The runbook's column heading for a step that may include nodes of every role.</summary>

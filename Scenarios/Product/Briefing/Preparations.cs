@@ -12,9 +12,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
     /// <summary>The number of verification nodes assigned to each chunk (flow-go, model/flow/constants.go).</summary>
     public const int PerChunk = 3;
 
-    /// <summary>The required probability of detecting a bug on the canaries.</summary>
-    private const double Certainty = 0.95;
-
     /// <summary>The mean downtime of a restart, given the assumed median of 2 min.</summary>
     private const double RestartSeconds = 136;
 
@@ -28,14 +25,14 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     private readonly Inventory inventory = order.Inventory;
     private readonly FleetSchedule plan = order.Plan;
-    private readonly Spares spares = new(order.Inventory, clusters);
+    private readonly RestartRule rule = new(order.Inventory, clusters);
     private readonly double chunksPerSecond = PerSecond(order, clusters);
 
     /// <summary>The applicable checks, most urgent first.</summary>
     public IReadOnlyList<(string Name, string Text)> All =>
     [
-        .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByMany(),
-        .. StoppedByOne(), .. Hurry(), .. Absent(), .. Keys(), .. Soak(),
+        .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. StoppedByMany(), .. StoppedByOne(), .. Hurry(),
+        .. Absent(), .. Keys(),
     ];
 
     /// <summary>A warning if the restarts are expected to make the DKG fail; otherwise null.</summary>
@@ -68,20 +65,21 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     /// <summary>Whether the plan limits the offline consensus nodes across operators, and so keeps the quorum.
     /// </summary>
-    internal bool LimitsConsensus => ConsensusRestarts?.Limits
-        .Any(limit => limit.IsNetworkWide && limit.Nodes[0].Role == Role.Consensus) is true;
+    internal bool LimitsConsensus => ConsensusRestarts is { Batches.Count: > 0 }
+        && plan.Restarting(Role.Consensus).All(node => node.Weight <= rule.WeightAboveQuorum());
 
     /// <summary>Chunks executed per second: each block has one per cluster, plus the system chunk.</summary>
     public static double PerSecond(BriefOrder order, int clusters) =>
         (clusters + 1) / order.Lengths.ViewTime.TotalSeconds;
 
     /// <summary>How long after the start a repair may restart consensus nodes.</summary>
-    private TimeSpan AtRisk =>
-        TimeSpan.FromSeconds((SimDuration.Max(order.Window, plan.InTurns?.Until ?? default)
-            + ProcedureStudy.RecordedOutage).TotalSeconds);
+    private TimeSpan AtRisk => TimeSpan.FromSeconds((Length + ProcedureStudy.RecordedOutage).TotalSeconds);
+
+    /// <summary>The window, or the schedule if that is longer.</summary>
+    private SimDuration Length => SimDuration.Max(order.Window, order.Playbook.OpenFor(order));
 
     private string[] DkgsInLongWindow => order is { At: { } from, Epoch: { IsFallback: false } epoch, IsShort: false }
-        ? [.. epoch.Until(from.AddSeconds(order.Window.TotalSeconds), order.Lengths)
+        ? [.. epoch.Until(from.AddSeconds(Length.TotalSeconds), order.Lengths)
             .Where(one => one.KeysUntil + Commit > from).Select(one => FormattableString.Invariant(
                 $"{one.KeysFrom:yyyy-MM-dd HH:mm} to {one.KeysUntil:HH:mm}"))]
         : [];
@@ -116,55 +114,23 @@ public sealed class Preparations(BriefOrder order, int clusters)
                 + $"which halts the network. {order.Playbook.WithManyExecutionNodes}");
     }
 
-    /// <summary>Warns if a single restart breaks a quorum.</summary>
-    private IEnumerable<(string, string)> NoneToSpare()
-    {
-        NodeSpec[] needed =
-            [.. plan.Restarting(Role.Consensus).Where(node => node.Weight > spares.Weight(Role.Consensus))];
-        if (needed.Length > 0)
-            yield return ("No spare consensus node",
-                $"Each restart of {Words.Nodes(needed)} stalls finalization until the node is back.");
-        if (plan.InTurns is not null && inventory.Of(Role.Execution).Count(node => node.Weight > 0) == 2)
-            yield return ("No spare execution node", "A seal needs both, so each restart stalls sealing.");
-        if (spares.Of(Role.Collection) == 0 && plan.Restarting(Role.Collection).Count > 0)
-            yield return ("Small clusters", "Each restart of a collection node stalls its cluster.");
-    }
-
     /// <summary>States the network's limit, which operators who each keep to their own can still exceed.</summary>
     private IEnumerable<(string, string)> StoppedByMany()
     {
-        if (spares.Of(Role.Consensus) is > 0 and int most && plan.Restarting(Role.Consensus).Count > most)
+        int most = rule.MostTogether(Role.Consensus);
+        if (ConsensusRestarts is { Batches: [] } && plan.Restarting(Role.Consensus).Count > most)
             yield return ("Offline consensus nodes", FormattableString.Invariant(
                 $"In the whole network, at most {most} may be offline at a time, including any that already are. With ")
                 + "more, finalization can stall for minutes, so the coordinator says when each may restart.");
     }
 
     /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
-    private IEnumerable<(string, string)> StoppedByOne()
-    {
-        (Role Role, string Else)[] limits =
-        [
-            (Role.Consensus, "finalization may stall"),
-            (Role.Collection, "a cluster may stall"),
-            (Role.Verification, "a chunk may have no verifier online"),
-        ];
-        string caveat = plan.Steps.Any(step => step.Soak is not null)
-            ? " The simulation does not apply this limit, so it may overstate the disruption."
-            : "";
-        foreach (IGrouping<string, NodeSpec> own in plan.Steps
-            .Where(step => step is { Kind: StepKind.Restart, IsScripted: false }).SelectMany(step => step.Nodes)
-            .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count()))
-        {
-            string[] most = [.. limits.Where(limit => spares.Of(limit.Role) is > 0
-                    && own.Count(node => node.Role == limit.Role) > spares.Of(limit.Role))
-                .Select(limit => "at most "
-                    + Words.Count(spares.Of(limit.Role)!.Value, $"{NodesFormat.NameOf(limit.Role)} node")
-                    + $", or {limit.Else}")];
-            if (most.Length > 0)
-                yield return ("Restart in batches",
-                    $"{own.Key} may have offline at a time: {string.Join("; ", most)}.{caveat}");
-        }
-    }
+    private IEnumerable<(string, string)> StoppedByOne() =>
+        from limit in plan.Steps.SelectMany(step => step.Limits)
+        let nodes = Words.Count(limit.MostOffline, $"{NodesFormat.NameOf(limit.Nodes[0].Role)} node")
+        group nodes by limit.Nodes[0].Operator into own
+        select ("Restart in batches",
+            $"{own.Key} may have at most {Words.List([.. own])} offline at a time, or the network may stall.");
 
     /// <summary>
     /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that
@@ -193,7 +159,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
             NodeSpec[] late = [.. plan.Restarting(Role.Consensus).OrderByDescending(node => node.Weight)];
             int restarting = late.Length;
             int spare = Enumerable.Range(0, restarting + 1)
-                .Last(off => Spares.WeightOf(late.Take(off)) <= spares.Weight(Role.Consensus));
+                .Last(off => RestartRule.WeightOf(late.Take(off)) <= rule.WeightAboveQuorum());
             if (restarting == spare) return 0;
             double share = Math.Min(1, RestartSeconds / (duty.Until - duty.From).TotalSeconds);
             return Math.Min(1, Math.Exp(SpecialFunctions.BinomialLn(restarting, spare + 1) + Math.Log(spare + 1)
@@ -208,7 +174,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     {
         int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
         double off = restarting * RestartSeconds / order.Window.TotalSeconds;
-        if (off >= restarting || order.Playbook is ByHeight || plan.InTurns is not null) yield break;
+        if (off >= restarting || order.Playbook is ByHeight or NodeByNode) yield break;
         double waits = chunksPerSecond * order.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (waits < 1) yield break;
         yield return ("Short window", FormattableString.Invariant(
@@ -238,11 +204,11 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
         if (order.Playbook is not ByProtocolVersion) yield break;
         yield return ("Outdated nodes", "They stop at the activation view, so count them first. Finalization needs "
-            + (spares.AreWeighed(Role.Consensus)
+            + (rule.AreWeighed(Role.Consensus)
                 ? "more than two thirds of the consensus weight"
                 : FormattableString.Invariant($"{Quorum.ToCertify((ulong)Consensus)} of {Consensus} consensus nodes"))
-            + FormattableString.Invariant($", but can stall for minutes if over {Spares.AbsentPercent} % are outdated ")
-            + "or offline. Sealing needs 2 execution nodes.");
+            + FormattableString.Invariant($", but can stall for minutes if over {RestartRule.AbsentPercent} % are ")
+            + "outdated or offline. Sealing needs 2 execution nodes.");
     }
 
     /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
@@ -294,18 +260,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private static DateTime Earlier(DateTime a, DateTime b) => a < b ? a : b;
 
     private static DateTime Later(DateTime a, DateTime b) => a > b ? a : b;
-
-    private IEnumerable<(string, string)> Soak()
-    {
-        if (plan.Steps.All(step => step.Soak is null)) yield break;
-        string[] times = [.. ((double[])[1_000, 10_000, 100_000]).Select(rarity => FormattableString.Invariant(
-            $"{Words.Time(-Math.Log(1 - Certainty) * rarity / chunksPerSecond)} for 1 chunk in {rarity:N0}"))];
-        yield return ("Canary time", "A bug shows only when an execution node executes an affected chunk. Seeing it "
-            + $"with 95 % probability takes {string.Join(", ", times)}. A stale cache needs longer, as the canary "
-            + "must first warm up, so do not restart it. A canary can miss a bug that strikes only after a start, "
-            + "or only on another platform; against those, restart execution nodes one at a time, and compare their "
-            + "results before the next one.");
-    }
 
     /// <summary>The probability that all verifiers of a chunk belong to a subset of the given size.</summary>
     public static double AllAmong(int some, int of) =>

@@ -177,6 +177,9 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     internal int Stopped => Runs.Count(run =>
         RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true);
 
+    /// <summary>The number of runs in which new rules took effect.</summary>
+    internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
+
     /// <summary>The number of runs that end with a diverged execution node.</summary>
     internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node, StringComparer.Ordinal)
         .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));

@@ -26,6 +26,13 @@ internal sealed class RestartTimes
     public static YamlMapping Distribution(SimDuration median) =>
         Yaml.Mapping(("lognormal", Yaml.Mapping(("median", median), ("sigma", 0.5))));
 
+    /// <summary>The longest of n downtimes. The quantile 2n/(2n+1) lies a little above its mean.</summary>
+    public static SimDuration SlowestOf(int restarts, SimDuration median)
+    {
+        ulong quantile = ulong.MaxValue - (ulong.MaxValue / (ulong)((2 * restarts) + 1));
+        return new SimDuration(Distributions.OfLongDurations.Read(Distribution(median)).Value(quantile));
+    }
+
     /// <summary>The time from a node's stop until it has its state, in 99% of restarts.</summary>
     public SimDuration Offline(SimDuration medianDowntime) =>
         StudyWorld.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;

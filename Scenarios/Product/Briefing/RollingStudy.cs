@@ -14,7 +14,7 @@ internal static class RollingStudy
         int Count(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
         long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
         YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(share)), ("difference", "events"));
-        YamlMapping study = Mapping(("strategies", List(order.Playbook.Name)),
+        YamlMapping study = Mapping(("strategies", List(StrategySetup.Rolling.Name)),
             ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.InStudy),
             ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.UsualDowntime)))));
         YamlMapping scenario = Mapping(("name", "one-by-one"),

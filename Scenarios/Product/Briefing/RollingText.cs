@@ -12,13 +12,14 @@ internal static class RollingText
     /// <summary>The script that compares a node's own result with the seal. It is saved beside the runbook.</summary>
     public const string Script = "compare-result.sh";
 
+    public const string Comparison = $"sh {Script} http://localhost:9002";
+
     public const string Order = "In which order do execution nodes restart?";
     public const string CompareFirst = "First, which execution nodes have diverged?";
 
     private const string Compare = "Compare", ByHand = "To compare without the script";
 
-    private const string CaughtUp = "A node has caught up when its execution_runtime_last_executed_block_height is "
-        + "within 2 of the other execution nodes'.";
+    private static readonly string CaughtUp = $"A node has caught up when its {RestartRule.CaughtUp(Role.Execution)}.";
 
     private const string Answers = "The script waits up to a minute for a new seal, and prints its height. A node that "
         + "hangs or lags gives UNKNOWN: try again, and then call. While sealing is stalled, no node gives MATCH. One "
@@ -31,20 +32,14 @@ internal static class RollingText
 
     private static readonly Dictionary<string, string> Commands = new(StringComparer.Ordinal)
     {
-        [Compare] = $"sh {Script} http://localhost:9002",
+        [Compare] = Comparison,
         [ByHand] = PrecautionText.Admin("read-results", """{"block": "BLOCK_ID"}"""),
     };
 
-    /// <summary>Which bugs the soak finds, and how the schedule relates to the window.</summary>
+    /// <summary>Which bugs the soak finds in the window.</summary>
     public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order, RollingTimes times)
     {
-        (SimDuration length, string window) = (times.LengthOf(times.Plan), Exact(order.Window));
-        if (length > order.Window)
-        {
-            yield return ("The window is too short", "With the shortest soak that was tested, the schedule takes "
-                + $"{Exact(length)}, not {window}. Do not shorten it.");
-        }
-
+        string window = Exact(order.Window);
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
         string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
             + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "

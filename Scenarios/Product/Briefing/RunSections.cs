@@ -158,7 +158,8 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
             Table =
             [
                 ["Variant", "Runs that halted", .. DelayHeadings,
-                    "Execution nodes that diverged in any run", "Runs with an incorrect seal"],
+                    "Execution nodes that diverged in any run", "Runs with an incorrect seal",
+                    .. IfActivating("Runs that activated")],
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
                     outcome == Planned ? "As planned" : outcome.Rehearsal.If,
@@ -168,6 +169,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
                         .Distinct(StringComparer.Ordinal).Count()}"),
                     FormattableString.Invariant(
                         $"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
+                    .. IfActivating(FormattableString.Invariant($"{outcome.Activated} of {outcome.Runs.Count}")),
                 ]),
             ],
             IsSimulated = true,
@@ -179,6 +181,8 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
         .Where(variant =>
             variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
         .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms));
+
+    private string[] IfActivating(string cell) => order.Playbook is ByProtocolVersion ? [cell] : [];
 
     private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
         : ["Execution delayed for (median)", "Back to normal after (median)"];

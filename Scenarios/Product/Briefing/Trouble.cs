@@ -24,9 +24,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     {
         ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
             .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Rehearsal, Run: run))
-            .ToLookup(one => Outcome.IsStuck(one.Run) ? Cause.Of(one.Run)
-                : DivergedNode.Only.Guilty(one.Run).Count > 0 ? DivergedNode.Only
-                : null);
+            .ToLookup(one => CauseOf(one.Run, order));
         return
         [
             .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Playbook) || stopped.Contains(cause))
@@ -38,12 +36,10 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
         outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
 
-    /// <summary>
-    /// A scenario that repeats the first affected run, with operators following the runbook; null if no run was
-    /// affected.
-    /// </summary>
-    public Rehearsal? Trial(BriefOrder order) => Stopped is [var (rehearsal, run), ..]
-        ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
+    /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
+    /// none.</summary>
+    public Rehearsal? Trial(BriefOrder order) => Repeated(order) is { } rehearsal
+        ? rehearsal.Variant(Cause.Name,
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
             rehearsal.Upgrade.With(RunbookFormat.Key,
                 Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"),
@@ -56,6 +52,23 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     [
         Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".Trim(),
     ];
+
+    /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
+    private static Cause? CauseOf(Measurement run, BriefOrder order)
+    {
+        // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
+        if (Outcome.IsStuck(run) || (order.Playbook is NodeByNode && Outcome.WrongOf(run).Any())) return Cause.Of(run);
+        return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
+    }
+
+    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
+    /// </remarks>
+    private Rehearsal? Repeated(BriefOrder order)
+    {
+        if (Stopped is [var (rehearsal, run), ..]) return rehearsal with { Seed = run.Key.Seed };
+        if (Cause is not FaultyVersion || order.Playbook is not NodeByNode) return null;
+        return order.Playbook.Rehearsals(order).First(one => one.Name is NodeByNode.Bug) with { Seed = 1 };
+    }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
     private string Found()

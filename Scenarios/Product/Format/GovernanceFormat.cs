@@ -17,6 +17,9 @@ public sealed record WrittenGovernance(SimTime Time, ContractCall? Call, Written
     /// <summary>The consensus parameters to set; null for other actions.</summary>
     public WrittenParameter? Parameters { get; init; }
 
+    /// <inheritdoc cref="GovernanceAct.AwaitsRollouts"/>
+    internal bool AwaitsRollouts { get; init; }
+
     /// <summary>The activation view; null if the action has none.</summary>
     public ulong? ActiveView => Call switch
     {
@@ -42,6 +45,11 @@ public static class GovernanceFormat
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "When the transaction is submitted to an access node.", true);
+
+    internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.Always, Scalars.Truth,
+        "Whether a 'protocol-version' or 'execution-version' also waits until all rollouts have finished, and their "
+        + "gates pass once more. It is never sent if a rollout is stopped. The view does not move, so leave room for "
+        + "a slow rollout. Default false.");
 
     private static readonly Field<WrittenChoice> Eject = new("eject", Applies.Always, ChoiceFormat.Section,
         "Ejects nodes, with one service event per node.");
@@ -120,7 +128,7 @@ public static class GovernanceFormat
         [Eject, Recover, Extension, Protocol, Execution, Parameters, Boundary, Delete, Freeze];
 
     public static readonly Shape<WrittenGovernance> Shape = new MappedShape<WrittenGovernance, WrittenGovernance>(
-        new Section<WrittenGovernance>("a governance action", [At, .. Kinds], Build, [.. Kinds]),
+        new Section<WrittenGovernance>("a governance action", [At, .. Kinds, AfterRollouts], Build, [.. Kinds]),
         (text, node) => text with { Written = node });
 
     private static WrittenGovernance Build(Values at) =>
@@ -129,7 +137,17 @@ public static class GovernanceFormat
             Parameters = at.Has(Parameters)
                 ? new WrittenParameter(at.Node(Parameters)!.At, at.Get(Parameters).Over)
                 : null,
+            AwaitsRollouts = AwaitsRollouts(at),
         };
+
+    private static bool AwaitsRollouts(Values at)
+    {
+        bool awaits = at.Or(AfterRollouts, false);
+        if (awaits && !at.Has(Protocol) && !at.Has(Execution))
+            throw at.Error($"only '{Protocol.Key}' and '{Execution.Key}' can wait for the rollouts; remove "
+                + $"'{AfterRollouts.Key}'", AfterRollouts);
+        return awaits;
+    }
 
     private static ContractCall? CallOf(Values at) =>
         at.Has(Recover) ? at.Get(Recover)

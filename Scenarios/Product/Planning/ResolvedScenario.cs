@@ -134,9 +134,11 @@ public sealed class ResolvedScenario
         int parameters = 0;
         foreach (WrittenGovernance act in scenario.Protocol?.Governance ?? [])
         {
+            bool awaitsRollouts = act.AwaitsRollouts && scenario.Upgrade is not null;
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
                 acts.Add(new GovernanceAct(act.Time, new ContractCall.Emit(set with { Number = parameters++ })));
-            else if (act.Ejects is null) acts.Add(new GovernanceAct(act.Time, act.Call!));
+            else if (act.Ejects is null)
+                acts.Add(new GovernanceAct(act.Time, act.Call!) { AwaitsRollouts = awaitsRollouts });
             else foreach (int node in cast.Of(act.Ejects, Purpose("ejection")).Members)
                 acts.Add(new GovernanceAct(act.Time, new ContractCall.Emit(new ServiceEvent.EjectNode(new(node)))));
         }

@@ -28,10 +28,10 @@ public sealed class BriefOfDaysTests
 
     /// <summary>Of 1,100, at most 165 may be outdated. The random beacon needs four of seven shares.</summary>
     [TestCase("500@0.49.0" + SixNew, "No. First upgrade consensus nodes with a total weight of at least 335.")]
-    [TestCase("100@0.49.0" + SixNew, "Yes. Outdated nodes stop at that view, and the network stays live.")]
-    [TestCase("100@0.50.1" + SixNew, "Yes. All nodes are upgraded.")]
+    [TestCase("100@0.49.0" + SixNew, "Yes, after the last check. Outdated nodes stop at that view, and the network stays live.")]
+    [TestCase("100@0.50.1" + SixNew, "Yes, after the last check. All nodes are upgraded.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0",
-        "Yes. Outdated nodes stop at that view, and the network stays live.")]
+        "Yes, after the last check. Outdated nodes stop at that view, and the network stays live.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0",
         "No. First upgrade 1 more consensus node.")]
     public void Quorums_go_by_weight_and_newer_nodes_are_ready(string consensus, string verdict)
@@ -44,8 +44,7 @@ public sealed class BriefOfDaysTests
     /// <summary>Nothing that minutes show is said of days.</summary>
     [TestCase("hcu", "The probability that sealing halts in 14 days is 98 %")]
     [TestCase("rolling", "Unlikely, if all goes as planned. The limit on offline consensus nodes keeps their quorum.")]
-    [TestCase("protocol-version", "Unlikely, if all goes as planned. The probability that too many consensus nodes "
-        + "restart at the same time is below 1 %")]
+    [TestCase("protocol-version", "Unlikely, if all goes as planned. The limit on offline consensus nodes")]
     [TestCase("spork", "Yes, as planned: no new blocks for about 14 days.")]
     public void Days_are_answered_by_closed_forms(string strategy, string answer)
     {
@@ -79,9 +78,9 @@ public sealed class BriefOfDaysTests
         string yesterday = DateTime.UtcNow.AddDays(-1).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         (int code, string output, string error) = Brief(files, "protocol-version", yesterday);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\nMay governance set the view today? Yes. All nodes are upgraded.\n"));
+        Assert.That(output, Does.Contain("\nMay governance set the view today? Yes, after the last check. All nodes are upgraded.\n"));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-protocol-version/brief.md")),
-            Does.Contain("Yes. All nodes are upgraded."));
+            Does.Contain("Yes, after the last check. All nodes are upgraded."));
         Assert.That(Brief(files, "hcu", yesterday).Error, Does.EndWith("all nodes run 0.50.0 already; name another "
             + "version with --to\n"));
 

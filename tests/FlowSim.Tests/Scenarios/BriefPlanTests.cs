@@ -40,11 +40,11 @@ public sealed class BriefPlanTests
             if (plan.IsDowngrade) seen.Add("downgrade");
             if (plan.KeptNewer.Any()) seen.Add("newer");
             if (plan.Steps.Any(step => step.Limits.Count > 0)) seen.Add("limit");
-            if (plan.Steps.Any(step => step.Soak is not null)) seen.Add("canaries");
+            if (plan.Steps.Any(step => step.Batches.Count > 0)) seen.Add("batches");
         }
 
         Assert.That(seen, Is.EquivalentTo(
-            (string[])["Restart", "Revert", "AtHeight", "Spork", "downgrade", "newer", "limit", "canaries"]));
+            (string[])["Restart", "Revert", "AtHeight", "Spork", "downgrade", "newer", "limit", "batches"]));
     }
 
     [TestCase(5, 1), TestCase(8, 2), TestCase(9, 2), TestCase(19, 2)]
@@ -55,8 +55,8 @@ public sealed class BriefPlanTests
         {
             Version = "0.49.0", Operator = node.Role == Role.Verification ? "one" : node.Operator,
         })];
-        Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Limits)
-            .Single(limit => limit.Nodes[0].Role == Role.Verification).MostOffline, Is.EqualTo(most));
+        Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Batches)
+            .Single(batches => batches.Role == Role.Verification).Size, Is.EqualTo(most));
     }
 
     [TestCase("hcu", 1), TestCase("protocol-version", 0), TestCase("rolling", 0)]
@@ -249,6 +249,8 @@ public sealed class BriefPlanTests
             string version = Regex.Match(table[1][column], @"0\.\d+\.\d+(-rc\.1)?").Value;
             string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
                 .Distinct(StringComparer.Ordinal));
+            // Batches end when their nodes have caught up, so a scenario has only their start.
+            if (order.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
             foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
             {
                 string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value
@@ -279,14 +281,10 @@ public sealed class BriefPlanTests
         foreach (Rollout rollout in upgrade.Rollouts)
         {
             int[] members = rollout.Nodes.Members.ToArray();
-            SimDuration window = rollout.Pace.Everybody!.Value;
-            SimTime[] starts = rollout.Waves.Count < 2 ? [rollout.From]
-                : [rollout.From, rollout.From + rollout.WaveTime + rollout.Waves[0].Soak];
-            long? most = rollout.MaxOfflinePerMillion
+            long? most = rollout.Waves is [Wave.Canaries first, ..] ? first.PerRole : rollout.MaxOfflinePerMillion
                 * spec.Nodes.Count(node => node.Role == spec.Nodes[members[0]].Role) / 1_000_000;
             foreach (int node in members)
-                yield return Line(node, rollout.Image, most,
-                    [.. starts.SelectMany(at => (SimTime[])[at, at + window])]);
+                yield return Line(node, rollout.Image, most, rollout.From, rollout.From + rollout.Pace.Everybody!.Value);
         }
 
         for (int node = 0; node < spec.Nodes.Count; node++)

@@ -8,19 +8,22 @@ public sealed class BriefTimingTests
     {
         DateTime at = new(2027, 1, 13, 14, 0, 0);
         Preparations soon = Of(1_800, at.AddHours(8.75)), spanning = Of(14 * 86_400, at.AddDays(7));
-        // Seven turns of 14 min outlast the window.
-        DateTime latest = at.AddMinutes(45 - (7 * 14)).AddSeconds(-ProcedureStudy.RecordedOutage.TotalSeconds);
+        // The collection nodes outlast the window.
+        DateTime latest = at.AddMinutes(45).AddSeconds(-OrderOf(1_800).Plan.End.TotalSeconds)
+            .AddSeconds(-ProcedureStudy.RecordedOutage.TotalSeconds);
         Assert.That(soon.RepairInDkg, Does.Contain(FormattableString.Invariant(
             $"Reschedule the upgrade to start before {latest:yyyy-MM-dd HH:mm}, or once the epoch phase")));
         Assert.That(soon.RestartsInDkg, Is.Null);
         Assert.That(spanning.RestartsInDkg, Does.StartWith(
             "Restart no consensus node during the DKG, which runs from 2027-01-20 06:00 to 08:00 and 2027-01-27"));
 
+        BriefOrder OrderOf(int window) => new(
+            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv"), "0.50.0"),
+            new NodeByNode(), SimDuration.FromSeconds(window), at, null, "mainnet-2025", 1);
+
         Preparations Of(int window, DateTime epochEnd)
         {
-            string list = Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv");
-            BriefOrder order = new(Inventory.Read(list, "0.50.0"), new NodeByNode(), SimDuration.FromSeconds(window),
-                at, null, "mainnet-2025", 1);
+            BriefOrder order = OrderOf(window);
             return new Preparations(order with { Epoch = EpochAhead.Ending(epochEnd, order.Lengths) }, order.Clusters);
         }
     }

@@ -1,0 +1,98 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>How many nodes of each role may restart together in the whole network, and what the next ones wait for.
+/// </summary>
+/// <remarks>The limits are those of the findings, whose studies are in Library/Studies: late-operators.yaml for
+/// consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
+/// <param name="clusters">The number of collection clusters.</param>
+internal sealed class RestartRule(Inventory inventory, int clusters)
+{
+    /// <summary>The weight of the consensus nodes, or of a cluster, that may be offline, in percent. With more,
+    /// timeouts back off and the chain stalls for minutes, long before the quorum is lost.</summary>
+    public const int AbsentPercent = 15;
+
+    /// <summary>The fewest nodes of equal weight of which one may be offline.</summary>
+    private const int SmallestCommittee = (100 + AbsentPercent - 1) / AbsentPercent;
+
+    /// <summary>Whether the rule covers a node. The network does not rely on one without weight.</summary>
+    public static bool Covers(NodeSpec node) => node.Weight > 0;
+
+    /// <summary>The fewest nodes with which a role can spare one; for collection nodes, per cluster.</summary>
+    public static int LeastNodes(Role role) => role switch
+    {
+        Role.Consensus or Role.Collection => SmallestCommittee,
+        Role.Execution => 3,
+        Role.Verification => Preparations.PerChunk,
+        _ => 2,
+    };
+
+    /// <summary>How an operator sees that a node has caught up, which scenarios write as <c>wait-for: caught-up</c>.
+    /// </summary>
+    /// <remarks>The metrics are in flow-go's module/metrics.</remarks>
+    public static string CaughtUp(Role role)
+    {
+        const string Follows = "consensus_compliance_finalized_height is within 2 of the other nodes'";
+        return role switch
+        {
+            Role.Execution => "execution_runtime_last_executed_block_height is within 2 of the other execution nodes'",
+            Role.Collection => $"{Follows}, and its collection_proposal_finalized_height keeps rising in step with the "
+                + "other members of its cluster, which have the same label 'chain'",
+            _ => Follows,
+        };
+    }
+
+    public static ulong WeightOf(IEnumerable<NodeSpec> nodes) =>
+        nodes.Aggregate(0UL, (sum, node) => sum + (ulong)node.Weight);
+
+    /// <summary>How many nodes of a role may restart together, whichever they are.</summary>
+    public int MostTogether(Role role) => Math.Max(1, role switch
+    {
+        Role.Consensus => AbsentNodes(role),
+        // Every chunk keeps a verifier.
+        Role.Verification => Math.Min(Count(role) / Preparations.PerChunk, Preparations.PerChunk - 1),
+        Role.Access => Count(role) / 2,
+        _ => 1,
+    });
+
+    /// <summary>Whether the role keeps working while this node alone is offline.</summary>
+    public bool CanSpare(NodeSpec node)
+    {
+        if (!Covers(node)) return true;
+        return node.Role is Role.Consensus or Role.Collection ? MayBeAbsent([node])
+            : Count(node.Role) >= LeastNodes(node.Role);
+    }
+
+    /// <summary>The number of a role's nodes; for collection nodes, in the smallest cluster.</summary>
+    public int Count(Role role) => inventory.Of(role).Count(Covers) / (role == Role.Collection ? clusters : 1);
+
+    /// <summary>How many consensus nodes, or members of a cluster, may stay offline, whichever they are.</summary>
+    public int AbsentNodes(Role role)
+    {
+        NodeSpec[] heaviest = [.. inventory.Of(role).OrderByDescending(node => node.Weight)];
+        return Enumerable.Range(1, Count(role)).TakeWhile(count => MayBeAbsent(heaviest[..count])).Count();
+    }
+
+    /// <summary>The weight that may stay offline, if the whole role is one committee.</summary>
+    public ulong AbsentWeight(Role role) => (ulong)((UInt128)WeightOf(inventory.Of(role)) * AbsentPercent / 100);
+
+    /// <summary>The consensus weight that may be offline without losing the quorum.</summary>
+    public ulong WeightAboveQuorum()
+    {
+        ulong total = WeightOf(inventory.Of(Role.Consensus));
+        return total - Quorum.ToCertify(total);
+    }
+
+    /// <summary>Whether a role's nodes have unequal weights.</summary>
+    public bool AreWeighed(Role role) => inventory.Of(role).Select(node => node.Weight).Distinct().Count() > 1;
+
+    /// <summary>Whether nodes of one committee may be offline, even if the role's lightest nodes fill it.</summary>
+    private bool MayBeAbsent(NodeSpec[] absent)
+    {
+        Role role = absent[0].Role;
+        IEnumerable<NodeSpec> others = inventory.Of(role).Where(Covers).Except(absent).OrderBy(node => node.Weight)
+            .Take(Count(role) - absent.Length);
+        return (UInt128)WeightOf(absent) * 100 <= (UInt128)WeightOf(absent.Concat(others)) * AbsentPercent;
+    }
+}

@@ -1,0 +1,42 @@
+using FlowSim.Specs;
+
+namespace FlowSim.Upgrades;
+
+/// <summary>Governance schedules a version only once every rollout has finished, and their gates pass a last check.
+/// </summary>
+/// <param name="plan">The plan of the recovery runbook; null without one.</param>
+/// <param name="send">Submits the transaction.</param>
+internal sealed class HeldActivation(
+    OperatorContext context, GovernanceAct act, VersionPlan? plan, Action<SimTime, GovernanceAct> send)
+{
+    private static readonly SimDuration LookInterval = SimDuration.FromSeconds(1);
+
+    /// <summary>The rollouts that no user's procedure carries out.</summary>
+    private IEnumerable<RolloutRun> Rollouts =>
+        context.Pause.Rollouts.Where((_, index) => context.Spec.Rollouts[index].Procedure is null);
+
+    private bool IsStopped => plan is { IsCalledOff: true } || Rollouts.Any(one => one.IsClosed);
+
+    private bool HaveAllFinished =>
+        Rollouts.All(one => one.IsFinished) && context.Pause.Procedures.All(one => one.IsFinished);
+
+    public void Begin()
+    {
+        plan?.Hold(act.Call, isHeld: true);
+        context.Pause.Attend(act.At, 0, Look);
+    }
+
+    private void Look(SimTime now)
+    {
+        if (IsStopped) return;
+        if (!HaveAllFinished)
+        {
+            context.Pause.Attend(now + LookInterval, 0, Look);
+            return;
+        }
+
+        if (!Rollouts.All(one => one.CheckAgain(now))) return;
+        plan?.Hold(act.Call, isHeld: false);
+        send(now, act);
+    }
+}

@@ -1,0 +1,166 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>Runbooks, their simulations and the findings restart nodes by one rule.</summary>
+public sealed class RestartRuleTests
+{
+    private static readonly int[] Least = [7, 7, 3, 3, 2];
+
+    private static IEnumerable<TestCaseData> Lists() => (
+        from list in Enumerable.Range(1, 30)
+        from strategy in (string[])["protocol-version", "rolling"]
+        from minutes in (int[])[10, 30]
+        select new TestCaseData(list, strategy, minutes)).Take(Sizes.Of(1, full: 120));
+
+    /// <summary>The first list has each role's minimum, and every tenth has three clusters.</summary>
+    [TestCaseSource(nameof(Lists)), Long]
+    public void A_healthy_list_has_no_stall_and_keeps_the_printed_limits(int list, string strategy, int minutes)
+    {
+        Random random = new(list);
+        int[] counts = [.. Least.Zip([8, 4, 1, 4, 2], (least, more) => least + (list == 1 ? 0 : random.Next(more + 1)))];
+        if (list % 10 == 0) counts[1] += 14;
+        using RunbookFleet fleet = new(strategy, minutes, counts, list);
+        bool activates = strategy is not "rolling";
+        ulong seed = (ulong)((100 * list) + minutes + (activates ? 1 : 0));
+        var (outcome, trace) = fleet.Run(fleet.Scenario() with { Seed = seed });
+        double longest = RunStalls.Of(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
+        string symptoms = SymptomSentences.Under($"With {string.Join('/', counts)} nodes", outcome.OtherSymptoms);
+        Assert.That(RestartText.Warning(fleet.Order), Is.Empty);
+        Assert.That(trace.Most, Is.EquivalentTo(fleet.PrintedLimits.Append(new(Role.Execution, 1))));
+        Assert.That((trace.Returns, outcome.Activated), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
+        Assert.That(trace.ReturnsAtAnnouncement, Is.EqualTo(activates ? counts.Sum() : null));
+        Assert.That(longest, Is.LessThan(RunStall.Minute), symptoms);
+        Assert.That(symptoms, Is.Empty);
+    }
+
+    /// <summary>25 restarts of 2 min do not fit into the window, and 15% of 94 nodes are 14.</summary>
+    [TestCase("rolling"), TestCase("protocol-version")]
+    public void A_short_window_is_exceeded_and_no_limit_is_raised(string strategy)
+    {
+        using RunbookFleet fleet = new(strategy, 10, [94, 25, 3, 19, 5], edit: Upgraded("execution"));
+        Assert.That(fleet.PrintedLimits.Select(limit => $"{limit.Key} {limit.Value}"),
+            Is.EquivalentTo((string[])["Consensus 14", "Collection 1", "Verification 2", "Access 2"]));
+        Assert.That(fleet.Order.Plan.End.TotalSeconds, Is.GreaterThan(25 * 136));
+        Assert.That(fleet.Sheet.Summary[0].Text, Does.Match(@"^The schedule takes 1 h \d+ min, not 10 min\."));
+    }
+
+    [TestCase(0, "6 consensus nodes, and needs 7"), TestCase(1, "6 collection nodes, and needs 7")]
+    [TestCase(2, "2 execution nodes, and needs 3"), TestCase(4, "1 access node, and needs 2")]
+    public void A_smaller_list_gets_its_runbook_after_a_warning(int role, string said)
+    {
+        using RunbookFleet fleet = new("rolling", 30, [.. Least.Select((count, i) => i == role ? count - 1 : count)]);
+        Assert.That(fleet.Sheet.Lead, Does.StartWith("Warning: ").And.Contain(said));
+        Assert.That(fleet.PrintedLimits.Values, Has.All.EqualTo(1));
+    }
+
+    [TestCase(20, 100, "3 clusters of mainnet-2025 has 6 collection nodes")]
+    [TestCase(21, 200, "A restart of collection-0 can take over 15 % of a cluster's weight offline")]
+    public void A_cluster_counts_by_its_own_weight(int collectors, int weight, string said)
+    {
+        using RunbookFleet fleet = new("rolling", 30, [7, collectors, 3, 3, 2],
+            edit: row => row.Replace("-0,collection,100", $"-0,collection,{weight}", StringComparison.Ordinal));
+        Assert.That(RestartText.Warning(fleet.Order), Does.Contain(said));
+    }
+
+    [Test, Long]
+    public void Limits_count_nodes_whatever_their_weight()
+    {
+        using RunbookFleet fleet = new("rolling", 1, [1, 1, 2, 4, 3], edit: row => Upgraded("co|execution")(row)
+            .Replace("-0,verification,100", "-0,verification,900", StringComparison.Ordinal)
+            .Replace("-0,access,100", "-0,access,900", StringComparison.Ordinal));
+        var (_, trace) = fleet.Run(fleet.Scenario());
+        Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 7]));
+    }
+
+    [TestCase(10), TestCase(14 * 24 * 60)]
+    public void A_protocol_version_has_the_rolling_schedule(int minutes)
+    {
+        Assert.That(Schedule("protocol-version"), Has.Length.EqualTo(11).And.EqualTo(Schedule("rolling")));
+
+        string[] Schedule(string strategy)
+        {
+            using RunbookFleet fleet = new(strategy, minutes, Least);
+            return [.. fleet.Scenario().Rollouts, .. Duties.Lines(fleet.Order)];
+        }
+    }
+
+    [TestCase("rolling"), TestCase("protocol-version"), Long]
+    public void A_bug_stops_the_rollout_before_any_activation_and_is_repaired(string strategy)
+    {
+        using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
+        var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
+        Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
+        Rehearsal trial = Trouble.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
+        var (repaired, after) = fleet.Run(trial);
+        Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
+        Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
+    }
+
+    /// <summary>The node's turn ends near height 1,100, and the verifiers restart after it.</summary>
+    [Test, Long]
+    public void The_last_check_finds_a_node_that_diverged_after_its_turn()
+    {
+        using RunbookFleet fleet =
+            new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access|execution-[12]"));
+        Rehearsal planned = fleet.Scenario();
+        UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"), ("from-height", 1_300),
+            ("of", UpgradePlan.Named(["execution-0"])));
+        var (outcome, trace) = fleet.Run(planned with { Upgrade = faulty });
+        Assert.That((trace.Returns, outcome.Stopped, trace.ReturnsAtAnnouncement), Is.EqualTo((4, 1, (int?)null)));
+    }
+
+    [TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0"), TestCase("protocol-version", "0.49.0")]
+    public void The_recovery_is_written_even_if_no_bug_struck(string strategy, string version)
+    {
+        using RunbookFleet fleet =
+            new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version, StringComparison.Ordinal));
+        Rehearsal trial = Trouble.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
+        Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
+    }
+
+    [Test]
+    public void Only_an_activation_can_wait_for_rollouts()
+    {
+        using RunbookFleet fleet = new("rolling", 10, Least);
+        Assert.That(
+            () => fleet.Planned(fleet.Scenario() with { Governance = "{ at: 9s, freeze-period: 9, after-rollouts: true }" }),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("remove 'after-rollouts'"));
+    }
+
+    /// <summary>Without a ledger service, a node is back only after 10 min.</summary>
+    [Test, Long]
+    public void Early_nodes_of_an_HCU_revert_without_stalling_sealing()
+    {
+        using RunbookFleet fleet = new("hcu", 2, [1, 1, 3, 3, 2], edit: Upgraded("execution-[01]|verification"));
+        RunSpec spec = fleet.Planned(fleet.Scenario("no-ledger-service")).Spec;
+        SimTime beforeWindow = SimTime.Zero + fleet.Order.Playbook.MomentIn(fleet.Order) - SimDuration.FromSeconds(61);
+        RunbookFleet.Absences trace = new(spec);
+        Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
+        Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
+        Assert.That(Duties.Lines(fleet.Order).Last(), Does.Contain("at most 1 access node may be offline"));
+    }
+
+    [TestCase("cluster-restarts", "caught-up"), TestCase("no-new-software", "rollout"), Long]
+    public void The_findings_simulate_the_rule(string file, string set)
+    {
+        using RunbookFleet fleet = new("rolling", 10, [7, 25, 3, 19, 2]);
+        string path = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "Studies", $"{file}.yaml");
+        RunSpec spec = Plan.Of(ShippedFile.Load(path)).Last(run => run.Set.Name.Equals(set, StringComparison.Ordinal)).Spec;
+        Rollout rollout = spec.Upgrade!.Rollouts[0];
+        NodeSpec node = spec.Nodes[rollout.Nodes.Members[0]];
+        int together = (int)(OfflineLimit.WeightOf(node, spec.Nodes, rollout.MaxOfflinePerMillion!.Value) / node.Weight);
+        Assert.That((together, rollout.WaitsForCatchUp), Is.EqualTo((fleet.PrintedLimits[node.Role], true)));
+    }
+
+    [Test]
+    public void The_manual_states_the_rule([Values] Role role)
+    {
+        string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "rolling-upgrade.md"));
+        string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
+        Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.LeastNodes(role)}\b[^|]*\|\n"));
+    }
+
+    private static Func<string, string> Upgraded(string names) =>
+        row => Regex.Replace(row, $"(?<=^({names}).*)0.49.0", "0.50.0");
+}

@@ -1,0 +1,89 @@
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>A generated node list with its runbook, and the runs of that runbook's scenarios.</summary>
+internal sealed class RunbookFleet : IDisposable
+{
+    private static readonly string[] Roles = ["consensus", "collection", "execution", "verification", "access"];
+    private static readonly string[] Regions = ["us-east-1", "us-west-2", "eu-central-1", "eu-west-1", "ap-northeast-1"];
+
+    private readonly Written files = new();
+
+    /// <param name="counts">Consensus, collection, execution, verification and access nodes.</param>
+    /// <param name="edit">Changes a row, such as <c>consensus-0,consensus,100,0.49.0</c>.</param>
+    public RunbookFleet(string strategy, int minutes, int[] counts, int seed = 1, Func<string, string>? edit = null)
+    {
+        Random random = new(seed);
+        int operators = random.Next(2, 9);
+        files.With("nodes.csv", string.Join('\n', Roles.Zip(counts)
+            .SelectMany(role => Enumerable.Range(0, role.Second).Select(i => $"{role.First}-{i},{role.First},100,0.49.0"))
+            .Select(row => $"{edit?.Invoke(row) ?? row},{Regions[random.Next(5)]},op{random.Next(operators)}")
+            .Prepend("id,role,weight,version,region,operator")));
+        Order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
+            Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal)),
+            SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Checked();
+    }
+
+    public BriefOrder Order { get; set; }
+
+    public Sheet Sheet => new BriefSheet(Order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+
+    /// <summary>The runbook's limits on restarts, by role.</summary>
+    public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Question)
+        .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
+
+    public Rehearsal Scenario(string name = "as-planned") =>
+        Order.Playbook.Rehearsals(Order).Single(one => one.Name.Equals(name, StringComparison.Ordinal));
+
+    public PlannedRun Planned(Rehearsal scenario) =>
+        Plan.Of(files.With("s.yaml", Rehearsal.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];
+
+    public (Outcome Outcome, Absences Trace) Run(Rehearsal scenario)
+    {
+        PlannedRun run = Planned(scenario);
+        (RunObserver metrics, Absences trace) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
+        return (new(scenario, [run.Judged(metrics.Measure(Simulation.Run(run.Spec, [metrics, trace])))]), trace);
+    }
+
+    public void Dispose() => files.Dispose();
+
+    /// <summary>A node is absent from its stop until it has finalized, or as an execution node executed, all but two
+    /// of the blocks that any node has.</summary>
+    internal sealed class Absences(RunSpec spec) : IProbe
+    {
+        private readonly HashSet<int> absent = [];
+        private ulong finalized, executed;
+
+        public Dictionary<Role, int> Most { get; } = [];
+
+        public int Returns { get; private set; }
+
+        /// <summary>How many nodes had returned when governance set the view; null if it set none.</summary>
+        public int? ReturnsAtAnnouncement { get; private set; }
+
+        public void On(in TraceEvent entry)
+        {
+            (int node, Role role) = (entry.Node.Index, spec.Nodes[entry.Node.Index].Role);
+            switch (entry.Notice)
+            {
+                case Notice.Stopped when absent.Add(node):
+                    Most[role] = Math.Max(Most.GetValueOrDefault(role), absent.Count(one => spec.Nodes[one].Role == role));
+                    break;
+                case Notice.Finalized final when role != Role.Execution:
+                    Reached(node, final.Block.Height, ref finalized);
+                    break;
+                case Notice.Executed own:
+                    Reached(node, own.Result.Height, ref executed);
+                    break;
+                case Notice.ServiceEventEmitted { Event: ServiceEvent.Activation }:
+                    ReturnsAtAnnouncement ??= Returns;
+                    break;
+            }
+        }
+
+        private void Reached(int node, Height own, ref ulong network)
+        {
+            network = Math.Max(network, own.Value);
+            if (own.Value + 2 >= Math.Min(network, finalized) && absent.Remove(node)) Returns++;
+        }
+    }
+}
