@@ -126,7 +126,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
     public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order) =>
-        RestartText.Overrun(order).Concat(NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : []);
+        RestartText.Overrun(order)
+            .Concat(NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : []);
 
     /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
     private IEnumerable<string> TimeNotes()

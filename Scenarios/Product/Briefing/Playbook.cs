@@ -150,10 +150,6 @@ public abstract partial class Playbook(string name, string moment)
         yield return new(StepKind.Restart, all, order.Inventory.To, SimDuration.Zero, end) { Batches = batches };
     }
 
-    /// <summary>The runbook's column heading for a step that may include nodes of every role.</summary>
-    private protected static string Heading(PlanStep step, Inventory inventory) =>
-        step.Nodes.Count == inventory.Nodes.Count ? "All nodes" : "Remaining nodes";
-
     /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>
     protected static long ViewAt(BriefOrder order, SimDuration at) =>
         (long)order.Lengths.ViewsIn((long)at.TotalSeconds);

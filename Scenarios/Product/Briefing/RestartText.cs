@@ -18,7 +18,7 @@ internal static class RestartText
         string answer = "The limits hold for the whole network, not for each operator. The coordinator calls each "
             + "batch, and spreads a role's batches evenly over its period. A batch begins only once the one before has "
             + "caught up, even if that is late. Nodes that are offline already count against the limit, so bring them "
-            + "back first.";
+            + "back first. If that is impossible, restart one node of that role at a time, and expect stalls.";
         if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
         string[] headings = ["Role", "At most", "Batches", "A node has caught up when"];
         return [new(Question, answer) { Table = [headings, .. rows] }];
@@ -48,7 +48,7 @@ internal static class RestartText
     {
         if (order.Playbook is not NodeByNode || order.Plan.End <= order.Window) yield break;
         yield return ("The window is too short", $"The schedule takes {RollingText.Exact(order.Plan.End)}, not "
-            + $"{RollingText.Exact(order.Window)}. Do not skip a wait, or restart more nodes together.");
+            + $"{RollingText.Exact(order.Window)}. Keep every wait and every limit all the same.");
     }
 
     private static string WhyNeeded(NodeSpec[] needed, BriefOrder order)
