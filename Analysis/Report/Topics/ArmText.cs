@@ -193,15 +193,6 @@ internal sealed class ArmText(ScenarioResult result)
             .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
             .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
         if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
-        string head = $"{leader} " + decision.Winners.Count switch
-        {
-            _ when !Same(leader, decision.Ranking[0].Set) => $"beats {result.Sets[0]}",
-            1 when Same(leader, result.Sets[0]) || decision.Beats(leader, result.Sets[0]) =>
-                SymptomText.IsBest(result, leader),
-            1 => "leads",
-            > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(leader) => "ties for best",
-            _ => $"is ahead of {gain.Reference}",
-        };
         gain = ExposureFigures.Shown(result, gain);
         string where = PeriodText.OfSet(result, gain.Metric, leader, gain.Condition);
         string? what = gain.Metric switch
@@ -218,12 +209,15 @@ internal sealed class ArmText(ScenarioResult result)
         };
         if (what is null)
         {
-            head += ContrastText.InTypicalRuns(gain);
+            string head = Standing(decision, gain, [leader]) + ContrastText.InTypicalRuns(gain);
             return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
         }
 
-        Prose start = $"{head}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
-        string[] rivals = result.Sets.Count > 3 ? [gain.Reference]
+        // With few sets, the sentence gives every set's value. With more, it must not hide the leader's equals.
+        bool hasManySets = result.Sets.Count > 3;
+        string standing = Standing(decision, gain, hasManySets ? Sharing(decision, gain) : [leader]);
+        Prose start = $"{standing}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
+        string[] rivals = hasManySets ? [gain.Reference]
             : [.. result.Sets.Where(set => !Same(set, leader) && !RejoinText.IsUnranked(result, set, gain.Metric))];
         return $"{start} {Joined(rivals.Select(Under), "and")}.";
 
@@ -234,6 +228,28 @@ internal sealed class ArmText(ScenarioResult result)
                 ? PeriodText.Over(divergence, [ArmTable.ArmOf(result, set, gain.Condition)])
                 : "")
             + $" with {set}";
+    }
+
+    /// <summary>Names the set with a gain, and says how far it leads.</summary>
+    private string Standing(Decision decision, Contrast gain, string[] leaders) => decision.Winners.Count switch
+    {
+        _ when !Same(gain.Set, decision.Ranking[0].Set) => $"{gain.Set} beats {result.Sets[0]}",
+        1 when Same(gain.Set, result.Sets[0]) || decision.Beats(gain.Set, result.Sets[0]) =>
+            $"{gain.Set} {SymptomText.IsBest(result, gain.Set)}",
+        1 => $"{gain.Set} leads",
+        > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(gain.Set) => $"{gain.Set} ties for best",
+        _ when leaders.Length > 1 => $"{Capped(leaders, "and")} are ahead of {gain.Reference}",
+        _ => $"{gain.Set} is ahead of {gain.Reference}",
+    };
+
+    /// <summary>The leading sets that beat the same rival, with the same value.</summary>
+    private string[] Sharing(Decision decision, Contrast gain)
+    {
+        return [.. result.Sets.Intersect(decision.Winners, StringComparer.Ordinal)
+            .Where(set => decision.Beats(set, gain.Reference) && Same(ValueOf(set), ValueOf(gain.Set)))];
+
+        string ValueOf(string set) => Value(result, gain.Metric, set, gain.Condition).Text
+            + PeriodText.OfSet(result, gain.Metric, set, gain.Condition);
     }
 
     private Prose Inconclusive(Decision decision)

@@ -7,8 +7,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says in how many upgrades nodes diverged, with each set and under each condition.</summary>
 internal static class FrequencyText
 {
-    /// <summary>More counts or conditions than this are given as a range. Problems has them all.</summary>
-    private const int MostListed = 3;
+    /// <summary>More counts than this are given as a range. Problems has them all.</summary>
+    private const int MostCounts = 4;
+
+    /// <summary>The same for conditions that differ in their counts.</summary>
+    private const int MostConditions = 3;
 
     public static string Of(DivergenceResult result)
     {
@@ -21,7 +24,7 @@ internal static class FrequencyText
             + $", nodes diverged {Counts(conditions[0], isMarked: true)}.";
         var alike = conditions.Skip(1)
             .ToLookup(arms => Counts(arms), arms => arms[0].Condition, StringComparer.Ordinal);
-        if (alike.Count >= MostListed) return $"{first} Under the other conditions, they did {Range(others)}.";
+        if (alike.Count >= MostConditions) return $"{first} Under the other conditions, they did {Range(others)}.";
         return first + string.Concat(alike.Select(same => $" {Under([.. same])}, they did {same.Key}."));
     }
 
@@ -37,7 +40,7 @@ internal static class FrequencyText
     {
         IGrouping<string, DivergenceArm>[] alike = [.. arms.OrderBy(arm => arm.RunsWithDivergence.Events == 0)
             .GroupBy(arm => Number(arm) + (arm.Runs == arms[0].Runs ? "" : Total(arm)), StringComparer.Ordinal)];
-        if (alike.Length > MostListed) return $"{Range(arms)}, depending on the set";
+        if (alike.Length > MostCounts) return $"{Range(arms)}, depending on the set";
         if (alike.Length == 1)
             return $"in {Number(arms[0])}{Total(arms[0])}{(arms.Length > 1 ? " with every set" : "")}";
         bool isUniform = arms.All(arm => arm.Runs == arms[0].Runs);

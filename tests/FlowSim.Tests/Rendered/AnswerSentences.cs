@@ -57,7 +57,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
         IEnumerable<string> named =
             from sentence in study.Sentences
             from praise in Pattern(@"\S+( \([^)]*\))? (leads|wins|remains|beats|ranks first|is (best|better|ahead))"
-                + "|none (of .*?)?with .*").Matches(sentence)
+                + "|^.* are ahead|none (of .*?)?with .*").Matches(sentence)
             from sample in data.Samples
             where sample.Words.All(praise.Value.Names)
             select sample.Set;
