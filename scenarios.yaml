@@ -1,10 +1,77 @@
-# Example scenarios. `flowsim run scenarios.yaml --tag main` runs the first three, `--scenario NAME` runs one,
+# Example scenarios. `flowsim run scenarios.yaml --tag tour` runs the first three, `--scenario NAME` runs one,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
 # Not in flow-go: unless a scenario or set writes 'by-operator', verification nodes stop at the height of a
 # height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
 # hypothetical too.
 format: 2
 scenarios:
+  # Cruise control changes the length of views, so that an epoch ends on time. The latencies include the recovery.
+  - name: cruise-sets
+    tags: [tour]
+    question: Which cruise-control set is fastest, and which recovers first from a 20 s delay?
+    profile: mainnet-2026                     # node counts, network delays and flow-go's settings
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
+    epoch: { behind-schedule: 20s }
+    seeds: 1..10                              # each set runs once per seed
+    duration: 4m                              # simulated time
+    decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
+    sets:                                     # the first is the baseline
+      - name: defaults                        # views aim at 800 ms, with a limit of 910 ms; KI is 0.6
+      - name: wide-limit                      # operators can set this
+        flags: --cruise-ctl-max-view-duration=1200ms --hotstuff-min-timeout=1335ms
+      - name: low-gain                        # needs a release of flow-go
+        constants: { KI: 0.06 }               # the controller's integral gain
+      - name: views-600ms                     # needs Flow's governance
+        epoch: { target-view-time: 600ms }
+        flags: --cruise-ctl-max-view-duration=710ms --hotstuff-min-timeout=845ms
+
+  # All sets share the release, the bug and the outage. One of 7 execution nodes misses 1 min of blocks: at 3% of
+  # chunks, that is about as risky as missing 5 h at 0.01%. The bug is made up, and spoils a few starts in a hundred.
+  - name: upgrade-strategies
+    tags: [tour]
+    question: How often do rolling or rejoining execution nodes diverge?
+    profile: mainnet-2026
+    nodes: { consensus: 4, collection: 1, verification: 4, access: 2 }
+    seeds: 1..16
+    decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]
+    upgrade-study:
+      strategies: [hcu]
+      change:
+        chunks-affected: 3%
+        bug: { when: cold, memory: 1, chunks-affected: 100%, share: 1%, effect: random-result, of: { role: execution } }
+      rollout: { over: 2m }
+      restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+      drain: { window: 10s }                  # under hcu, execution waits while the verifiers upgrade
+      observe: 90s
+    sets:
+      - { name: hcu, description: height-coordinated upgrade; the rejoining node catches up on its old software }
+      - name: hcu-mistake
+        description: the operator upgrades the rejoining node before it has caught up
+        upgrade-study: { restarts: { returns-with: new-image } }
+      - name: protocol-version
+        description: the release has both the old and the new rules
+        upgrade-study: { strategies: [protocol-version] }
+      - name: rolling
+        description: node by node, which is not meant for a release that changes results
+        upgrade-study: { strategies: [rolling] }
+
+  # One run with at least 100 nodes in every role. Consensus, collection and access nodes upgrade in three waves.
+  # Verification and execution nodes follow at the upgrade height.
+  - name: hundreds-of-nodes
+    tags: [tour]
+    question: Can 520 nodes upgrade in waves across an epoch switchover?
+    profile: hundreds-each
+    network: { broadcast: direct }            # cheaper to simulate than flow-go's gossip
+    seeds: [1]
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 5% }
+      rollout: { waves: [25%, 40%, rest], over: 2m, across: epoch-switchover }
+      drain: { window: 10s }
+      observe: 90s
+    expect: [ { metric: upgrades-passed, min: 1 }, { metric: halted, max: 0 } ]
+
+  # `--tag main` selects the next three.
   # `flowsim new cruise` also compares sets on a healthy network and after an outage.
   - name: cruise-control
     tags: [main]

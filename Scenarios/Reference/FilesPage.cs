@@ -19,7 +19,7 @@ internal static class FilesPage
             separated by spaces, and those of a row's difference (`difference-qualifiers`). In a sweep, a scenario's
             tables of estimates also have a column for each factor. If a fault ends within the runs, `run-length` gives
             the seconds that each latency covers. Reports on another build's runs may end with
-            [`not-stored`](../upgrading.md#open-an-earlier-releases-results). See also
+            [`not-stored`](../install.md#open-an-earlier-releases-results). See also
             [Use the CSV files](../read-results.md#use-the-csv-files).
             """);
         Write(AllRunsCsv.File, """

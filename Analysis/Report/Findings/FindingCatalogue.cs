@@ -43,7 +43,7 @@ public static class FindingCatalogue
             text => text.InRuns("A worker process was lost", "repeat the command"),
             "A worker process died, so some runs have no result."),
         new("no-scenario-file", null, Error, StudyFindings.NoScenarioFile, text => text.Each(),
-            "[Another build's runs](../upgrading.md#open-an-earlier-releases-results) were opened without the "
+            "[Another build's runs](../install.md#open-an-earlier-releases-results) were opened without the "
             + "scenario file that planned them."),
         new("violation", "Too many nodes were faulty", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
             text => text.InRuns("More nodes were faulty than the protocol tolerates"),

@@ -34,7 +34,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
 {
     /// <summary>
     /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
-    /// time of the shortest study that it measurably sped up (docs/speed.md).
+    /// time of the shortest study that it measurably sped up (docs/decisions.md).
     /// </summary>
     private const double LongSeconds = 120;
 

@@ -139,7 +139,7 @@ public sealed class ExampleTests
     {
         string[] commands =
         [
-            .. Example.All.Where(one => one.Kind is "sh" && Regex.IsMatch(one.Page, "^README|/upgrading|/tutorial"))
+            .. Example.All.Where(one => one.Kind is "sh" && Regex.IsMatch(one.Page, "^README|/install|/tutorial"))
                 .SelectMany(example => example.Text.TrimEnd().Split('\n'))
                 .Select(line => Regex.Replace(line, " +(#|-o|--global) .*", "")),
         ];

@@ -8,7 +8,7 @@ public sealed class RollingPlanTests
 {
     private static readonly DateTime Morning = new(2999, 1, 13, 8, 0, 0);
 
-    [TestCase("README.md"), TestCase("docs/bugs.md")]
+    [TestCase("docs/bugs.md")]
     [TestCase("docs/rolling-upgrade.md")]
     public void The_manual_quotes_the_plan(string page) => Assert.That(
         Regex.Replace(File.ReadAllText(Path.Combine(SchemaTests.Repository(), page)), @"\s+", " "),

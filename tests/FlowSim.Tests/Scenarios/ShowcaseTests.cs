@@ -8,11 +8,13 @@ public sealed class ShowcaseTests
     private static readonly string Text = Repository.Text("scenarios.yaml");
 
     [Test]
-    public void It_opens_with_the_main_questions_and_keeps_the_released_names()
+    public void It_opens_with_the_tour_and_keeps_the_released_names()
     {
         Scenario[] own = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.World is null)];
         string[] names = [.. own.Select(scenario => scenario.Name)];
-        Assert.That(own.Where(one => one.Tags is ["main"]).Select(one => one.Name), Is.EqualTo(names[..3]));
+        Assert.That(own.Where(one => one.Tags is ["tour"]).Select(one => one.Name), Is.EqualTo(names[..3]));
+        Assert.That(own.Where(one => one.Tags is ["main"]).Select(one => one.Name),
+            Is.EqualTo((string[])["cruise-control", "divergence", "whole-network"]));
         Assert.That(names, Is.SupersetOf((string[])
         [
             "procedures", "early-finality", "staged-upgrade", "integral-gain", "limitations",
@@ -20,6 +22,14 @@ public sealed class ShowcaseTests
             "all-roles", "epoch-turnover", "joiner-memory-only", "joiner-snapshot", "joiner-protocol-version",
             "restored-before-height", "rolling-with-laggards",
         ]));
+    }
+
+    [Test]
+    public void The_readme_shows_a_whole_scenario_of_the_tour()
+    {
+        string shown = Documentation.Example.All.Single(block => block is { Page: "README.md", Kind: "yaml" }).Text;
+        Assert.That(shown, Does.Contain("tags: [tour]"));
+        Assert.That(Text, Does.Contain(shown.Split("scenarios:\n")[1] + "\n"));
     }
 
     /// <summary>Studies choose their own duration. HopelessPlanTests checks the notes on the plan.</summary>

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace FlowSim.Tests.Tidy;
 
-/// <summary>Each build has the compiler settings that docs/speed.md measures.</summary>
+/// <summary>Each build has the compiler settings that docs/decisions.md explains.</summary>
 public sealed class RuntimeSettingsTests
 {
     // 'dotnet pack' and 'dotnet publish' set the two properties that start with an underscore.
