@@ -21,7 +21,7 @@ public sealed class FourArmTests
             Arms = [.. Sets.Select(set => new StudyArm(set, set, "hcu"))],
             Divergence = Rates(0, 0, 0, 0),
         };
-        Assert.That(new ArmText(result).Of(result).Conclusion?.Text, Does.StartWith(expected));
+        Assert.That(new ArmText(result).Of(result).All.Select(claim => claim.Sentence), Has.One.StartsWith(expected));
     }
 
     [Test]
