@@ -10,9 +10,10 @@ internal static class StepText
     public const string Emergency = "seal without approvals";
 
     /// <remarks>The tools are in flow-go's cmd/util/cmd.</remarks>
-    private const string RollBackCommand = "Find LAST_GOOD (see below). Run 'util rollback-executed-height --height "
-        + "LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR', with the node's --datadir and "
-        + "--chunk-data-pack-dir. Then trim the ledger (see below).";
+    private const string RollBackCommand = "If the node runs with --enable-storehouse, restore an earlier backup: the "
+        + "tools do not roll that store back. Otherwise find LAST_GOOD (see below), and run 'util "
+        + "rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR', with "
+        + "the node's --datadir and --chunk-data-pack-dir. Then trim the ledger (see below).";
 
     /// <summary>The runbook's definitions of the named recovery steps.</summary>
     /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
@@ -23,10 +24,11 @@ internal static class StepText
         ("To find LAST_GOOD", "On the stopped node, run 'util find-inconsistent-result --datadir PROTOCOL_DIR'. If it "
             + "prints 'first mismatch found at block N', LAST_GOOD is N minus 1. If it prints 'no mismatch found "
             + "between heights A and B', even as 'fatal', the node matches the seals, and LAST_GOOD is B. A node that "
-            + "has executed nothing after LAST_GOOD needs no rollback."),
-        ("To trim the ledger", "It keeps the states of only 500 chunks, or a few minutes. Before the last execution "
-            + "node stops, send one the admin command 'read-results' with the number LAST_GOOD as 'block'. STATE is "
-            + "the last EndState in the answer. Run 'util find-trie-root --execution-state-dir TRIE_DIR --root-hash "
+            + "has executed nothing after LAST_GOOD needs no rollback. BLOCK_ID is in the tool's line 'block "
+            + "LAST_GOOD (id: BLOCK_ID) match'."),
+        ("To trim the ledger", "It keeps the states of only 500 chunks, or a few minutes. On the stopped node, "
+            + "run 'util read-badger commits --block-id BLOCK_ID --datadir PROTOCOL_DIR', which reads Pebble. It "
+            + "logs STATE after 'commit:'. Run 'util find-trie-root --execution-state-dir TRIE_DIR --root-hash "
             + "STATE --trim-as-latest-wal --backup-dir EMPTY_DIR'. TRIE_DIR is the --triedir of the node or its ledger "
             + "service, and EMPTY_DIR an empty folder on the same file system. Then move all checkpoint files out of "
             + "TRIE_DIR whose number is at least the segment that the tool printed. If it finds no state, or no older "
@@ -89,8 +91,9 @@ internal static class StepText
             + "governance's consent: this step makes the DKG fail, and governance must then recover the network from "
             + "epoch fallback mode (EFM). Restart all consensus nodes, so that they forget old approvals. Where one "
             + "logged a fork, first run 'util remove-execution-fork --datadir PROTOCOL_DIR'."),
-        RunbookStep.Reexecute => ("re-execute", "Start the nodes that were rolled back. If one diverges again, copy "
-            + "the state of a node that matches the seal."),
+        RunbookStep.Reexecute => ("re-execute", "Start the nodes that were rolled back, each after its ledger service "
+            + "has logged 'ledger ready'. With or without a service, loading the state takes minutes: wait for it "
+            + "before you repeat any step. If a node diverges again, copy the state of one that matches the seal."),
         RunbookStep.Spork =>
             ("spork", "Restart the network from the last sealed block, with a new epoch and new keys."),
         RunbookStep.FinishUpgrade => ("finish", "Unless the upgrade is called off, give the nodes that you reverted "

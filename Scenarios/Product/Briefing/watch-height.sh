@@ -4,7 +4,8 @@
 #   sh watch-height.sh URL finalized|sealed|executed HEIGHT && YOUR_RESTART_COMMAND
 #     Waits until the node has reached HEIGHT. If the endpoint fails or hangs, it says so and keeps trying.
 #   sh watch-height.sh URL lag BLOCKS
-#     Reads the sealing lag once: finalized minus sealed height. Exits with 1 if it is above BLOCKS or unknown.
+#     Reads the sealing lag: finalized minus sealed height. Exits with 1 if it is above BLOCKS or unknown. A node that
+#     hangs keeps its last lag, so the lag is unknown unless the node finalizes a block within 20 s.
 #
 # URL is http://localhost:8080/metrics, unless the node has another --metricport. Do not go through Prometheus: its
 # values are too old. A request may take 2 s, or as many seconds as WATCH_TIMEOUT says.
@@ -46,18 +47,32 @@ gauge() {
     }'
 }
 
-if [ "$kind" = lag ]; then
-  if fetch && finalized=$(gauge "$metric") && sealed=$(gauge consensus_compliance_sealed_height); then
-    lag=$((finalized - sealed))
-    if [ "$lag" -le "$goal" ]; then
-      echo "sealing lag: $lag blocks at height $finalized"
-      exit 0
-    fi
-    echo "sealing lag: $lag blocks at height $finalized, ABOVE the limit of $goal"
-  else
+# Returns only if the lag is known, and within the limit.
+read_lag() {
+  if ! { fetch && finalized=$(gauge "$metric") && sealed=$(gauge consensus_compliance_sealed_height); }; then
     echo "cannot read the heights from $url" >&2
+    exit 1
   fi
+  lag=$((finalized - sealed))
+  [ "$lag" -le "$goal" ] && return
+  echo "sealing lag: $lag blocks at height $finalized, ABOVE the limit of $goal"
   exit 1
+}
+
+if [ "$kind" = lag ]; then
+  read_lag
+  start=$finalized waited=0
+  while [ "$finalized" -le "$start" ]; do
+    if [ "$waited" -ge 20 ]; then
+      echo "the node has finalized no block after height $start for $waited s; does it hang?" >&2
+      exit 1
+    fi
+    sleep 2
+    waited=$((waited + 2))
+    read_lag
+  done
+  echo "sealing lag: $lag blocks at height $finalized"
+  exit 0
 fi
 
 while :; do

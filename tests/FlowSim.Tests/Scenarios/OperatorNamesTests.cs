@@ -10,6 +10,7 @@ public sealed class OperatorNamesTests
     private const string RecoverTool = "cmd/util/cmd/epochs/cmd/recover.go";
     private const string RollbackTool = "cmd/util/cmd/rollback-executed-height/cmd/rollback_executed_height.go";
     private const string TrieTool = "cmd/util/cmd/find-trie-root/cmd.go";
+    private const string CommitsTool = "cmd/util/cmd/read-badger/cmd/commits.go";
     private const string Consensus = "cmd/consensus/main.go";
     private const string Cruise = "consensus/hotstuff/cruisectl/config.go";
     private const string Epoch = "flow-core-contracts contracts/epochs/FlowEpoch.cdc";
@@ -63,7 +64,9 @@ public sealed class OperatorNamesTests
         ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
         ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),
-        ("EndState", "model/flow/chunk.go", 56), ("SealID", "admin/commands/storage/read_seals.go", 32),
+        ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
+        ("--enable-storehouse", "cmd/execution_config.go", 156),
+        ("SealID", "admin/commands/storage/read_seals.go", 32),
         ("BlockHeight", "admin/commands/storage/read_seals.go", 31),
         ("LastSeal", "admin/commands/storage/read_seals.go", 39),
         ("--network", "deploy/systemd-docker/flow-execution.service", 28),
@@ -107,6 +110,7 @@ public sealed class OperatorNamesTests
             "--config", "--internal-priv-dir",
         ],
         ["util rollback-executed-height"] = ["--height", "--chunk_data_pack_dir"],
+        ["util read-badger commits"] = ["--block-id"],
     };
 
     [Test, Long]
@@ -155,6 +159,7 @@ public sealed class OperatorNamesTests
         }
 
         Assert.That(text.ToString(), Does.Contain("Upgraded too early").And.Contain("runs no DKG"));
+        Assert.That(text.ToString(), Does.Not.Match("(?<!localhost):9002"), "the admin port must stay local");
         AssertListed(text.ToString(), "brief", OfBrief);
     }
 

@@ -1,8 +1,3 @@
-using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
-using System.Text;
-using System.Threading;
 using System.Threading.Tasks;
 
 namespace FlowSim.Tests.Scenarios;
@@ -18,7 +13,6 @@ public sealed class WatchScriptTests
     [TestCase("finalized", Finalized)]
     [TestCase("sealed", Sealed)]
     [TestCase("executed", "execution_runtime_last_executed_block_height{node=\"a b\"}")]
-    [Long]
     public async Task It_waits_for_the_exact_height(string kind, string metric) => Assert.That(
         await Run($"{kind} 152000000", $"{Finalized}_total 9e+09\n{metric} 1.51999999e+08", $"{metric} 1.52e+08"),
         Is.EqualTo((0, 2, $"{kind} height: 151999999 of 152000000\n{kind} height: 152000000 of 152000000\n")));
@@ -41,10 +35,14 @@ public sealed class WatchScriptTests
     [TestCase(Fails, 1, "^$")]
     public async Task The_lag_passes_only_if_it_is_known_and_low(string answer, int code, string output)
     {
-        (int Code, int Requests, string Output) found = await Run("lag 25", answer);
-        Assert.That((found.Code, found.Requests), Is.EqualTo((code, 1)));
+        (int Code, int Requests, string Output) found = await Run("lag 25", $"{Finalized} 2\n{Sealed} 1", answer);
+        Assert.That((found.Code, found.Requests), Is.EqualTo((code, 2)));
         Assert.That(found.Output, Does.Match(output));
     }
+
+    [Test]
+    public async Task The_lag_of_a_node_that_hangs_is_unknown() => Assert.That(
+        await Run("lag 25", [.. Enumerable.Repeat($"{Finalized} 9\n{Sealed} 8", 20)]), Is.EqualTo((1, 11, "")));
 
     [TestCase("finalized HEIGHT"), TestCase("sealed 1500-1"), TestCase("final 5"), TestCase("sealed")]
     public async Task A_blank_or_a_typo_restarts_nothing(string arguments) =>
@@ -53,41 +51,18 @@ public sealed class WatchScriptTests
     /// <summary>Runs the script against an endpoint that gives these answers in turn.</summary>
     private static async Task<(int Code, int Requests, string Output)> Run(string arguments, params string[] answers)
     {
-        using Written files = new Written().With("w.sh", InputFile.BuiltIn("Briefing", PrecautionText.Script).Text);
-        using TcpListener endpoint = new(IPAddress.Loopback, 0);
-        endpoint.Start();
-        using Process script = Process.Start(new ProcessStartInfo("sh",
-            [files.PathOf("w.sh"), $"http://{endpoint.LocalEndpoint}/metrics", .. arguments.Split(' ')])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["WATCH_TIMEOUT"] = Array.Exists(answers, answer => answer is Hangs) ? "" : "600" },
-        })!;
         int requests = 0;
-
-        // A thread of its own answers within the script's timeout, even while other tests occupy the thread pool.
-        Task serving = Task.Factory.StartNew(() =>
-        {
-            while (!script.HasExited)
-            {
-                if (!endpoint.Server.Poll(TimeSpan.FromMilliseconds(50), SelectMode.SelectRead)) continue;
-                using TcpClient client = endpoint.AcceptTcpClient();
-                if (requests == answers.Length) script.Kill(entireProcessTree: true);
-                else Answer(client.GetStream(), answers[requests++]);
-            }
-        }, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        await serving;
-        return (script.ExitCode, requests, await script.StandardOutput.ReadToEndAsync());
+        (int code, string output) = await MockNode.Run(PrecautionText.Script, $"/metrics {arguments}",
+            _ => requests < answers.Length ? Response(answers[requests++]) : null,
+            Array.Exists(answers, answer => answer is Hangs) ? "" : "600");
+        return (code, requests, output);
     }
 
-    private static void Answer(Stream stream, string answer)
+    private static string Response(string answer) => answer switch
     {
-        using StreamReader request = new(stream);
-        while (request.ReadLine() is { } line && (line.Length > 0 || answer is Hangs)) continue;
-        if (answer is Hangs) return;
-        string body = answer is Fails or Breaks ? $"{Finalized} 9\n{Sealed} 9\n" : $"{answer}\n";
-        (int status, int length) = (answer is Fails ? 500 : 200, body.Length + (answer is Breaks ? 1 : 0));
-        stream.Write(Encoding.UTF8.GetBytes(
-            FormattableString.Invariant($"HTTP/1.1 {status} X\r\nContent-Length: {length}\r\n\r\n{body}")));
-    }
+        Hangs => "",
+        Fails => MockNode.Response($"{Finalized} 9\n{Sealed} 9\n", status: 500),
+        Breaks => MockNode.Response($"{Finalized} 9\n{Sealed} 9\n", missing: 1),
+        _ => MockNode.Response($"{answer}\n"),
+    };
 }
