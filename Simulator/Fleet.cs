@@ -127,6 +127,8 @@ internal sealed class Fleet
 /// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
 internal sealed class NodeDisk
 {
+    private bool isRolledBack;
+
     /// <summary>What the node's core has persisted; null until it has a root block.</summary>
     public Disk? Written { get; set; }
 
@@ -156,6 +158,15 @@ internal sealed class NodeDisk
             ? keeper with { Role = role.Mended(what) }
             : (written.Engine as IMendable)?.Mended(what) ?? written.Engine;
         Written = written with { Engine = engine };
+        isRolledBack |= what is Remedy.RollBack;
+    }
+
+    /// <summary>Whether the state was rolled back since the last call.</summary>
+    public bool TakeRollBack()
+    {
+        bool was = isRolledBack;
+        isRolledBack = false;
+        return was;
     }
 
     public NodeDisk Copy() =>

@@ -24,6 +24,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>Why a running node may not have reached the lowest unsealed block; null once it has.</summary>
     private readonly Involvement?[] lags = new Involvement?[spec.Nodes.Count];
 
+    /// <summary>The rolled-back nodes that have executed nothing since.</summary>
+    private readonly HashSet<int> reloading = [];
+
     /// <summary>The image with which each node last stopped at a version boundary.</summary>
     private readonly Dictionary<int, string?> outdated = [];
 
@@ -60,8 +63,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     private ChunkAssignments Assignments =>
         field ??= new ChunkAssignments(Roster, spec.Pipeline!.Verification.PerChunk);
 
-    private SimDuration LongestLoad =>
-        new(spec.LoadTimes.Concat(spec.LoadTimesWith(spec.Processing)).Max(time => time.Body[^1]));
+    private SimDuration LongestLoad(int node) => reloading.Contains(node)
+        ? spec.LongestReload(ulong.MaxValue / 1_000 * 999)
+        : new(spec.LoadTimes.Concat(spec.LoadTimesWith(spec.Processing)).Max(time => time.Body[^1]));
 
     /// <summary>The recent leaders that sealed nothing. A more lenient node does not help until it leads.</summary>
     private IEnumerable<int> IdleLeaders => unsealed.TakeLast(RecentBlocks).Reverse()
@@ -86,6 +90,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 
     public void Executed(int node, Notice.Executed executed)
     {
+        reloading.Remove(node);
         if (executed.Result.Height <= Sealed) return;
         if (!work.ContainsKey(executed.Result.BlockId)) work.Add(executed.Result.BlockId, []);
         Worked(node, executed.Result.BlockId, executed);
@@ -147,6 +152,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
                 break;
             case Notice.Mended { What: Remedy.ClearForkEvidence } or Notice.Restored:
                 witnesses.Remove(node);
+                break;
+            case Notice.Mended { What: Remedy.RollBack }:
+                reloading.Add(node);
                 break;
             case Notice.Sporked:
                 work.Clear();
@@ -329,7 +337,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 
     private Involvement? Pending(int node, SimTime at) => lags[node] is Involvement.CatchingUp
         && at - activeAt[node] > NodeConditions.StartUp
-            + (spec.Nodes[node].Role is Role.Execution ? LongestLoad : SimDuration.Zero)
+            + (spec.Nodes[node].Role is Role.Execution ? LongestLoad(node) : SimDuration.Zero)
             ? null
             : lags[node];
 

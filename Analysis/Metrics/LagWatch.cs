@@ -109,7 +109,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         if (offline.HasFailed(node)) return undisturbed;
         if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
         bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
-        return SimTime.Max(undisturbed, loads ? start + offline.Loading(ulong.MaxValue / 1_000 * 999) : start);
+        return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, ulong.MaxValue / 1_000 * 999) : start);
     }
 
     /// <summary>When the last fault ends that holds a node offline, or when another fault last ended for it.</summary>

@@ -41,6 +41,13 @@ internal sealed class OfflineNodes(RunSpec spec)
     /// <summary>A quantile of the time that a started execution node needs to load its state.</summary>
     public SimDuration Loading(ulong draw) => spec.LongestLoad(draw);
 
+    /// <summary>A quantile of when an execution node that has started has its state.</summary>
+    public SimTime LoadedAt(int node, ulong draw)
+    {
+        SimTime usual = nodes[node].StartedAt!.Value + Loading(draw);
+        return nodes[node].ReloadsFrom is { } from ? SimTime.Max(usual, from + spec.LongestReload(draw)) : usual;
+    }
+
     public void On(int node, Notice notice, SimTime at)
     {
         ref Status own = ref nodes[node];
@@ -65,6 +72,7 @@ internal sealed class OfflineNodes(RunSpec spec)
             case Notice.Started:
                 own.Open?.Until = at;
                 (own.Open, own.StartedAt) = (null, at);
+                if (own.IsRolledBack) (own.IsRolledBack, own.ReloadsFrom) = (false, at);
                 break;
             case Notice.Installed:
                 own.HasFailed = false;
@@ -76,6 +84,7 @@ internal sealed class OfflineNodes(RunSpec spec)
                 if (own.Open is { Kind: WaitKind.Lateness }) own.Open.LaunchedAt ??= at;
                 break;
             case Notice.Restored or Notice.Mended:
+                own.IsRolledBack |= notice is Notice.Mended { What: Remedy.RollBack };
                 own.HasFailed = false;
                 break;
             case Notice.StartsUp or Notice.Migrates:
@@ -101,5 +110,6 @@ internal sealed class OfflineNodes(RunSpec spec)
             : period.Kind;
 
     private record struct Status(
-        OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned);
+        OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
+        bool IsRolledBack, SimTime? ReloadsFrom);
 }

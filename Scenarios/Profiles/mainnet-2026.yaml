@@ -65,7 +65,7 @@ processing:
   execute-block: 100ms
   execute-transaction: 12ms   # [source] median of 3.4 million transactions of mainnet (FLIP of 2026-06-11)
   verify-chunk: 100ms
-  load-state: 10m       # [source] flow-go issue 8308; applies only with 'ledger: in-process'
+  load-state: 10m       # [source] flow-go issue 8308; with a ledger service, applies only after a rollback
 
 # [carried] Both constants were fitted on earlier years with direct delivery, and not refitted.
 calibration:

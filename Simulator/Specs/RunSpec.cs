@@ -122,6 +122,10 @@ public sealed record RunSpec
     /// <summary>A quantile of the slowest of the <see cref="LoadTimes"/>.</summary>
     internal SimDuration LongestLoad(ulong draw) => new(LoadTimes.Max(time => time.Value(draw)));
 
+    /// <summary>The same after a rollback, when a ledger service has to load the state too.</summary>
+    internal SimDuration LongestReload(ulong draw) =>
+        new(AllProcessing.Select(work => work.LoadState).Concat(LoadTimes).Max(time => time.Value(draw)));
+
     /// <summary>The settings that a role's nodes have under any image; none without a pipeline.</summary>
     internal IEnumerable<PipelineSpec> SwitchesOf(Role role) => Pipeline switch
     {

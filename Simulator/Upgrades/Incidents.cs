@@ -66,6 +66,7 @@ internal sealed class Incidents
 
     private void Look(SimTime now)
     {
+        bool isReloading = context.Status.CheckReloading();
         foreach (Watch watch in watches)
         {
             if (watch.Plan.When == Alarm.NodeFailure) continue;
@@ -75,12 +76,20 @@ internal sealed class Incidents
             if (context.Pause.Procedures.Any(one => one.Silences(watch.Plan.When, now))) watch.Since = now;
             bool isStalled = reached == watch.Reached;
             if (!isStalled) (watch.Reached, watch.Since) = (reached, now);
+            if (isReloading && isStalled) AwaitLoading(now, watch);
             if (runbook is not null) Follow(now, watch, runbook, isStalled);
             else if (watch.IsAlerted(now) && now >= watch.OpenUntil)
                 Open(now, watch, [.. Enumerable.Range(0, isSuspect.Length)]);
         }
 
         context.Attend(now + Interval, 0, Look);
+    }
+
+    /// <summary>Puts off a second alert for a stall of sealing, as its repair cannot have taken effect yet.</summary>
+    private static void AwaitLoading(SimTime now, Watch watch)
+    {
+        if (watch.Plan.When != Alarm.NoSeal || watch.OpenUntil <= watch.Since) return;
+        watch.OpenUntil = SimTime.Max(watch.OpenUntil, now + watch.Plan.For);
     }
 
     /// <summary>Runs the runbook's periodic check, and opens an incident on an alert. If a stall outlasts an incident,

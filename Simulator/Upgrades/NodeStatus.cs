@@ -25,6 +25,13 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
     private ClusterSeat[] RunningIn(ClusterId cluster) =>
         [.. Enumerable.Range(0, nodes.Count).Select(node => seatsOf(node)?.Find(cluster)).OfType<ClusterSeat>()];
 
+    /// <summary>Checks on the rolled-back nodes, and returns whether one is still loading its state.</summary>
+    public bool CheckReloading()
+    {
+        restarts.RolledBack.RemoveWhere(IsWorking);
+        return restarts.RolledBack.Any(node => restarts.IsUp(node) && chain.HasRoot(node));
+    }
+
     private static bool IsNear(Height own, Height network) => own.Value + Tolerance >= network.Value;
 
     /// <summary>How far the nodes that ran throughout a node's restart have executed, as execution may lag under load.

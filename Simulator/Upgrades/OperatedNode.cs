@@ -141,7 +141,7 @@ public sealed class OperatedNode
         Rework(downtime, pauseExecution, _ => []);
 
     /// <summary>Undoes <see cref="Upgrade"/>: the node restarts with its former image. An execution node also drops
-    /// its results after the last one that is sealed.</summary>
+    /// its results after the last one that is sealed, and loads its state, even with a ledger service.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>
     public SimEvent RollBack(TimeSpan? downtime = null) => Rework(downtime, isPaused: false, _ =>
     {

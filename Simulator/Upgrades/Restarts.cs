@@ -68,11 +68,15 @@ internal sealed class Restarts
     /// <summary>Stops a node, applies the given operations, and leaves it down.</summary>
     public void Hold(SimTime now, int node, IReadOnlyList<Order> orders)
     {
+        if (orders.Any(order => order is Order.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
         give(now, node, new Order.Stop(StopCause.Plan));
         foreach (Order order in orders) give(now, node, order);
         planned[node]++;
         Abandon(node);
     }
+
+    /// <summary>The rolled-back nodes that operators have not seen working yet.</summary>
+    public SortedSet<int> RolledBack { get; } = [];
 
     /// <summary>Whether a node has come up since the given restart time, or does so in this instant.</summary>
     public bool HasReturned(int node, SimTime since, SimTime now) =>

@@ -121,7 +121,7 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         return
         [
             planned,
-            .. plan.IsDowngrade ? RollingDowngrade.Variants(planned, plan, Start)
+            .. plan.IsDowngrade ? RollingDowngrade.Variants(order, planned, plan, Start)
                 : Bugs(order, FirstTurns(planned, plan)),
             Rollout(order, SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
         ];

@@ -12,15 +12,20 @@ internal sealed class RestartTimes
     /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
     public static readonly SimDuration UsualDowntime = StudyClock.Median(new OperatorSpec().Downtime);
 
-    private readonly SimDuration loading, busyPerView, view;
+    private readonly SimDuration loading, reloading, busyPerView, view;
 
     public RestartTimes(BriefOrder order)
     {
         ProcessingSpec work = order.Processing;
         loading = order.LoadState ?? StudyWorld.Long(work.ReachLedger);
+        reloading = order.LoadState is null ? StudyWorld.Long(work.LoadState) : SimDuration.Zero;
         view = order.Lengths.ViewTime;
         busyPerView = StudyWorld.ExecutionTime(order.PipelineSpec.Workload, work, view);
     }
+
+    /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node makes up for that.
+    /// </summary>
+    public SimDuration Reload => reloading + RoleWaves.Replay(reloading, busyPerView, view);
 
     /// <summary>The downtimes with a given median, as in <c>operators</c>.</summary>
     public static YamlMapping Distribution(SimDuration median) =>

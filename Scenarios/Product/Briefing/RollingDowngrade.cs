@@ -27,14 +27,16 @@ internal static class RollingDowngrade
     }
 
     /// <param name="plan">The schedule, in simulated time.</param>
-    public static IEnumerable<Rehearsal> Variants(Rehearsal planned, FleetSchedule plan, SimDuration start)
+    public static IEnumerable<Rehearsal> Variants(
+        BriefOrder order, Rehearsal planned, FleetSchedule plan, SimDuration start)
     {
         YamlList repair = List(Mapping(("when", "node-failure"), ("diagnosis", "0s"), ("steps", List(
             Mapping(("act", "install"), ("image", Rehearsal.ImageOf(plan.Inventory.To))),
             Mapping(("act", "roll-back"))))));
+        SimDuration reload = RollingTimes.Minutes(new RestartTimes(order).Reload);
         UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.UsualBugShare));
         yield return planned.Variant(NodeByNode.Bug, $"If {plan.Previous} executes 1 chunk in 500 differently",
-            faulty.With(RunbookFormat.Key, repair));
+            faulty.With(RunbookFormat.Key, repair), reload);
 
         NodeSpec? node = plan.InTurns?.Nodes
             .LastOrDefault(one => plan.Inventory.Current(one).CompareTo(plan.Previous) == 0);
@@ -44,6 +46,8 @@ internal static class RollingDowngrade
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
         bool hasSpare = plan.Inventory.Of(Role.Execution).Count(one => one.Weight > 0) - 1 > ReceiptsPerSeal;
+        // With a spare node, the loading overlaps the other nodes' turns.
+        if (!hasSpare) rollback += reload;
         UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };
         yield return planned.Variant(
             Repaired, $"{condition} is rolled back", around.With(RunbookFormat.Key, repair), rollback);

@@ -50,7 +50,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
     public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
     [
-        Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".Trim(),
+        Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(order, trial)}".Trim(),
     ];
 
     /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
@@ -85,7 +85,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         ? trial.HalfText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 
-    private string Tried(Outcome? trial) => trial is not { Runs: [var tried] } ? ""
+    private string Tried(BriefOrder order, Outcome? trial) => trial is not { Runs: [var tried] } ? ""
         : !Outcome.IsStuck(tried)
             && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
             ? "In a longer run, the network resumed "
@@ -102,5 +102,12 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
                             ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
                 var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
                 _ => "all nodes recovered without a halt.",
-            };
+            } + Reloading(order, tried);
+
+    private static string Reloading(BriefOrder order, Measurement tried)
+    {
+        if (tried[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
+        SimDuration time = order.LoadState ?? StudyClock.Median(order.Processing.LoadState);
+        return $" Each rolled-back node loaded its state for {Words.Time(time)}.";
+    }
 }

@@ -65,18 +65,21 @@ internal static partial class Applies
         "no execution node restarts", "add a 'crash' of execution nodes under 'faults'",
         use => use.Run.MayRestart(Role.Execution)));
 
-    public static RunCondition WithLedgerInProcess => WithLedger(LedgerPlace.InProcess, "the ledger is in-process",
+    public static RunCondition WithStateLoading => WithLedger(new(
+        "the ledger is in-process, or a node may be rolled back",
         "the ledger is a service, so execution nodes load no state",
-        "write 'ledger: in-process' under 'pipeline.switches'");
+        "write 'ledger: in-process' under 'pipeline.switches'",
+        use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack));
 
-    public static RunCondition WithLedgerService => WithLedger(LedgerPlace.Service, "the ledger is a service",
-        "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'");
+    public static RunCondition WithLedgerService => WithLedger(new("the ledger is a service",
+        "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
+        use => HasLedger(use.Run, LedgerPlace.Service)));
 
-    private static RunCondition WithLedger(LedgerPlace place, string onlyIf, string reason, string remedy)
-    {
-        KeyNeed need = new(onlyIf, reason, remedy, use => use.Run.AnyNode(own => own.Execution.Ledger == place));
-        return WithExecutionRestart.And(new([need with { CoversDefault = true }]));
-    }
+    private static RunCondition WithLedger(KeyNeed need) =>
+        WithExecutionRestart.And(new([need with { CoversDefault = true }]));
+
+    private static bool HasLedger(PlannedFacts run, LedgerPlace place) =>
+        run.AnyNode(own => own.Execution.Ledger == place);
 
     /// <summary>For the work of one role in the pipeline.</summary>
     public static RunCondition On(Role role) => WithPipeline.And(new($"{NodesFormat.NameOf(role)} nodes get this value",

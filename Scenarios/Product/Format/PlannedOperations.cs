@@ -13,6 +13,9 @@ internal sealed class PlannedOperations(PlannedFacts run)
     /// </summary>
     public bool AreUnplanned => upgrade.Runbook is not null || upgrade.Procedures.Any();
 
+    public bool MayRollBack => AreUnplanned
+        || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
+
     public bool MayExtendRun => AreUnplanned || upgrade is not { Drain: null, Late: null };
 
     /// <summary>Whether a swap delay passes, or enters the divergence window.</summary>

@@ -118,7 +118,8 @@ public sealed class ProcedureTests
     [Test, Long]
     public void A_repair_suspends_the_procedure()
     {
-        Performed run = InStudy(Careless, $"{Faulty}, recovery: {{ for: 30s, diagnosis: 10s }}");
+        Performed run = InStudy(Careless, $"{Faulty}, recovery: {{ for: 30s, diagnosis: 10s }}",
+            Upgrades.RunbookWorld.QuickLoad);
         SimTime diagnosed = run.Trace.First(one => one.Notice is Notice.Diagnosed).At;
         SimTime step = run.Trace.Where(one => one.Notice is Notice.StepTaken).Skip(1).First().At;
         SimTime[] notes = [.. run.Trace.Where(one => one.Notice is Notice.ProcedureNote).Select(one => one.At)];
@@ -141,7 +142,7 @@ public sealed class ProcedureTests
     [Test]
     public void A_canary_that_contradicts_the_seal_is_rolled_back_and_agrees_again()
     {
-        Performed run = InStudy(Canary, Faulty);
+        Performed run = InStudy(Canary, Faulty, Upgrades.RunbookWorld.QuickLoad);
         Assert.That(run.Story, Does.Contain("Procedure 'mine': back on 0.41.0 <b>, and agrees."));
         Assert.That(run.Story, Does.Contain("s  execution-001 is rolled back to the sealed state"));
         Assert.That(run.Measured[Left], Is.EqualTo(3));

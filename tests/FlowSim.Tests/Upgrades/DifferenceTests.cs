@@ -89,7 +89,8 @@ public sealed class DifferenceTests
     [Test]
     public void A_roll_back_ends_a_stall_over_other_events()
     {
-        Measurement measured = Measured(Of("bug", "events", Executors, 150).Replace("upgrade: { ", "upgrade: { "
+        Measurement measured = Measured(Of("bug", "events", Executors, 150).Replace("upgrade: { ",
+            $"{RunbookWorld.QuickLoad}\n    upgrade: {{ "
             + "operators: { downtime: 2s, swap-delay: 2s }, recovery: [ { when: no-seal, for: 30s, diagnosis: 1s, "
             + "steps: [ { act: install, image: right }, { act: roll-back } ] } ], ", StringComparison.Ordinal));
         Assert.That(Diverged(measured).Select(one => one.Divergence!.RepairedAt), Is.Not.Empty.And.All.Not.Null);

@@ -32,7 +32,7 @@ public sealed class LiveRepairTests
         const string Study = "strategies: rolling, rollout: { waves: 7, over: 4m }, operators: { swap-delay: 2m }, "
             + "change: { chunks-affected: 0%, bug: { chunks-affected: 2%, when: cold, memory: 20 } }, "
             + "recovery: { diagnosis: 5m }";
-        IEnumerable<PlannedRun> runs = Scenarios.Studies.SomeStudy.Runs(Study, "seeds: 1..3", Idle,
+        IEnumerable<PlannedRun> runs = Scenarios.Studies.SomeStudy.Runs(Study, "seeds: 1..3", Idle, QuickLoad,
             "nodes: { consensus: 4, collection: 1, execution: 7, verification: 6, access: 1 }");
         RunbookWorld[] repaired = [.. runs.Select(run => new RunbookWorld(run)).Where(world => world.Causes.Any())];
 

@@ -8,6 +8,9 @@ internal sealed class RunbookWorld : IProbe
     /// <summary>Operators who are quick, so that runs are short.</summary>
     public const string Quick = "recovery: { for: 1m, diagnosis: 90s, fix-after: 3m, spork-after: 1m }";
 
+    /// <summary>A rollback that takes no longer than a restart, for the same reason.</summary>
+    public const string QuickLoad = "processing: { load-state: 8s }";
+
     public const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 5, verification: 4, access: 1 }";
 
     private readonly Dictionary<BlockId, ResultId> seals = [];
@@ -31,14 +34,14 @@ internal sealed class RunbookWorld : IProbe
         Deeds.Select(entry => entry.Notice).OfType<Notice.Diagnosed>().Select(found => found.Cause);
 
     public static RunbookWorld OfStudy(string study, params string[] keys) =>
-        new(SomeStudy.Runs(study, [.. keys, Nodes, SomeStudy.LightLoad])[0]);
+        new(SomeStudy.Runs(study, [.. keys, Nodes, QuickLoad, SomeStudy.LightLoad])[0]);
 
     /// <summary>A scenario with these keys beside a small network with a pipeline.</summary>
     public static PlannedRun Script(params string[] keys) => Plan.Of(ScenarioFile.Of("s.yaml",
         "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n    "
             + string.Join("\n    ", keys.Concat([
                 Nodes, "seeds: [1]", "may-halt: true", "duration: 5m", "protocol: { staking-views: 720000 }",
-                "pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }",
+                "pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }", QuickLoad,
             ]).DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal)) + "\n"))[0];
 
     /// <summary>The network seals, the upgrade is in effect or called off, and every repaired node matches the seals,

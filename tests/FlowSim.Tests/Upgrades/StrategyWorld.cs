@@ -53,7 +53,11 @@ internal static class StrategyWorld
         {
             Stop = new StopCondition(new View(150), SimTime.FromSeconds(120)),
             Nodes = SomeChain.Nodes,
-            Processing = FiveRoles.Spec.Processing with { ReachLedger = Quantiles.Constant(0) },
+            Processing = FiveRoles.Spec.Processing with
+            {
+                ReachLedger = Quantiles.Constant(0),
+                LoadState = Quantiles.Constant(0),
+            },
             Pipeline = FiveRoles.Spec.Pipeline! with
             {
                 Execution = ExecutionSpec.FlowGo with

@@ -31,6 +31,12 @@ internal static class OperatorPremises
         if (habits.Count > 0) yield return $"Operators {Words.List(habits)}.";
     }
 
+    /// <summary>A sentence on the sets that may roll a node back; none without any.</summary>
+    public static IEnumerable<string> Reload<T>(PerSet<T> sets, Func<T, Quantiles> load)
+    {
+        if (Time(sets, load) is { } time) yield return $"A rolled-back node loads its state for {time}.";
+    }
+
     public static IEnumerable<string> Recovery<T>(PerSet<T> all, Func<T, WrittenRunbook?> written)
     {
         Runbook Of(T set) => written(set)!.Spec;

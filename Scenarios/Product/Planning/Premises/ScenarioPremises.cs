@@ -157,6 +157,8 @@ internal static class ScenarioPremises
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
         List<string> recovery = [.. OperatorPremises.Recovery(sets, set => Upgrade(set)!.Runbook)];
         if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
+        recovery.AddRange(OperatorPremises.Reload(
+            sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
         string? swapDelay = OperatorPremises.Time(sets, set => Of(set).Spec.SwapDelay);
         List<string> operators = [.. OperatorPremises.Habits(swapDelay, downtime + clock)];
         // A grid's mistakes are its cases, which its results name.
@@ -164,6 +166,9 @@ internal static class ScenarioPremises
             operators.Add($"By mistake, they carry out {mistakes}{clock}.");
         return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
     }
+
+    private static bool MayRollBack(WrittenUpgrade upgrade) => upgrade.Runbook is not null
+        || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
 
     private static string Crash(Upgrades.CrashRate rate) =>
         $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";

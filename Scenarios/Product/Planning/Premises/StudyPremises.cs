@@ -25,6 +25,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
         .. Habits().Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
         .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
+        .. OperatorPremises.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.World.Reload)
+            .Under("recovery"),
         .. Period().Under("period"), .. Network().Under("network"),
     ];
 
@@ -116,6 +118,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
     private static bool AwaitsOperators(WrittenStudy study) =>
         study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
+
+    private static bool MayRollBack(WrittenStudy study) => study is not { Runbook: null, Procedure.Own: null };
 
     private static bool StartsExecutors(WrittenStudy study) =>
         study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };

@@ -51,6 +51,7 @@ internal sealed class StudyWorld
             .. inBaseCase,
         ];
         LoadState = costs.Max(one => Long(one.Pipeline.LoadTime(one.Work)));
+        Reload = inBaseCase[0].Work.LoadState;
         Ledgers = [.. inBaseCase.Select(one => one.Pipeline.Execution.Ledger).Distinct()];
         ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work, TargetView));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
@@ -100,6 +101,9 @@ internal sealed class StudyWorld
 
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
+
+    /// <summary>The time that the old image needs to load the state after a rollback.</summary>
+    public Quantiles Reload { get; }
 
     /// <summary>The mean time to execute the block of one view.</summary>
     public SimDuration ExecutionPerView { get; }

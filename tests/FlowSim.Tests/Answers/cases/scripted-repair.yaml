@@ -5,6 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
     pipeline: { workload: { rate: 0 } }
+    processing: { load-state: 8s }
     seeds: 1..1
     epoch: { views: 3000, target-view-time: 800ms }
     duration: 10m

@@ -5,6 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
     pipeline: { workload: { rate: 1 } }
+    processing: { load-state: 8s }
     seeds: 1..5
     upgrade-study:
       strategies: [hcu]

@@ -131,7 +131,8 @@ public sealed class StudyRecoveryTests
             Any("", "restarts: { every: 10m }"), Any("", "restores: { every: 10m, backup-age: 1m..3m }"),
         ];
         string study = string.Join(", ", keys.Where(key => key.Length > 0));
-        RunbookWorld world = new(Runs(study, $"seeds: [{seed}]", RunbookWorld.Nodes, Sizes.Of(LightLoad, full: ""))[0]);
+        RunbookWorld world = new(Runs(study, $"seeds: [{seed}]", RunbookWorld.Nodes, Sizes.Of(LightLoad, full: ""),
+            Sizes.Of(RunbookWorld.QuickLoad, full: ""))[0]);
         TestContext.Out.WriteLine($"RECOVERY bug={bug.Length > 0} outages={world.Measured["recovered-outages"]} "
             + $"sporks={world.Measured["recovery-sporks"]} off={world.Measured["called-off"]} {study}");
         world.AssertRecovered(study);
