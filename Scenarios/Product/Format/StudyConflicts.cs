@@ -66,6 +66,8 @@ internal static class StudyConflicts
 {
     private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
 
+    private const string WithoutStudy = "remove this, or move it to a scenario with 'upgrade-study: {}'";
+
     private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed"];
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
@@ -148,8 +150,7 @@ internal static class StudyConflicts
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
         YamlScalar? factor = first.Levels.FirstOrDefault(level => InputPath.Called(level.Key.Text)!.IsOfStudy)?.Key;
         throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
-            + " of an 'upgrade-study', and this scenario has none; add 'upgrade-study: {}' to the scenario, or "
-            + "remove this");
+            + " of an 'upgrade-study', and this scenario has none; " + WithoutStudy);
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
@@ -159,7 +160,7 @@ internal static class StudyConflicts
         {
             if (scenario.Study is null)
                 throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
-                    + "scenario has none; add 'upgrade-study: {}' to the scenario, or remove this");
+                    + "scenario has none; " + WithoutStudy);
             Refuse(other.Study, key => OfStudy(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");

@@ -113,7 +113,7 @@ public sealed class TimestampForkTests
     [TestCase("from-time: 30s", "from-time: 5m", "the run is planned to end at 40s")]
     [TestCase("from-time: 30s", "from-time: 1764784800", "a run has no calendar")]
     [TestCase("from-time: 30s", "from-time: 2026-12-31T18:00:00Z", "a run has no calendar")]
-    [TestCase("compiled-time", "compiled-height", "choose the strategy 'compiled-time'")]
+    [TestCase("compiled-time", "compiled-height", "use the strategy 'compiled-time'")]
     [TestCase("from-time: 30s", "from-time: 30s, from-height: 9", "mutually exclusive")]
     public void A_time_that_cannot_apply_is_refused(string from, string to, string message) =>
         Assert.That(() => Planned(Text(Everybody.Replace(from, to, StringComparison.Ordinal), 40)),

@@ -33,7 +33,7 @@ internal static class OrderingExpansion
                 && OrderingFormat.Key.IsUnsetBy(own) == isAsked)
                 throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; "
                     + (isAsked ? "move this set to a second scenario"
-                        : "add 'orderings: all' to the scenario's 'upgrade-study', or remove this"));
+                        : "remove this, or write a second scenario with 'orderings: all' in its 'upgrade-study'"));
         }
 
         return isAsked;

@@ -26,7 +26,7 @@ internal static class ForkRules
             throw twin.Name.At.Error($"only the first image of version {twin.Image.Version} defines the activation "
                 + $"{what}, and it has no behaviour with '{key}'; give this image a higher version");
         throw plan.Text.WrittenStrategy.At.Error($"the newest image has no behaviour with '{key}', so there is no "
-            + $"activation {what}; add one, or use the strategy 'rolling'");
+            + $"activation {what}; add one{OtherStrategy.Or(plan, "rolling")}");
 
         bool IsFork(WrittenImageBehaviour entry) => schedule.PositionOf(entry.Value) is not null;
     }

@@ -48,8 +48,8 @@ internal static class GovernanceRules
     {
         SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
-            throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; use the "
-                + "strategy 'hcu', or remove this action");
+            throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; "
+                + Removal(plan) + OtherStrategy.Or(plan, "hcu"));
         // A boundary is useless if every image meets its minimum version, unless it changes a maximum version.
         if (plan.Spec.Strategy.InitialRange is null
             && plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
@@ -62,6 +62,12 @@ internal static class GovernanceRules
             throw at.Error($"no image has a version from {version} to {boundary.MaxText()}, so execution halts "
                 + "permanently at this height; write a higher 'max-version', or add such an image");
     }
+
+    /// <summary>The advice to remove an activation. Releases cannot stay without one.</summary>
+    private static string Removal(PlannedUpgrade plan) =>
+        plan.Text.Releases.Count > 0 && plan.Governance.Count(act => act.NewSoftwareFrom is not null) == 1
+            ? "remove this action and 'releases'"
+            : "remove this action";
 
     /// <summary>Whether a later action replaces or deletes the boundary, which then needs no matching image.</summary>
     private static bool IsTakenBack(PlannedUpgrade plan, int act, ulong height) => plan.Governance.Skip(act + 1)
@@ -86,8 +92,9 @@ internal static class GovernanceRules
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
+        string longer = freeze < plan.PlannedLength.Last.Value ? "" : " and a longer 'duration'";
         throw at.Error("the contract rejects a boundary within its freeze period of "
-            + FormattableString.Invariant($"{freeze} blocks; write a greater height, ")
+            + FormattableString.Invariant($"{freeze} blocks; write a greater height{longer}, ")
             + "add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection");
     }
 
@@ -114,8 +121,8 @@ internal static class GovernanceRules
             Place at = act.Written.At;
             bool isOfExecution = upgrade is ServiceEvent.ExecutionVersionUpgrade;
             if (isOfExecution && plan.Spec.Strategy.Awaits != AwaitedEvent.ExecutionVersion)
-                throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; use "
-                    + "the strategy 'component-versions', or remove this action");
+                throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; "
+                    + Removal(plan) + OtherStrategy.Or(plan, "component-versions"));
             plan.PlannedLength.Refuse(at, "activation view", upgrade.ActiveView.Value);
             if (plan.Text.Specified.Count == 0)
             {

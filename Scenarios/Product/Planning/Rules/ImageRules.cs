@@ -61,11 +61,17 @@ internal static class ImageRules
             throw entry.ConditionAt.Error($"under '{strategy.Name}' "
                 + (strategy.Condition is null ? "an image applies the same rules to every "
                 + "block" : "this key has no effect")
-                + $"; remove this key, or choose the strategy '{StrategyWith(condition)}'");
+                + $"; {InsteadOfCondition(plan)}{OtherStrategy.Or(plan, StrategyWith(condition))}");
         if (place > 0 && strategy.Condition is null)
             throw entry.Name.At.Error(
                 $"under '{strategy.Name}' an image applies its first behaviour to every block; remove the others");
     }
+
+    /// <summary>A strategy whose activation is compiled in needs its own condition.</summary>
+    private static string InsteadOfCondition(PlannedUpgrade plan) =>
+        plan.Spec.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
+            ? $"write '{plan.Text.WrittenStrategy.Kind.Condition!.Key}' instead"
+            : "remove this key";
 
     private static string StrategyWith(Field condition) =>
         StrategyFormat.Kinds.First(kind => kind.Condition == condition).Name;

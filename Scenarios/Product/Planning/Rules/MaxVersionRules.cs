@@ -17,8 +17,8 @@ internal static class MaxVersionRules
         if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { InitialRange: { } initial } hcu)
         {
             if (MaxVersionFormat.FirstCapped(plan.Scenario.Protocol) is not { } capped) return;
-            throw capped.Written.At.Error($"under '{text.Name}' no node enforces a maximum version; use the strategy "
-                + "'hcu', or remove 'max-version'");
+            throw capped.Written.At.Error($"under '{text.Name}' no node enforces a maximum version; remove "
+                + $"'max-version'{OtherStrategy.Or(plan, "hcu")}");
         }
 
         if (plan.Spec.Images[0] is var first && first.Exceeds(initial))

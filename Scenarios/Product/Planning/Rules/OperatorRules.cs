@@ -25,8 +25,9 @@ internal static class OperatorRules
                 + "'schema: 1' for the new image, or remove this");
         if (plan.Text.WrittenOperator.AsleepAt is { } asleep && plan.Text.Releases.Count == 0
             && plan.Spec is { Recoveries: [], Runbook: null, Strategy: { Spork: null, InitialRange: null } })
-            throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write 'releases' or "
-                + "'recovery', or remove this");
+            throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write "
+                + (plan.OutdatedFrom is null ? "a list under" : "'releases' or a list under")
+                + " 'recovery', or remove this");
     }
 
     /// <summary>Validates the timing and target nodes of one-off operator actions.</summary>
@@ -263,12 +264,16 @@ internal static class OperatorRules
     {
         if (run.Spec.Upgrade is not { Recoveries.Count: > 0 } upgrade) return [];
         SimDuration each = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
+        bool reloads = run.Spec.Pipeline is not null
+            && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
+        SimDuration load = reloads ? run.Spec.LongestReload(1UL << 63) : SimDuration.Zero;
         SimDuration least = upgrade.Recoveries.Min(plan =>
             (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
-            + plan.Steps.Max(step => step.After) + each);
+            + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + each);
         return SimTime.Zero + least < run.End ? [] : [new Note("recovery after the end",
             $"operators typically resolve an incident after {GoDuration.Format(least)}, but the run ends at "
-            + $"{PlannedLength.Format(run.End)}; write a longer 'duration', or shorter times under 'recovery'")];
+            + $"{PlannedLength.Format(run.End)}; write a longer 'duration'"
+            + (SimTime.Zero + each + load < run.End ? ", or shorter times under 'recovery'" : ""))];
     }
 
     /// <summary>The median of a duration distribution.</summary>

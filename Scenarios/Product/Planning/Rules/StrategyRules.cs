@@ -44,7 +44,7 @@ internal static class StrategyRules
         WrittenStrategy text = plan.Text.WrittenStrategy;
         if (Act(plan.Spec.Strategy.Awaits) is { } act && !plan.Governance.Any(one => act.IsIt(one.Call)))
             throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
-                + "under protocol.governance, or use the strategy 'rolling'");
+                + "under protocol.governance" + OtherStrategy.Or(plan, "rolling"));
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
             plan.PlannedLength.Refuse(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
     }

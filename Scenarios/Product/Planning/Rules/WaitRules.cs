@@ -42,10 +42,21 @@ internal static class WaitRules
     public static IEnumerable<string> EditsToCompress(WrittenScenario text, IEnumerable<StudyVariant> variants)
     {
         if (variants.Any(one => one.Study.Runbook is not null)) yield return "remove 'recovery'";
-        IEnumerable<MetricDefinition> named = text.Criteria.Decides.Concat(text.Expectations.Select(one => one.Metric))
-            .Select(MetricCatalogue.Named).Union(text.Limits.Select(one => one.Limit.Metric));
-        foreach (MetricDefinition metric in named.Where(CountsSimulatedTime))
+        if (text.Conditions.Any(one => one.Chance is not null)) yield return "remove 'chance'";
+        foreach (MetricDefinition metric in WrittenMetrics(text).Where(CountsSimulatedTime))
             yield return $"replace '{metric.Name}' with '{WindowMetrics.FinalizationStall.Name}' or 'symptoms'";
+    }
+
+    private static IEnumerable<MetricDefinition> WrittenMetrics(WrittenScenario text) =>
+        text.Criteria.Decides.Concat(text.Expectations.Select(one => one.Metric))
+            .Select(MetricCatalogue.Named).Union(text.Limits.Select(one => one.Limit.Metric));
+
+    /// <summary>How to turn compression off. Shorter times do so only if no factor is written.</summary>
+    private static string WithoutCompression(Scenario scenario, string shorter)
+    {
+        if (scenario.Arms.Count == 0) return "remove 'compressed'";
+        return "write 'time-compression: 1' (slow)"
+            + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorter}" : "");
     }
 
     private static bool CountsSimulatedTime(MetricDefinition metric) => metric == WindowMetrics.Downtime
@@ -58,9 +69,15 @@ internal static class WaitRules
         if (scenario.Compression is not { ShortensLateness: true }) return;
         (Place at, string wait, string shorter) = scenario.Sets
             .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(one => one is not null)!.Value;
-        string advice = $"but time compression shortens {wait}; "
-            + (scenario.Arms.Count > 0 ? $"write 'time-compression: 1' (slow) or {shorter}" : "remove 'compressed'");
-        if (scenario.HasRunbook) throw at.Error($"a recovery runs in real time, {advice}, or remove 'recovery'");
+        string advice = $"but time compression shortens {wait}; {WithoutCompression(scenario, shorter)}";
+        if (scenario.HasRunbook)
+        {
+            IEnumerable<MetricDefinition> named =
+                scenario.StudySource is { } study ? WrittenMetrics(study.Text) : scenario.NamedMetrics;
+            bool isNeeded = scenario.Chances.All.Count > 0 || named.Any(CountsSimulatedTime);
+            throw at.Error($"a recovery runs in real time, {advice}{(isNeeded ? "" : ", or remove 'recovery'")}");
+        }
+
         foreach (MetricDefinition metric in scenario.NamedMetrics.Where(CountsSimulatedTime))
         {
             throw at.Error($"'{metric.Name}' counts simulated time, {advice}, or use "

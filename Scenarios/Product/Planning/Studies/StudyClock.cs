@@ -71,11 +71,11 @@ internal sealed class StudyClock
         foreach (StudyVariant one in variants) StudyProcedures.RefuseCompression(one.Study, written?.Factor, isLong);
         CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
             .Select(one => CompressionLimit.Of(one.Factor, one.Subject, one.Predicate))];
+        CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
         if (written is var (factor, place) && ofBugs.MinBy(one => one.Factor) is { } strictest
             && factor > strictest.Factor)
-            throw place.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; write ")
-                + Invariant($"at most {strictest.Factor}, or remove 'time-compression'"));
-        CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
+            throw place.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
+                + SmallerFactor(limits.Min(one => one.Factor)));
         if (timed is not null)
             limits = [new(1, $"'{timed}' cannot be compressed") { Remedy = $"remove '{timed}'" }, .. limits];
         HasLongOutages = StudyOutages.Longest(variants) >= ShortestReal;
@@ -364,5 +364,14 @@ internal sealed class StudyClock
             : delay.Field.CompressedDownTo!.Value;
 
     private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
-        Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
+        Invariant($"a factor of {Factor} leaves {left}; {SmallerFactor(limit.Factor)}"));
+
+    /// <summary>The advice on a factor that is too large. A long time offline may be refused without one.</summary>
+    private string SmallerFactor(int most)
+    {
+        bool hasWait = variants.Any(one => one.Study.Rollout.Late is not null || one.Study.Restarts?.For is not null);
+        if (hasWait && editsToCompress.Any()) return "write 'time-compression: 1'";
+        return Invariant($"write at most {most}")
+            + (StudyOutages.Longest(variants) < ShortestReal ? ", or remove 'time-compression'" : "");
+    }
 }

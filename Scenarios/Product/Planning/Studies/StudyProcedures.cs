@@ -27,7 +27,8 @@ internal static class StudyProcedures
     {
         if (study.OwnWaves is { } waves && (factor > 1 || (factor is null && isLong)))
             throw waves.At.Error("a procedure runs in real time, so it cannot replace waves that are compressed; write "
-                + "'time-compression: 1', which is slow for a long rollout, or an 'over' of under an hour");
+                + "'time-compression: 1', which is slow for a long rollout"
+                + (factor is null ? ", or an 'over' of under an hour" : ""));
         if (study is { OwnAtHeight: { } atHeight, IsRealAroundHeight: false } && factor > 1)
             throw atHeight.At.Error("a procedure runs in real time; write 'real-time: around-height', or remove "
                 + "'time-compression'");

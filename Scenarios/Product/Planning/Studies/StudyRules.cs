@@ -28,6 +28,10 @@ internal static class StudyRules
             throw at.Error($"{Why}, which only cruise control maintains; write 'cruise-ctl-enabled: true'");
         SimDuration target = read.Set.Epoch.TargetView;
         SimDuration least = SimDuration.Max(ShortestView, cruise.MinViewDuration);
+        if (cruise.MaxViewDuration < least)
+            throw at.Error($"{Why}, which views cannot meet here; write a 'cruise-ctl-max-view-duration' "
+                + (target < least ? "and a 'target-view-time' of " : "of at least ")
+                + StudyText.Of(SimDuration.Max(target, least)));
         if (!CanHold(cruise, target))
             throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
                 + $"{StudyText.Of(target)} here; write a 'target-view-time' of at least {StudyText.Of(least)} and at "

@@ -18,10 +18,10 @@ public sealed class GovernanceContradictionTests
         + "make the 'duration' longer")]
     [TestCase("        - { at: 20s, version-boundary: { height: 80, version: 0.42.0 } }\n", "",
         "s.yaml:20:17: 'hcu' needs a governance action, and there is none; write a 'version-boundary' under "
-        + "protocol.governance, or use the strategy 'rolling'")]
+        + "protocol.governance")]
     [TestCase("      strategy: { name: hcu, verifiers: flag, stop-height: 80 }\n", "",
-        "s.yaml:19:11: under 'rolling' no node stops at a version boundary; use the strategy 'hcu', or remove this "
-        + "action")]
+        "s.yaml:19:11: under 'rolling' no node stops at a version boundary; remove this action and 'releases', or use "
+        + "the strategy 'hcu'")]
     [TestCase("stop-height: 80", "stop-height: 400",
         "s.yaml:21:60: the run is planned to last 375 views, so the stop-height must not be greater; reduce it, or "
         + "write a longer 'duration'")]
@@ -36,7 +36,8 @@ public sealed class GovernanceContradictionTests
         + "write a longer 'duration'")]
     [TestCase("        - { at: 1s, freeze-period: 10 }\n", "",
         "s.yaml:18:11: the contract rejects a boundary within its freeze period of 1000 blocks; write a greater "
-        + "height, add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection")]
+        + "height and a longer 'duration', add an earlier 'freeze-period' action, or add 'specified' to simulate the "
+        + "rejection")]
     [TestCase("version: 0.42.0 } }\n",
         "version: 0.42.0 } }\n        - { at: 30s, version-boundary: { height: 90, version: 0.41.1 } }\n",
         "s.yaml:20:11: version 0.41.1 at height 90 is older than 0.42.0 at height 80, and nodes ignore such a beacon; "
@@ -44,8 +45,7 @@ public sealed class GovernanceContradictionTests
     [TestCase("version: 0.42.0 } }\n", "version: 0.42.0 } }\n        - { at: 30s, delete-boundary: 81 }\n",
         "s.yaml:20:11: no earlier action sets a boundary at height 81; there is nothing to delete")]
     [TestCase("sensitivity: 0.5 }", "sensitivity: 0.5, protocol-version: 2 }",
-        "s.yaml:24:109: under 'hcu' an image applies the same rules to every block; remove this key, or choose the "
-        + "strategy 'protocol-version'")]
+        "s.yaml:24:109: under 'hcu' an image applies the same rules to every block; remove this key")]
     [TestCase("version: 0.43.0", "version: 0.43.0, behaviours: [ { name: metering, sensitivity: 0.6 } ]",
         "s.yaml:25:65: 'metering' has a different sensitivity in line 24, but behaviours with the same name affect the "
         + "same chunks; rename one, or make them equal")]
@@ -62,7 +62,7 @@ public sealed class GovernanceContradictionTests
         "s.yaml:46:49: 'asleep-delay' has no effect without 'asleep'; write for instance 'asleep: 5%', or remove it")]
     [TestCase("      releases:\n        - { image: new, at: 30s }\n        - { image: newer, at: 60s }\n", "",
         "s.yaml:43:43: 'asleep' only delays releases and recoveries, and there are none; write 'releases' or "
-        + "'recovery', or remove this")]
+        + "a list under 'recovery', or remove this")]
     public void Is_refused(string from, string to, string message) =>
         Contradictory.AssertRefused(Contradictory.AtHeight, from, to, message);
 }

@@ -36,8 +36,9 @@ public sealed class PlanNoteTests
     [TestCase("version: 0.42.0, behaviours", "version: 0.42.0, schema: 1, behaviours", "")]
     [TestCase(Operators, "      recovery: [ { when: no-seal, steps: [ { act: verify-again } ] } ]\n" + Operators,
         "  note: operators typically resolve an incident after 40m10s, but the run ends at 5m0s; write a longer "
-        + "'duration', or shorter times under 'recovery'\n")]
-    [TestCase(Operators, "      recovery: [ { when: node-failure, diagnosis: 1s, steps: [ { act: roll-back } ] } ]\n"
+        + "'duration'\n")]
+    [TestCase(Operators,
+        "      recovery: [ { when: node-failure, diagnosis: 1s, steps: [ { act: verify-again } ] } ]\n"
         + Operators + " swap-delay: 4m48s,", "")]
     public void At_a_height(string from, string to, string notes) =>
         AssertNoted(Contradictory.AtHeight, from, to, notes);

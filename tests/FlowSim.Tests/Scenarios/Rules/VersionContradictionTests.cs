@@ -42,8 +42,7 @@ public sealed class VersionContradictionTests
         "s.yaml:31:61: the run is planned to end at 3m20s; choose an earlier time, or a longer 'duration'")]
     [TestCase("version: 3, view: 120 } }",
         "version: 3, view: 120 } }\n        - { at: 30s, version-boundary: { height: 200, version: 0.42.0 } }",
-        "s.yaml:16:11: under 'protocol-version' no node stops at a version boundary; use the strategy 'hcu', or remove "
-        + "this action")]
+        "s.yaml:16:11: under 'protocol-version' no node stops at a version boundary; remove this action")]
     [TestCase(Cheaper, Cheaper + Slip + ", protocol-version: 4 } ]\n",
         "s.yaml:26:64: no block ever has version 4; the initial version and those that governance activates are 2, 3")]
     [TestCase(Cheaper, Cheaper + Slip + ", from-height: 300 } ]\n",
@@ -56,13 +55,12 @@ public sealed class VersionContradictionTests
         + "chunks; rename one, or make them equal")]
     [TestCase("version: 3, view: 120 } }",
         "version: 3, view: 120 } }\n        - { at: 30s, execution-version: { version: 1, view: 200 } }",
-        "s.yaml:16:11: under 'protocol-version' there is no separate execution version; use the strategy "
-        + "'component-versions', or remove this action")]
+        "s.yaml:16:11: under 'protocol-version' there is no separate execution version; remove this action")]
     [TestCase("sensitivity: 0.5, protocol-version: 3", "sensitivity: 0.5, execution-version: 1",
         "s.yaml:24:70: the image does not support execution version 1 and exits at such a block; allowed: 0 to 0 (see "
         + "execution-versions)")]
     [TestCase("sensitivity: 0.5, protocol-version: 3", "sensitivity: 0.5, from-height: 3",
-        "s.yaml:24:64: under 'protocol-version' this key has no effect; remove this key, or choose the strategy "
+        "s.yaml:24:64: under 'protocol-version' this key has no effect; remove this key, or use the strategy "
         + "'compiled-height'")]
     [TestCase("sensitivity: 0.5, protocol-version: 3", "sensitivity: 0.5, from-height: 3, protocol-version: 3",
         "s.yaml:24:64: 'protocol-version' and 'from-height' are mutually exclusive; keep one")]
