@@ -15,7 +15,7 @@ export const STATE_BUGS = {
 };
 export const BUGS = [...Object.keys(STATE_BUGS), 'events-only'];
 export const HARM_NAMES = ['Runs that halted', 'Runs with an incorrect seal'];
-export const RARE_BUGS = ['rare-change', 'rare-events'];
+const RARE_BUGS = ['rare-change', 'rare-events'];
 
 /** The runs in which a metric is above zero, over several conditions.
  * @param {Study} one
@@ -30,7 +30,7 @@ export function pooled(one, metric, conditions, set) {
 /** The chance that a wait finds a bug in a random share of chunks.
  * @param {number} share
  * @param {number} chunks */
-export const chanceToFind = (share, chunks) => 1 - (1 - share) ** chunks;
+const chanceToFind = (share, chunks) => 1 - (1 - share) ** chunks;
 
 /** @param {Section} s */
 function recommendedPlan(s) {

@@ -6,15 +6,15 @@ import { study } from '../studies.js';
 /** @import { Study } from '../study.js' */
 
 const starts = study('risk-per-start/risk-per-start');
-export const chunkRate = () => tenths(starts.fact('chunksPerSecond'));
+const chunkRate = () => tenths(starts.fact('chunksPerSecond'));
 
 /** @param {number} share The share of changed chunks. */
-export const riskCurveOf = share =>
+const riskCurveOf = share =>
   common(starts.fact('riskCurves').filter(curve => Math.abs(curve.share / share - 1) < 0.001));
 
 /** A risk in percent that never reads as certain, rounded as FlowSim prints it.
  * @param {number} risk */
-export function formulaRisk(risk) {
+function formulaRisk(risk) {
   if (risk > 0.99) return 'over 99';
   if (risk < 0.00095) return decimals(2, 100)(risk);
   return decimals(risk < 0.0995 ? 1 : 0, 100)(risk);
