@@ -74,7 +74,7 @@ public sealed class BriefCommand(
             [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
-            output.Write("\nSome runs halted or lost a node. Simulating the runbook's recovery steps on them.\n");
+            output.Write("\nSimulating the runbook's recovery steps.\n");
             made = Rehearse(order, file, command, [.. all, .. trials], isContinued: true, cancel);
             if (made.Folder is null) return made.Code;
         }

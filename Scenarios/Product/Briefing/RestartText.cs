@@ -63,8 +63,8 @@ internal static class RestartText
         }
 
         string whole = role == Role.Collection && order.Clusters > 1
-            ? Invariant($"The smallest of the {order.Clusters} clusters of {order.Profile}")
-            : "The network";
+            ? Invariant($"The smallest of its {order.Clusters} clusters (as in {order.Profile})")
+            : "It";
         return Invariant($"{whole} has {Nodes(count, role)}, and needs {least} to spare one.");
     }
 

@@ -28,7 +28,8 @@ public sealed class BriefOfDaysTests
 
     /// <summary>Of 1,100, at most 165 may be outdated. The random beacon needs four of seven shares.</summary>
     [TestCase("500@0.49.0" + SixNew, "No. First upgrade consensus nodes with a total weight of at least 335.")]
-    [TestCase("100@0.49.0" + SixNew, "Yes, after the last check. Outdated nodes stop at that view, and the network stays live.")]
+    [TestCase("100@0.49.0" + SixNew,
+        "Yes, after the last check. Outdated nodes stop at that view, and the network stays live.")]
     [TestCase("100@0.50.1" + SixNew, "Yes, after the last check. All nodes are upgraded.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0",
         "Yes, after the last check. Outdated nodes stop at that view, and the network stays live.")]
@@ -78,7 +79,8 @@ public sealed class BriefOfDaysTests
         string yesterday = DateTime.UtcNow.AddDays(-1).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         (int code, string output, string error) = Brief(files, "protocol-version", yesterday);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\nMay governance set the view today? Yes, after the last check. All nodes are upgraded.\n"));
+        Assert.That(output,
+            Does.Contain("\nMay governance set the view today? Yes, after the last check. All nodes are upgraded.\n"));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-protocol-version/brief.md")),
             Does.Contain("Yes, after the last check. All nodes are upgraded."));
         Assert.That(Brief(files, "hcu", yesterday).Error, Does.EndWith("all nodes run 0.50.0 already; name another "

@@ -283,8 +283,8 @@ public sealed class BriefPlanTests
             int[] members = rollout.Nodes.Members.ToArray();
             long? most = rollout.Waves is [Wave.Canaries first, ..] ? first.PerRole : rollout.MaxOfflinePerMillion
                 * spec.Nodes.Count(node => node.Role == spec.Nodes[members[0]].Role) / 1_000_000;
-            foreach (int node in members)
-                yield return Line(node, rollout.Image, most, rollout.From, rollout.From + rollout.Pace.Everybody!.Value);
+            SimTime end = rollout.From + rollout.Pace.Everybody!.Value;
+            foreach (int node in members) yield return Line(node, rollout.Image, most, rollout.From, end);
         }
 
         for (int node = 0; node < spec.Nodes.Count; node++)

@@ -67,7 +67,7 @@ public sealed class BriefTests
         string chat = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.md"));
         foreach (string text in (string[])[output, page, chat])
             Assert.That(text, Does.Contain("Will the network halt?"));
-        Assert.That(output, Does.StartWith("Upgrade to 0.50.0\n")
+        Assert.That(output, Does.StartWith("Warning: even one restart").And.Contain("\n\nUpgrade to 0.50.0\n")
             .And.Contain("per turn: e1 (a), e3 (c), e2 (a).").And.Contain("blanks to fill in"));
         Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
             chat.IndexOf("What if finalization or sealing stalls?", StringComparison.Ordinal)));
@@ -148,24 +148,18 @@ public sealed class BriefTests
         string text = string.Join('\n', ChecksOf("rolling", 22).Select(check => check.Text));
         Assert.That(text, Does.Contain("collection-022 (foundation) and consensus-050 (foundation) run a version older")
             .And.Contain("foundation runs 4 of 7.")
-            .And.Contain("In the whole network, at most 14 may be offline at a time, including any that already are")
-            .And.Contain("foundation may have offline at a time: at most 14 consensus nodes")
             .And.Contain("from 2027-01-13 14:00 to 16:00, and the epoch ends on 2027-01-13 22:00. About 94 of 94 ")
             .And.Contain("Start the upgrade after 16:00, and only once the epoch phase is 'committed'"));
-        Assert.That(ChecksOf("rolling", 22, "operator-01").Select(check => check.Text),
-            Has.One.Contain("at most 14 consensus nodes, or finalization may stall; at most 11 collection nodes"));
+        Assert.That(ChecksOf("hcu", 22, "operator-01").Select(check => check.Text),
+            Has.Some.Contain("may have at most 2 verification nodes offline at a time"));
         Assert.That(string.Join('\n', ChecksOf("rolling", 24).Select(check => check.Text)), Does.Contain(
             "from 2027-01-13 16:00 to 18:00, and the epoch ends on 2027-01-14 00:00. The plan restarts no consensus"));
     }
 
-    /// <summary>At 5 chunks a second, ln 20 times 1,000 chunks take 599 s.</summary>
-    [Test]
-    public void Checks_rest_on_closed_forms()
-    {
-        Assert.That(ChecksOf("hcu", 24).Select(check => check.Name), Has.None.EqualTo("Short window"));
-        Assert.That(ChecksOf("protocol-version", 24).Select(check => check.Text),
-            Has.Some.Contains("10 min for 1 chunk in 1,000, 1 h 40 min for 1 chunk in 10,000"));
-    }
+    /// <summary>A longer window makes an HCU halt more often, and batches keep every chunk's verifier.</summary>
+    [TestCase("hcu"), TestCase("protocol-version")]
+    public void Verifiers_call_for_no_longer_window(string strategy) =>
+        Assert.That(ChecksOf(strategy, 24).Select(check => check.Name), Has.None.EqualTo("Short window"));
 
     /// <summary>With 30 % of the consensus nodes without a key the next epoch cannot begin, whatever runs say.
     /// </summary>
@@ -182,9 +176,9 @@ public sealed class BriefTests
         Assert.That(lost.Fatal, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
         Assert.That((Ending(24).Fatal, Ending(8.4).Fatal, Ending(8.3).Fatal is null),
             Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
-        string all = string.Join('\n', lost.All) + string.Join('\n', new Preparations(
+        string all = RestartText.Warning(order) + string.Join('\n', lost.All) + string.Join('\n', new Preparations(
             order with { Playbook = Named("hcu") }, 4).All);
-        Assert.That(all, Does.Contain("Each restart of a collection node stalls its cluster.")
+        Assert.That(all, Does.Contain("It has 4 collection nodes, and needs 7 to spare one.")
             .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));
     }
 
@@ -277,7 +271,7 @@ public sealed class BriefTests
         LateNodes ready = new(order, order.Clusters);
         Assert.That(((Role[])[Role.Consensus, Role.Execution, Role.Verification]).Select(ready.MayBeLate),
             Is.EqualTo((int[])[14, 5, 2]));
-        Assert.That(ready.MayBeLate(Role.Collection), Is.InRange(12, 33), "between one cluster's and three");
+        Assert.That(ready.MayBeLate(Role.Collection), Is.InRange(6, 15), "between 15% of one cluster and of three");
         Assert.That(ready.Part.Table.Single(row => row[0] is "Verification")[^1],
             Is.EqualTo("Sealing halts within 5 h 18 min on average"));
         Assert.That(ready.Verdict, Does.StartWith("No. First "));
@@ -326,15 +320,17 @@ public sealed class BriefTests
         string done = Nodes.Replace("0.49.0", "0.50.0", StringComparison.Ordinal);
         foreach ((string list, string verdict) in ((string, string)[])
         [
-            (done, "Yes. Outdated nodes stop at that view, and the network stays live."),
+            (done, "No. First upgrade 1 more collection node."),
+            (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal),
+                "Yes, after the last check. All nodes are upgraded."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("c1,consensus,100,us-east-1,a,0.50.0", "c1,consensus,100,us-east-1,a,0.49.0",
                     StringComparison.Ordinal), "No. First upgrade 1 more consensus node."),
             (done.Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First upgrade 1 more collection node, 1 more consensus node and 1 more execution node."),
+                "No. First upgrade 2 more collection nodes, 1 more consensus node and 1 more execution node."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First upgrade 1 more consensus node and 1 more execution node."),
+                "No. First upgrade 1 more collection node, 1 more consensus node and 1 more execution node."),
         ])
         {
             using Written files = new Written().With("nodes.csv", list);

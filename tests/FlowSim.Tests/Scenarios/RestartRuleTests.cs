@@ -18,7 +18,8 @@ public sealed class RestartRuleTests
     public void A_healthy_list_has_no_stall_and_keeps_the_printed_limits(int list, string strategy, int minutes)
     {
         Random random = new(list);
-        int[] counts = [.. Least.Zip([8, 4, 1, 4, 2], (least, more) => least + (list == 1 ? 0 : random.Next(more + 1)))];
+        int[] counts =
+            [.. Least.Zip([8, 4, 1, 4, 2], (least, more) => least + (list == 1 ? 0 : random.Next(more + 1)))];
         if (list % 10 == 0) counts[1] += 14;
         using RunbookFleet fleet = new(strategy, minutes, counts, list);
         bool activates = strategy is not "rolling";
@@ -54,7 +55,7 @@ public sealed class RestartRuleTests
         Assert.That(fleet.PrintedLimits.Values, Has.All.EqualTo(1));
     }
 
-    [TestCase(20, 100, "3 clusters of mainnet-2025 has 6 collection nodes")]
+    [TestCase(20, 100, "3 clusters (as in mainnet-2025) has 6 collection nodes")]
     [TestCase(21, 200, "A restart of collection-0 can take over 15 % of a cluster's weight offline")]
     public void A_cluster_counts_by_its_own_weight(int collectors, int weight, string said)
     {
@@ -115,7 +116,8 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet =
             new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version, StringComparison.Ordinal));
-        Rehearsal trial = Trouble.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
+        Rehearsal trial =
+            Trouble.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 
@@ -123,8 +125,8 @@ public sealed class RestartRuleTests
     public void Only_an_activation_can_wait_for_rollouts()
     {
         using RunbookFleet fleet = new("rolling", 10, Least);
-        Assert.That(
-            () => fleet.Planned(fleet.Scenario() with { Governance = "{ at: 9s, freeze-period: 9, after-rollouts: true }" }),
+        const string Act = "{ at: 9s, freeze-period: 9, after-rollouts: true }";
+        Assert.That(() => fleet.Planned(fleet.Scenario() with { Governance = Act }),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("remove 'after-rollouts'"));
     }
 
@@ -146,10 +148,12 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("rolling", 10, [7, 25, 3, 19, 2]);
         string path = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "Studies", $"{file}.yaml");
-        RunSpec spec = Plan.Of(ShippedFile.Load(path)).Last(run => run.Set.Name.Equals(set, StringComparison.Ordinal)).Spec;
+        RunSpec spec =
+            Plan.Of(ShippedFile.Load(path)).Last(run => run.Set.Name.Equals(set, StringComparison.Ordinal)).Spec;
         Rollout rollout = spec.Upgrade!.Rollouts[0];
         NodeSpec node = spec.Nodes[rollout.Nodes.Members[0]];
-        int together = (int)(OfflineLimit.WeightOf(node, spec.Nodes, rollout.MaxOfflinePerMillion!.Value) / node.Weight);
+        int together =
+            (int)(OfflineLimit.WeightOf(node, spec.Nodes, rollout.MaxOfflinePerMillion!.Value) / node.Weight);
         Assert.That((together, rollout.WaitsForCatchUp), Is.EqualTo((fleet.PrintedLimits[node.Role], true)));
     }
 

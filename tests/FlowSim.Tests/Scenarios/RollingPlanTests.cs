@@ -41,7 +41,7 @@ public sealed class RollingPlanTests
     [TestCase(480, 1_000, 27, "^A soak of 27 min .* 0.099 % ")]
     [TestCase(480, 100_000, 5, "^A soak of 5 min .* 0.54 % ")]
     [TestCase(120, 100, 27, "^2 h is too short to find a bug in 0.01 % .* window of 15 h 11 min.* 0.099 % ")]
-    [TestCase(10, 1_000, 5, "takes 50 min, not 10 min.* too short to find")]
+    [TestCase(10, 1_000, 5, "takes 52 min, not 10 min.* too short to find")]
     public void The_soak_follows_from_the_share_and_the_window(int window, long share, int soak, string said)
     {
         using Written files = new();

@@ -4,7 +4,8 @@ namespace FlowSim.Tests.Scenarios;
 internal sealed class RunbookFleet : IDisposable
 {
     private static readonly string[] Roles = ["consensus", "collection", "execution", "verification", "access"];
-    private static readonly string[] Regions = ["us-east-1", "us-west-2", "eu-central-1", "eu-west-1", "ap-northeast-1"];
+    private static readonly string[] Regions =
+        ["us-east-1", "us-west-2", "eu-central-1", "eu-west-1", "ap-northeast-1"];
 
     private readonly Written files = new();
 
@@ -15,7 +16,8 @@ internal sealed class RunbookFleet : IDisposable
         Random random = new(seed);
         int operators = random.Next(2, 9);
         files.With("nodes.csv", string.Join('\n', Roles.Zip(counts)
-            .SelectMany(role => Enumerable.Range(0, role.Second).Select(i => $"{role.First}-{i},{role.First},100,0.49.0"))
+            .SelectMany(role => Enumerable.Range(0, role.Second),
+                (role, i) => $"{role.First}-{i},{role.First},100,0.49.0")
             .Select(row => $"{edit?.Invoke(row) ?? row},{Regions[random.Next(5)]},op{random.Next(operators)}")
             .Prepend("id,role,weight,version,region,operator")));
         Order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
@@ -66,7 +68,8 @@ internal sealed class RunbookFleet : IDisposable
             switch (entry.Notice)
             {
                 case Notice.Stopped when absent.Add(node):
-                    Most[role] = Math.Max(Most.GetValueOrDefault(role), absent.Count(one => spec.Nodes[one].Role == role));
+                    int together = absent.Count(one => spec.Nodes[one].Role == role);
+                    Most[role] = Math.Max(Most.GetValueOrDefault(role), together);
                     break;
                 case Notice.Finalized final when role != Role.Execution:
                     Reached(node, final.Block.Height, ref finalized);
