@@ -172,7 +172,7 @@ function rollout(s) {
     networks.map(network => [FINAL, TAIL].map(metric => hundredths(one.estimate(metric, set, network))).join(' / '));
   s.table(['Case', 'Healthy', '3 collection nodes stay offline'],
     () => cases.map(([set, label]) => [label, ...cells(set)]));
-  s.fill`during the ${minutes(25 * 30)} min of restarts`;
+  s.fill`in a run of ${minutes(1200)} min`;
   s.fill`from ${one.seeds} runs`;
   s.claim('No run halted', one.never('halted'));
   const stalls = ['restarts-only', 'rollout'].map(set => outOf(one.symptom('collection-stall', set, 'three-offline')));
@@ -191,9 +191,10 @@ function catchingUp(s) {
     ['no-pause', 'restarts-only', '7', 'no', 'none'],
     ['no-pause', 'rollout', '7', 'yes', 'none'],
     ['no-pause', 'flag-already-set', '7', 'no, all nodes already have it', 'none'],
-    ['no-pause', 'caught-up', '7', 'yes', 'until caught up with the main chain (`wait-for: caught-up`)'],
+    ['no-pause', 'caught-up', '7', 'yes', 'until caught up (`wait-for: caught-up`)'],
     ['pause', 'rollout', '7', 'yes', '1 min'],
     ['cluster-of-25', 'rollout', '25', 'yes', 'none'],
+    ['cluster-of-25', 'caught-up', '25', 'yes', 'until caught up'],
   ].map(([scenario, set, ...labels]) =>
     [...labels, outOf(study(`cluster-restarts/${scenario}`).symptom('collection-stall', set))]));
   const [many, few] = ['no-pause', 'cluster-of-25'].map(scenario => study(`cluster-restarts/${scenario}`).seeds);
