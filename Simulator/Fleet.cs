@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using FlowSim.Clusters;
 using FlowSim.Epochs;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
@@ -76,6 +77,15 @@ internal sealed class Fleet
 
     /// <summary>A node's finalized chain; null as long as it has no root.</summary>
     public Ledger? ChainOf(int node) => disks[node].Chain;
+
+    /// <summary>Whether a running collection node has yet to catch up with one of its clusters.</summary>
+    public bool LagsInCluster(int node)
+    {
+        return CoreOf(node).Seats?.All.Any(seat => !seat.HasCaughtUpWith(RunningIn(seat.Cluster))) is true;
+
+        ClusterSeat[] RunningIn(ClusterId cluster) =>
+            [.. processes.Select(process => process.Running.Seats?.Find(cluster)).OfType<ClusterSeat>()];
+    }
 
     /// <summary>Copies a node's disk into a numbered backup.</summary>
     public void BackUp(int node, int backup) => backups.Add((node, backup), DiskOf(node).Copy());

@@ -10,11 +10,14 @@ internal sealed class CauseObserver : IMeter, IStageProbe
 {
     public static readonly MeterKind Kind = new([], (spec, _) => new CauseObserver(spec))
     {
-        Frequent = [typeof(Notice.Finalized), typeof(Notice.EnteredView)],
+        Frequent = [typeof(Notice.Finalized), typeof(Notice.EnteredView), typeof(Notice.OfCluster)],
     };
 
     /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
     private const int MostKept = 8;
+
+    /// <summary>It keeps this many if they last a minute, so that each stall in its health has a cause.</summary>
+    public const int MostOutages = 16;
 
     private readonly List<Disruption> found = [];
     private readonly RepairStops repairs = new();
@@ -24,6 +27,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly FinalityObstacles finality;
     private readonly SealingObstacles seals;
     private readonly CollectionObstacles collections;
+    private readonly ClusterStalls? clusters;
     private readonly ThrottleStalls throttle;
     private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalization;
@@ -42,6 +46,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         throttle = new ThrottleStalls(finality, found);
         finalization = new StallTracker(Progression.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
+        clusters = new ClusterStalls(spec, nodes, finality, collections);
         backlog = new ExecutionBacklog(finality, found);
         sealing = new StallTracker(Progression.Sealing, SealingObstacle, found);
     }
@@ -51,6 +56,12 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     public void On(in TraceEvent entry)
     {
         if (entry.At > due) SampleUntil(entry.At);
+        if (entry.Notice is Notice.OfCluster said)
+        {
+            if (clusters?.Advances(entry.Node.Index, said, entry.At) is true) Schedule();
+            return;
+        }
+
         directory.Leaders?.On(entry);
         switch (entry.Notice)
         {
@@ -99,12 +110,20 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         finalization.End(end, isHalted);
         sealing?.End(end, isHalted: false);
         collections.End(end);
+        clusters?.End(end);
         throttle.End(end, null);
         backlog?.End(end, null);
         epochs.End(end);
-        return kept = [.. found.GroupBy(one => one.Of).SelectMany(same => same
-                .OrderByDescending(one => (one.During.Until ?? SimTime.Never) - one.During.From).Take(MostKept))
+        return kept = [.. found.GroupBy(one => one.Of).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
             .OrderBy(one => one.During.From)];
+    }
+
+    private static IEnumerable<Disruption> Longest(IEnumerable<Disruption> some)
+    {
+        return some.OrderByDescending(Length).Take(MostOutages)
+            .Where((one, rank) => rank < MostKept || Length(one) >= EndedOutages.Shortest);
+
+        static SimDuration Length(Disruption one) => (one.During.Until ?? SimTime.Never) - one.During.From;
     }
 
     private Obstacle FinalityObstacle(SimTime at) =>
@@ -128,6 +147,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         finality.On(node, notice, at);
         seals.On(node, notice, at);
         collections.On(node, notice, at);
+        clusters?.On(node, notice, at);
         Schedule();
     }
 
@@ -139,6 +159,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         seals.Finalized(block, at);
         epochs.Finalized(block, at);
         collections.Finalized(block, at);
+        clusters?.FollowEpoch(at);
         backlog?.Finalized(Course.ExecutedHeight, at);
         finalization.Advance(at, finality.View);
         if (seals.Sealed > before) sealing?.Advance(at, finality.View);
@@ -152,10 +173,11 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         {
             if (due == finalization.Due) finalization.Sample(due);
             else if (due == collections.Due) collections.Sample(due);
+            else if (due == clusters!.Due) clusters.Sample(due);
             else sealing!.Sample(due);
         }
     }
 
-    private void Schedule() =>
-        due = SimTime.Min(SimTime.Min(finalization.Due, collections.Due), sealing?.Due ?? SimTime.Never);
+    private void Schedule() => due = SimTime.Min(SimTime.Min(finalization.Due, collections.Due),
+        SimTime.Min(clusters?.Due ?? SimTime.Never, sealing?.Due ?? SimTime.Never));
 }

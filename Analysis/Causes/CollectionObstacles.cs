@@ -26,7 +26,7 @@ internal sealed class CollectionObstacles(
     /// <summary>When a node's availability may change next.</summary>
     public SimTime Due { get; private set; } = spec.Pipeline is null ? SimTime.Never : SimTime.Zero;
 
-    private ClusterPlan Plan => field ??= spec.PlanClusters();
+    public ClusterPlan Plan => field ??= spec.PlanClusters();
 
     private NodeId[] Consensus => field ??= [.. Founders(Role.Consensus)];
 
@@ -38,6 +38,9 @@ internal sealed class CollectionObstacles(
     /// <summary>The periods in which clients call.</summary>
     private Window[] Calling => field ??=
         [.. spec.Pipeline!.Workload.Periods().Where(one => one.CallsPerThousandSeconds > 0).Select(one => one.During)];
+
+    /// <summary>Whether one of the epoch's clusters has too many absent members, or is cut off.</summary>
+    public bool HoldsUp(int cluster) => open.ContainsKey(cluster);
 
     public void On(int node, Notice notice, SimTime at)
     {

@@ -1,13 +1,16 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Faults;
+using FlowSim.HotStuff;
 using FlowSim.Oracles;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Collects the evidence that a stall of finalization comes from a timeout that is too short.</summary>
+/// <summary>Collects the evidence that a stall of a chain comes from a timeout that is too short.</summary>
 /// <remarks>In an undisturbed network, a view with a quorum and two honest, available leaders fails for no other
 /// reason.</remarks>
-internal sealed class ShortTimeouts(NodeDirectory directory)
+/// <param name="isMember">Whether a node votes on the chain.</param>
+/// <param name="ample">A timeout that suffices for any undisturbed view.</param>
+internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy<SimDuration> ample)
 {
     /// <summary>How many such views must fail before a block is finalized.</summary>
     private const int Enough = 4;
@@ -21,34 +24,38 @@ internal sealed class ShortTimeouts(NodeDirectory directory)
     /// <summary>The faults that may delay or drop the messages of a node that is up.</summary>
     private readonly Window[] faults =
     [
-        .. directory.Spec.LinkFaults.Select(fault => fault.During),
-        .. directory.Spec.NodeFaults
+        .. spec.LinkFaults.Select(fault => fault.During),
+        .. spec.NodeFaults
             .Where(fault => !(fault.Effect.KeepsAway && fault.During.Until == SimTime.Never)
-                && fault.Nodes.Members.ToArray().Any(node => directory.Spec.Nodes[node].IsParticipant))
+                && fault.Nodes.Members.ToArray().Any(isMember))
             .Select(fault => fault.Effect.KeepsAway ? fault.During with { From = fault.During.Until } : fault.During),
     ];
 
-    private readonly Lazy<SimDuration> ample = new(() => Calm.AmpleTimeout(directory.Spec));
     private SimTime settledFrom;
     private int failed;
     private View last;
+
+    public static ShortTimeouts OfMainChain(RunSpec spec) =>
+        new(spec, node => spec.Nodes[node].IsParticipant, new(() => Calm.AmpleTimeout(spec)));
+
+    public static ShortTimeouts OfCluster(RunSpec spec, Committee cluster) =>
+        new(spec, node => cluster.IndexOf(new NodeId(node)) >= 0, new(() => Calm.AmpleClusterTimeout(spec)));
 
     public void Clear() => failed = 0;
 
     public void Restarted(int node, SimTime at)
     {
-        if (directory.Spec.Nodes[node].IsParticipant) settledFrom = at + Aftermath;
+        if (isMember(node)) settledFrom = at + Aftermath;
     }
 
     /// <summary>Counts a view that ended by a TC.</summary>
-    /// <param name="absence">Why a node is unavailable at a time; null if it is available.</param>
-    public void TimedOut(View view, SimDuration timeout, SimTime at, Func<int, SimTime, Involvement?> absence)
+    /// <param name="leaders">The leaders of that view and the next; null for one that is unavailable.</param>
+    public void TimedOut(View view, SimDuration timeout, SimTime at, NodeId?[] leaders)
     {
-        if (IsUndisturbed(at) && IsWellLed(view) && IsWellLed(view.Next) && timeout < ample.Value)
+        if (IsUndisturbed(at) && leaders.All(LeadsWell) && timeout < ample.Value)
             (failed, last) = (failed + 1, view);
 
-        bool IsWellLed(View one) =>
-            directory.LeaderOf(one) is { Index: var leader } && absence(leader, at) is null && IsHonest(leader);
+        bool LeadsWell(NodeId? leader) => leader is { Index: var node } && IsHonest(node);
     }
 
     public bool AreEvident(View newest, SimTime at) =>
@@ -59,7 +66,6 @@ internal sealed class ShortTimeouts(NodeDirectory directory)
 
     /// <summary>Whether a node is not Byzantine, and no Byzantine node can leave it without a block.</summary>
     private bool IsHonest(int node) =>
-        !directory.Spec.Liars.Any(liar => liar.WithholdsBlocks || liar.Nodes.Contains(node))
-        && !directory.Spec.Nodes.Any(other =>
-            directory.Spec.Nodes[node].Name.Equals(other.TwinOf, StringComparison.Ordinal));
+        !spec.Liars.Any(liar => liar.WithholdsBlocks || liar.Nodes.Contains(node))
+        && !spec.Nodes.Any(other => spec.Nodes[node].Name.Equals(other.TwinOf, StringComparison.Ordinal));
 }

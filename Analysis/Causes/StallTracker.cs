@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Samples the obstacle while finalization or sealing stalls, and attributes each stall to one.</summary>
+/// <summary>Samples the obstacle while a chain or sealing stalls, and attributes each stall to one.</summary>
 /// <remarks>
 /// A stall can meet several obstacles in turn: a planned stop, a refused chunk, and the restarts of its repair. A stall
 /// that ended is attributed to the one that lasted longest. One that outlasts the run is attributed to the last.

@@ -160,6 +160,9 @@ internal enum Involvement : byte
     OwnResult,
 
     DropsApprovals,
+
+    /// <summary>A collection node runs, but lacks blocks of its cluster, and so can neither propose nor vote.</summary>
+    BehindCluster,
 }
 
 /// <summary>A node's part in a disruption.</summary>

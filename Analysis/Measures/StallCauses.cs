@@ -22,6 +22,9 @@ internal enum CauseTrait : byte
 
     /// <summary>It keeps its block unsealed, whatever happens to later blocks.</summary>
     BlocksSeal = 16,
+
+    /// <summary>It keeps transactions from reaching any cluster's pool.</summary>
+    TurnsClientsAway = 32,
 }
 
 /// <summary>What observers and reports know of a <see cref="StallCause"/>.</summary>
@@ -92,7 +95,8 @@ internal static class StallCauses
             StallCause.InvalidEpochEvent => new("an invalid epoch event", $"{block} sealed an invalid epoch event"),
             StallCause.LateVerifiers => new("late verifiers", "the drain waited for late verifiers",
                 CauseTrait.Accumulates),
-            StallCause.UnavailableAccessNodes => new("unavailable access nodes", "access nodes were unavailable"),
+            StallCause.UnavailableAccessNodes => new("unavailable access nodes", "access nodes were unavailable",
+                CauseTrait.TurnsClientsAway),
             StallCause.UnreachableCluster => new("an unreachable cluster", $"{cluster} was cut off from consensus"),
             StallCause.TransactionGasLimit => Refused("collection nodes", "exceed ingest-max-gas-limit"),
             StallCause.TransactionSizeLimit => Refused("collection nodes", "exceed ingest-max-tx-byte-size"),
@@ -122,6 +126,7 @@ internal static class StallCauses
         static CauseRow Full(string what, string limit) => new($"full {what} ({limit})", $"{what} were full ({limit})");
 
         static CauseRow Refused(string who, string why) =>
-            new($"refused transactions that {why}", $"{who} refused transactions that {why}");
+            new($"refused transactions that {why}", $"{who} refused transactions that {why}",
+                CauseTrait.TurnsClientsAway);
     }
 }

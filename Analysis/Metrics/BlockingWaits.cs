@@ -84,6 +84,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     {
         if (stall.Of is Progression.Epochs or Progression.Execution
             || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)) return null;
+        // A lagging member might have caught up during the longer, real wait for another.
+        if (stall.Obstacle.Nodes.Any(node => node.How is Involvement.BehindCluster)) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
             is Involvement.Offline or Involvement.StoppedByOperator or Involvement.Outdated).Select(node => node.Name)];
         OfflinePeriod[] periods = [.. offline.All.Where(one => names.Contains(spec.Nodes[one.Node].Name)

@@ -20,7 +20,7 @@ internal sealed class HealthObserver : IMeter
     };
 
     /// <summary>A record keeps this many stalls of each stage.</summary>
-    private const int MostKept = 16;
+    private const int MostKept = CauseObserver.MostOutages;
 
     private readonly RunSpec spec;
     private readonly List<Stall> stalls = [];
@@ -127,7 +127,7 @@ internal sealed class HealthObserver : IMeter
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
                 UnsealedShare = clients?.UnsealedShare,
                 LateShare = clients?.LateShare,
-                Overloads = Overloads.Among(Backlogs?.End() ?? [], run, end),
+                Overloads = Overloads.Among(Backlogs?.End() ?? [], run, kept, end),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!),
                 Drops = losses?.Drops(end),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],

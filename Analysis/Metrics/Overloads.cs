@@ -11,10 +11,16 @@ internal static class Overloads
     private static readonly SimDuration Passage = SimDuration.FromSeconds(15);
 
     /// <summary>The largest overload of each stage, the largest backlog first.</summary>
-    public static Overload[] Among(BacklogGrowth[] backlogs, Measurement run, SimTime end)
+    /// <param name="measured">The run's long stalls, with or without a known cause.</param>
+    public static Overload[] Among(BacklogGrowth[] backlogs, Measurement run, Stall[] measured, SimTime end)
     {
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
-        Disruption[] stalls = [.. disruptions.Where(IsIndependent)];
+        (Outage During, LoadedStage First)[] stalls =
+        [
+            .. disruptions.Where(one => one.Of is not Progression.Collection && IsIndependent(one))
+                .Select(one => (one.During, FirstHeldUp(one))),
+            .. Uncollected(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
+        ];
         BacklogGrowth[] throttled = [.. backlogs.Where(one => one.Overload.Cause is StallCause.Throttle)];
         BacklogGrowth[] own = [.. backlogs.Except(throttled)];
         Outage[] throttling =
@@ -35,7 +41,7 @@ internal static class Overloads
         IEnumerable<HoldUp> StallsOf(LoadedStage stage) =>
             from stall in stalls
             let held = new HoldUp(stall.During, (stall.During.Until ?? end) - stall.During.From)
-            where FirstHeldUp(stall) <= stage || throttling.Any(period => period.Overlaps(held.Aftermath))
+            where stall.First <= stage || throttling.Any(period => period.Overlaps(held.Aftermath))
             select held;
     }
 
@@ -47,8 +53,21 @@ internal static class Overloads
         _ => StageLoads.Sealing,
     };
 
+    /// <summary>The periods in which collection held work up. Several obstacles at once hold it up only once.</summary>
+    private static IEnumerable<Outage> Uncollected(IReadOnlyList<Disruption> disruptions, Stall[] measured)
+    {
+        var obstacles = disruptions.Where(one => one.Of is Progression.Collection)
+            .ToLookup(IsIndependent, one => one.During);
+        var periods = measured
+            .Where(stall => stall.Of is Progression.Collection && !obstacles[false].Any(one => stall.Overlaps(one)))
+            .Select(stall => stall.During!.Value).Concat(obstacles[true]);
+        // A cluster that never resumes must not hide the work that another one releases.
+        return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);
+    }
+
     /// <summary>Whether a disruption holds work up, and cannot itself be the effect of an overload.</summary>
     private static bool IsIndependent(Disruption one) => one.Of is Progression.Finalization
+        || (one.Of, one.Obstacle.Cause) is (Progression.Collection, StallCause.NotIdentified)
         || (one.Of is not Progression.Epochs && one.Obstacle.Cause is not (StallCause.NotIdentified
             or StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions));
 

@@ -120,6 +120,10 @@ public sealed class Calm
         + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters).SelectMany(spec.WithLiveExtremes)
             .Max(one => SimDuration.Max(one.CruiseControl.MaxViewDuration, one.CruiseControl.FallbackProposalDelay));
 
+    /// <summary>The same for the views of a cluster.</summary>
+    internal static SimDuration AmpleClusterTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
+        + spec.Pipeline!.OfNodes.Select(own => own.Spec).Append(spec.Pipeline).Max(one => one.Clusters.ProposalDelay);
+
     /// <summary>Whether no fault could have made a node miss a message.</summary>
     public bool WasThere(NodeId node) => Of(node) == Attendance.There;
 

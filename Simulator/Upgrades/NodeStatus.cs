@@ -1,13 +1,11 @@
-using FlowSim.Clusters;
-
 namespace FlowSim.Upgrades;
 
 /// <summary>Whether a node works and has caught up, as far as its operator can see.</summary>
 /// <param name="executedBy">The highest finalized height that a running execution node has executed; null while it
 /// loads its state.</param>
-/// <param name="seatsOf">A running collection node's cluster replicas; null for other nodes.</param>
+/// <param name="lagsInCluster">Whether a node has yet to catch up with one of its clusters.</param>
 internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain,
-    Func<int, Height?> executedBy, Func<int, Seats?> seatsOf)
+    Func<int, Height?> executedBy, Func<int, bool> lagsInCluster)
 {
     /// <summary>How many blocks a node may lag. Healthy nodes differ by this much while a block spreads.</summary>
     private const ulong Tolerance = 2;
@@ -20,10 +18,7 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
     /// </summary>
     public bool HasCaughtUp(int node) => IsWorking(node) && IsNear(chain.FinalOf(node), chain.Final)
         && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)))
-        && (seatsOf(node)?.All ?? []).All(seat => seat.HasCaughtUpWith(RunningIn(seat.Cluster)));
-
-    private ClusterSeat[] RunningIn(ClusterId cluster) =>
-        [.. Enumerable.Range(0, nodes.Count).Select(node => seatsOf(node)?.Find(cluster)).OfType<ClusterSeat>()];
+        && !lagsInCluster(node);
 
     /// <summary>Checks on the rolled-back nodes, and returns whether one is still loading its state.</summary>
     public bool CheckReloading()

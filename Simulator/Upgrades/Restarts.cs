@@ -1,5 +1,3 @@
-using FlowSim.Clusters;
-
 namespace FlowSim.Upgrades;
 
 /// <summary>Stops and restarts nodes, and tracks which are back up.</summary>
@@ -181,12 +179,12 @@ internal sealed record OperatorContext(
     /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
     public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
 
-    /// <summary>A running collection node's cluster replicas; null for other nodes, and without a pipeline.</summary>
-    public Func<int, Seats?> SeatsOf { get; init; } = _ => null;
+    /// <summary>Whether a node has yet to catch up with one of its clusters.</summary>
+    public Func<int, bool> LagsInCluster { get; init; } = _ => false;
 
     public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
 
-    public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, SeatsOf);
+    public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, LagsInCluster);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
 

@@ -34,6 +34,7 @@ internal static class CauseText
         Involvement.CutOff => "are cut off",
         Involvement.Ejected => "are ejected",
         Involvement.CatchingUp => "have not caught up since restarting",
+        Involvement.BehindCluster => "have not caught up with the cluster",
         Involvement.CrashedOnChunk => "crash on a chunk",
         Involvement.SealPoolFull => "have exited with too many candidate seals",
         Involvement.SawFork => "have exited on conflicting seals",

@@ -59,7 +59,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
 
     /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
     private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(one => one is not null)
-        ?? Disruptions.MaxBy(one => (one.HasLength, Seconds(one).Value));
+        ?? Disruptions.MaxBy(one => (IsToldAsStall(one), Seconds(one).Value));
 
     /// <summary>The stalls from the execution fork that halts finalization, each followed by a few blocks.</summary>
     private Disruption[] Onset =>
@@ -77,7 +77,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
 
     public IEnumerable<Chapter> All() =>
     [
-        .. Divergences(), .. Stuck(), .. LoadChapters.Of(spec, run),
+        .. Divergences(), .. Stuck(), .. LoadChapters.Of(spec, run), .. UntoldStalls(),
         .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one))
             .SelectMany(Of, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
         .. Others().Append(End()).Select(one => one with { Series = EventSeries.Unique }),
@@ -88,9 +88,27 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (IsFurtherCause(one)) return null;
         if (one == Main || one.During.Until is null) return EventSeries.Unique;
         if (IsPlanned(one)) return new EventSeries("planned pauses", IsPartial: true);
-        string what = $"{(one.HasLength ? "stalls" : "disruptions")} of {Strings.NameOf(one.Of)}";
+        string what = $"{(IsToldAsStall(one) ? "stalls" : "disruptions")} of {Strings.NameOf(one.Of)}";
         return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Most: 2, IsPartial: true);
     }
+
+    /// <summary>A long obstacle to collection is a stall only if transactions waited for it, as in the symptoms.
+    /// </summary>
+    private bool IsToldAsStall(Disruption one)
+    {
+        if (one.Of is not Progression.Collection || IsShort(one)) return one.HasLength;
+        return RunStalls.Of(run)
+            .Any(stall => stall.IsInHealth && stall.Stage == one.Of && stall.Simulated.Overlaps(one.During));
+    }
+
+    /// <summary>The stalls that are symptoms in their own right, and that no disruption of their stage tells.</summary>
+    private IEnumerable<Chapter> UntoldStalls() =>
+        from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
+        where stall is { Follows: null, Simulated.From: not null }
+        let why = CauseText.Because(stall.Cause ?? new Obstacle(StallCause.NotIdentified, 0, []))
+        select new Chapter(stall.Simulated.From!.Value, stall.Cause is null ? ChapterKind.Cause : ChapterKind.Trouble,
+            $"{stall.Stage} stops for {Figure.Duration(stall.Length.Seconds)}{why}.")
+        { Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true) };
 
     private bool IsToldAsOverload(Disruption one) => one.Of is Progression.Execution && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(one.During));
@@ -139,7 +157,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
-        if (Main is { HasLength: true } longest && !IsGrave(longest) && !IsPlanned(longest))
+        if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
             yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
     }
 
@@ -226,7 +244,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
 
         if (IsFurtherCause(one))
         {
-            yield return new Chapter(one.During.From, ChapterKind.Detail,
+            yield return new Chapter(one.IsStall ? one.During.From : one.SeenAt, ChapterKind.Detail,
                 $"{one.Of} is also held up{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
             {
                 Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
@@ -273,7 +291,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     /// <summary>How a disruption begins and ends.</summary>
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
     {
-        string stops = $"{one.Of} stops" + (hasLength ? $" for {Length(one)}" : "");
+        string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Of} stops{length}";
         long next = log.Finalized.At(one.During.From) + 1;
         string block = Invariant($"block {(one.Of is Progression.Finalization ? next : (long)one.Obstacle.Height)}");
         string resumes = $"{one.Of} resumes" + (Array.Exists(Disruptions, other => other.Of == one.Of
@@ -283,7 +301,10 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             Progression.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
             Progression.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
             Progression.Clients => ("Some clients are not served", "These clients are served again"),
-            Progression.Collection => (stops, "Collection can resume"),
+            Progression.Collection when IsToldAsStall(one) => (stops, "Collection can resume"),
+            Progression.Collection when one.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
+                ($"Clients cannot submit transactions{length}", "Clients can submit transactions again"),
+            Progression.Collection => ($"A cluster is unavailable{length}", "The cluster is available again"),
             Progression.Sealing when one.Obstacle.Cause is not StallCause.NotIdentified => (stops, resumes),
             _ => ($"{stops} before {block}", resumes),
         };

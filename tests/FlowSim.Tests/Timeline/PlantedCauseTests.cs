@@ -135,7 +135,8 @@ public sealed class PlantedCauseTests
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
             told.Chain.First(one => one.At > lost.During.From).Block.Height, "collection-002, collection-004");
-        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions, Is.Empty);
+        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions!.Select(one => one.Obstacle.Cause),
+            Is.Not.Empty.And.All.AnyOf(StallCause.UnavailableLeaders, StallCause.TimeoutBackOff));
     }
 
     [Test]

@@ -1,0 +1,111 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds what keeps a committee from finalizing its next block, on the main chain or in a cluster.</summary>
+/// <param name="timeout">The timeout of the first view.</param>
+internal abstract class ConsensusObstacles(
+    RunSpec spec, NodeConditions nodes, ShortTimeouts shortTimeouts, View first, SimDuration timeout)
+{
+    private readonly SortedDictionary<int, Involvement> failedLeaders = [];
+    private SimTime enteredAt;
+    private SimDuration grownTimeout;
+
+    /// <summary>The last view that was seen to wait for an unavailable leader.</summary>
+    private View? leaderless;
+
+    /// <summary>The newest view that any node entered.</summary>
+    public View View { get; private set; } = first;
+
+    protected NodeConditions Nodes => nodes;
+
+    /// <summary>The nodes that have dropped or rejected consensus messages since the last finalization.</summary>
+    protected Dictionary<int, Involvement> Dissenters { get; } = [];
+
+    /// <summary>Whether a proposal since the last finalization was too large to publish.</summary>
+    protected bool IsOversized { get; set; }
+
+    /// <summary>The cause if too few members vote.</summary>
+    protected abstract StallCause LostQuorum { get; }
+
+    public void Enter(Notice.EnteredView entered, SimTime at)
+    {
+        if (entered.View > View && entered.ByTc)
+            shortTimeouts.TimedOut(View, timeout, at, [ReadyLeaderOf(View, at), ReadyLeaderOf(View.Next, at)]);
+        if (entered.View > View) (View, enteredAt, timeout) = (entered.View, at, entered.Timeout);
+        else if (entered.Timeout > timeout && entered.View == View) timeout = entered.Timeout;
+    }
+
+    /// <summary>Why a node takes no part; null if it does.</summary>
+    public abstract Involvement? Absence(int node, SimTime at);
+
+    /// <summary>Why a running member lacks the blocks to propose and vote; null if it has them.</summary>
+    protected abstract Involvement? Lag(int node, SimTime at);
+
+    protected abstract NodeId? LeaderOf(View view);
+
+    /// <summary>Whether a timeout exceeds every minimum that a member may have.</summary>
+    protected abstract bool HasGrown(SimDuration length);
+
+    protected abstract Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved);
+
+    /// <summary>Forgets the evidence, as a block was finalized.</summary>
+    protected void Advance()
+    {
+        (IsOversized, grownTimeout) = (false, SimDuration.Zero);
+        Dissenters.Clear();
+        failedLeaders.Clear();
+        shortTimeouts.Clear();
+    }
+
+    protected void Started(int node, bool isRestart, SimTime at)
+    {
+        if (isRestart) shortTimeouts.Restarted(node, at);
+        Dissenters.Remove(node);
+    }
+
+    /// <summary>Why no quorum receives and accepts proposals; null if one does.</summary>
+    protected Obstacle? OfProposals(Committee committee, SimTime at)
+    {
+        var missing = nodes.Missing(committee, at, node => Absence(node, at));
+        if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(LostQuorum, missing);
+        if (IsOversized) return Of(StallCause.OversizedProposal, []);
+        var silent = nodes.Missing(committee, at, node => Absence(node, at) ?? Dissent(node));
+        return NodeConditions.HasQuorum(committee, silent.Keys) ? null : Of(LostQuorum, silent);
+    }
+
+    /// <summary>Why views fail although a quorum receives and accepts proposals.</summary>
+    protected Obstacle OfViews(Committee committee, SimTime at)
+    {
+        var unready = nodes.Missing(committee, at, node => Unreadiness(node, at));
+        if (!NodeConditions.HasQuorum(committee, unready.Keys)) return Of(LostQuorum, unready);
+        if (Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at)) return Of(StallCause.ShortTimeout, []);
+        return OfLeaders(at, unready) ?? Of(StallCause.NotIdentified, []);
+    }
+
+    private Involvement? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);
+
+    private NodeId? ReadyLeaderOf(View view, SimTime at) =>
+        LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
+
+    private Involvement? Dissent(int node) => Dissenters.TryGetValue(node, out Involvement how) ? how
+        : spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node)) ? Involvement.WithholdsVotes
+        : null;
+
+    /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
+    private Obstacle? OfLeaders(SimTime at, SortedDictionary<int, Involvement> missing)
+    {
+        foreach (View view in (View[])[View, View.Next])
+        {
+            if (LeaderOf(view) is { } leader && missing.TryGetValue(leader.Index, out Involvement why))
+                (failedLeaders[leader.Index], leaderless) = (why, View);
+        }
+
+        // A view that outlasts its timeout waits for something other than a leader.
+        if (leaderless != View || at > enteredAt + timeout + StallTracker.Onset) return null;
+        if (HasGrown(timeout)) grownTimeout = SimDuration.Max(grownTimeout, timeout);
+        return Of(StallCause.UnavailableLeaders, failedLeaders) with { Timeout = grownTimeout };
+    }
+}
