@@ -1,13 +1,10 @@
-using FlowSim.Specs;
-
 namespace FlowSim.Upgrades;
 
 /// <summary>Governance schedules a version only once every rollout has finished, and their gates pass a last check.
 /// </summary>
 /// <param name="plan">The plan of the recovery runbook; null without one.</param>
 /// <param name="send">Submits the transaction.</param>
-internal sealed class HeldActivation(
-    OperatorContext context, GovernanceAct act, VersionPlan? plan, Action<SimTime, GovernanceAct> send)
+internal sealed class HeldActivation(OperatorContext context, ContractCall call, VersionPlan? plan, Action<SimTime> send)
 {
     private static readonly SimDuration LookInterval = SimDuration.FromSeconds(1);
 
@@ -20,10 +17,10 @@ internal sealed class HeldActivation(
     private bool HaveAllFinished =>
         Rollouts.All(one => one.IsFinished) && context.Pause.Procedures.All(one => one.IsFinished);
 
-    public void Begin()
+    public void Begin(SimTime earliest)
     {
-        plan?.Hold(act.Call, isHeld: true);
-        context.Pause.Attend(act.At, 0, Look);
+        plan?.Hold(call, isHeld: true);
+        context.Pause.Attend(earliest, 0, Look);
     }
 
     private void Look(SimTime now)
@@ -36,7 +33,7 @@ internal sealed class HeldActivation(
         }
 
         if (!Rollouts.All(one => one.CheckAgain(now))) return;
-        plan?.Hold(act.Call, isHeld: false);
-        send(now, act);
+        plan?.Hold(call, isHeld: false);
+        send(now);
     }
 }

@@ -189,8 +189,8 @@ internal static class PrecautionText
         + "transactions, so ask whether they need a new release. They are not simulated.";
 
     private static (string Name, string Text) BackUpWith(string flags) => ("Back up", "A recovery needs a backup of "
-        + "each execution and verification node. Take it the day before, on the coordinator's word: several nodes "
-        + "offline at a time can stall sealing. Stop the node, copy its data (with a ledger service, also stop that "
+        + "each execution and verification node. Take it the day before, on the coordinator's word, and only after "
+        + "the previous node has caught up. Stop the node, copy its data (with a ledger service, also stop that "
         + $"and copy its --triedir), restart it with the same version{flags}, and report once it has caught up.");
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
