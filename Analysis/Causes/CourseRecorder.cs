@@ -123,6 +123,12 @@ internal sealed class CourseRecorder
             case Notice.ProcedureNote note:
                 AddText(at, Kind.ProcedureNote, note.Text, new Height((ulong)note.Rollout));
                 return;
+            case Notice.ServiceEventJudged { Event: ServiceEvent.Activation asked } judged
+                when judged.Verdict == (byte)EventVerdict.InvalidActivationView:
+                string refusal = "the seal of governance's transaction comes too late for the safety threshold, so "
+                    + FormattableString.Invariant($"nodes ignore the activation at view {asked.ActiveView.Value}");
+                if (!course.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
+                return;
             case Notice.PausePlanned pause:
                 Add(at, Kind.PausePlanned, node, RunCourse.ValueOf(pause), new Height((ulong)pause.Rollout));
                 return;

@@ -21,7 +21,7 @@ internal enum LandmarkKind : byte
     // The same, with the rollout's index as the block.
     ProcedureReached, ProcedureNote, PausePlanned,
 
-    // A governance transaction that the version beacon contract reverts.
+    // A governance transaction that the version beacon contract reverts, or that nodes ignore.
     CallRejected,
 
     // The first seal of a leader that requires no approvals.

@@ -32,6 +32,7 @@ internal sealed class HeldActivation(OperatorContext context, ContractCall call,
             return;
         }
 
+        if (context.Pause.Rollouts.Any(one => one.IsWithdrawn(now))) return;
         if (!Rollouts.All(one => one.CheckAgain(now))) return;
         plan?.Hold(call, isHeld: false);
         send(now);

@@ -37,12 +37,12 @@ public sealed class BriefCommand(
         string file = Path.Combine(options.Out, name);
         // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string? script = ScriptOf(order);
-        if (script is not null) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
+        string[] scripts = [.. ScriptsOf(order)];
+        foreach (string script in scripts) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
         if (order.Plan.Steps.Count == 0)
         {
-            Sheet done = BriefSheet.Done(order);
-            output.Write($"{done.Title}\n\n{done.Parts[^1].Question} {done.Parts[^1].Answer}\n"
+            Sheet done = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Done();
+            output.Write($"{done.Title}\n\n{LateNodes.MaySet} {new LateNodes(order, order.Clusters).Verdict}\n"
                 + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, Page)}\n");
             return ExitCode.Ok;
         }
@@ -98,7 +98,7 @@ public sealed class BriefCommand(
         string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
         if (page is Page) made.Folder.Remove(file, DraftPage);
         output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
-            + (script is null ? "\n" : $"; send {script} with it\n")
+            + (scripts.Length == 0 ? "\n" : $"; send {Words.List(scripts)} with it\n")
             + $"Simulation report: {made.Page}\nScenarios: {file}\n"
             + (compared is null ? "" : $"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n"));
         return made.Code;
@@ -137,11 +137,12 @@ public sealed class BriefCommand(
             + "\n\n");
     }
 
-    /// <summary>The script that operators need with the runbook; null for none.</summary>
-    private static string? ScriptOf(BriefOrder order)
+    /// <summary>The scripts that operators need with the runbook.</summary>
+    private static IEnumerable<string> ScriptsOf(BriefOrder order)
     {
-        if (order.Playbook is ByHeight) return PrecautionText.Script;
-        return order.Playbook is NodeByNode and not AfterHeight || order.Plan.IsDowngrade ? RollingText.Script : null;
+        if (order.Playbook is ByHeight) yield return PrecautionText.Script;
+        if (order.Playbook is NodeByNode and not AfterHeight || order.Plan.IsDowngrade || order.Plan.RevertsExecutors)
+            yield return RollingText.Script;
     }
 
     /// <summary>Saves a rolling upgrade's plan as a study, without running it.</summary>

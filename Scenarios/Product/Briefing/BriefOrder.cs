@@ -98,6 +98,14 @@ public sealed partial record BriefOrder(
     internal (string Faulty, Upgrades.SemanticVersion Trusted) Suspicion =>
         IsRollingDowngrade ? (Plan.Abandoned, Inventory.To) : (Inventory.To.ToString(), Plan.Previous);
 
+    /// <summary>The version that a repaired node starts, as a phrase.</summary>
+    internal string AfterRepair => Playbook is ByProtocolVersion
+        ? $"{Replaced} (once the view is set, {Inventory.To} or its fix)"
+        : Suspicion.Trusted.ToString();
+
+    /// <summary>The version before an upgrade, which a list without outdated nodes no longer names.</summary>
+    internal string Replaced => Plan.Steps.Count == 0 ? "the previous version" : Plan.Previous.ToString();
+
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);
 

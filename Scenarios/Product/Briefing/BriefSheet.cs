@@ -28,7 +28,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
         RestartText.Warning(order) + (outcomes.Count == 0 ? Draft : Warning) + order.Playbook.Told(order),
-        [.. First(), .. Day(), .. Ready(order), Check(), Trouble(), .. Simulated()],
+        [.. First(), .. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
             outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
@@ -65,7 +65,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         Summary = [.. Summary()],
         Facts =
         [
-            ("Announced in", order.Announced ?? Blank), ("If something goes wrong, call", order.Contact ?? Blank),
+            .. Contacts,
             .. plan.Boundary is not { } boundary ? ((string, string)[])[] :
             [
                 ("Upgrade height", order.Height?.ToString(CultureInfo.InvariantCulture) ?? Blank),
@@ -76,8 +76,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     };
 
     /// <summary>The runbook for a fleet without outdated nodes, which needs no simulation.</summary>
-    public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
-        "No node is outdated.", Ready(order), [.. Fleet(order.Plan)]);
+    public Sheet Done() => new($"Upgrade to {inventory.To}", "No node is outdated.", [.. Ready(), Trouble()],
+        [.. Fleet(plan)])
+    { Facts = Contacts };
 
     public static string AssumedShare(BriefOrder order) =>
         order.Replay is { } measured ? $"{measured} Simulated: {order.Change}."
@@ -118,6 +119,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// <inheritdoc cref="RunSections.UnderBugs"/>
     public string UnderBugs => new RunSections(order, outcomes).UnderBugs;
 
+    private (string Name, string Text)[] Contacts =>
+        [("Announced in", order.Announced ?? Blank), ("If something goes wrong, call", order.Contact ?? Blank)];
+
     private Outcome Planned => outcomes[0];
 
     /// <summary>What the plan's own runs assume.</summary>
@@ -138,6 +142,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 + "each other more closely than in reality, and no DKG is simulated.";
         }
 
+        if (order is { Factor: > 1, Playbook: ByProtocolVersion })
+            yield return "The wait for the activation view is not compressed, so the report dates it too late.";
         if (order.Playbook is ByHeight)
         {
             if (order.IsShort) yield break;
@@ -149,8 +155,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         yield return AssumedLoading(order);
         if (NodeByNode.TimesOf(order) is not { } times) yield break;
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
-            + $"{order.TransactionRate} transactions per second. A block has one chunk per collection, and one more. "
-            + "With half as many chunks, soak twice as long.";
+            + $"{order.TransactionRate} transactions per second and one cluster. A block has one chunk per collection, "
+            + "and one more. With half as many chunks, soak twice as long.";
         if (order.Playbook is ByProtocolVersion) yield break;
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
@@ -183,15 +189,18 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         : checks.Fatal is { } fatal ? [new SheetPart(MayHalt, fatal)]
         : [];
 
-    private static SheetPart[] Ready(BriefOrder order)
+    private SheetPart[] Ready()
     {
-        if (order.Playbook.Needed.Count == 0 && order.Plan.Steps.Count > 0) return [];
+        if (order.Playbook.Needed.Count == 0 && plan.Steps.Count > 0) return [];
         SheetPart late = new LateNodes(order, order.Clusters).Part;
         return order.Playbook is ByProtocolVersion ? [ByProtocolVersion.Activation(order), late] : [late];
     }
 
-    private SheetPart[] First() =>
-        plan.IsDowngrade ? [RollingText.BeforeDowngrade(plan, order.Playbook is BySpork)] : [];
+    private SheetPart[] First()
+    {
+        if (plan.IsDowngrade) return [RollingText.BeforeDowngrade(plan, order.Playbook is BySpork)];
+        return plan.RevertsExecutors ? [RollingText.BeforeRevert(plan)] : [];
+    }
 
     private SheetPart[] Day()
     {

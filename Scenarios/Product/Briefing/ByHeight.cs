@@ -151,7 +151,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             (StepKind.Revert, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
                     + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
                 $"Restart with {step.Version}.{RestartText.Limits(step)}",
-                (i == 0 || i >= batches ? "Now" : "Once the previous batch has caught up")
+                (i >= batches ? "Now" : i == 0 ? "Now, after the comparison" : "Once the previous batch has caught up")
                     + (order.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
                         : $", at the latest {order.Clock.Text(step.From)}"),
                 role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),

@@ -10,8 +10,11 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
 {
     /// <summary>How far ahead governance sets the view: flow-go's safety threshold of 1,000 views, plus time to seal
-    /// the service event.</summary>
-    private static readonly SimDuration Lead = SimDuration.FromSeconds(900);
+    /// the service event despite a stall of minutes.</summary>
+    private static readonly SimDuration Lead = SimDuration.FromSeconds(1_200);
+
+    /// <summary>What the scenario <c>slow-blocks</c> adds to a block's execution.</summary>
+    private static readonly SimDuration Slower = SimDuration.FromMilliseconds(400);
 
     public override IReadOnlyList<string> Assumed =>
         ["Assumed: the new rules change the result of 1 chunk in 10,000.", .. base.Assumed];
@@ -35,12 +38,15 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                 (Check, "The coordinator confirms that every execution node has had its soak, that all upgraded nodes "
                     + "have caught up and none has exited, and that sealing is live. Nodes that are outdated or "
                     + "offline must stay within the table below. This must print MATCH on every execution node."),
+                .. order.Plan.InTurns is null ? RollingText.AboutScript : [],
                 ("Set the view", FormattableString.Invariant($"Choose one at least {ViewAt(order, Lead):N0} views ")
-                    + $"({Words.Time(Lead)}) after the transaction is sent. Nodes ignore a view within 1,000 views of "
-                    + "the transaction's seal. To postpone, governance sends a later view, and that transaction must "
-                    + "be sealed before the first view is reached."),
-                ("After that view", "Confirm that your nodes follow new blocks. Compare every execution node again, "
-                    + "because no soak has tested the new rules."),
+                    + $"({Words.Time(Lead)}) after the transaction is sent, and name the current protocol version "
+                    + "plus 1. Nodes ignore a view within 1,000 views of the transaction's seal, and log 'invalid "
+                    + "service event detected'. Governance then sends it again. To postpone, it sends a later view, "
+                    + "and that transaction must be sealed before the first view is reached."),
+                ("After that view", "Confirm that consensus_compliance_protocol_state_version has risen, and that your "
+                    + "nodes follow new blocks. Compare every execution node again, because no soak has tested the new "
+                    + "rules."),
             ],
             Commands = new Dictionary<string, string>(StringComparer.Ordinal) { [Check] = RollingText.Comparison },
         };
@@ -50,8 +56,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         + $"postponed, and nodes older than {order.Inventory.To} stop there.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
-        $"{base.InsteadOfFaulty(order)} But if governance has set the view, {order.Plan.Previous} would stop there: "
-            + "have the view postponed if there is time, and wait for a fixed release.";
+        $"{base.InsteadOfFaulty(order)} If the view is still ahead, have it postponed.";
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
@@ -66,7 +71,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
             planned.Variant("forgotten", "If 10 % of the remaining nodes are never upgraded, and nobody notices",
                 upgrade with { Rollouts = [.. upgrade.Rollouts.Select(one => one with { Never = 100_000 })] }),
             .. order.Inventory.On(order.Inventory.To).Any() ? [today] : (Rehearsal[])[],
-            SlowBlocks(planned),
+            SlowBlocks(Activated(order, Rollout(order, RestartTimes.UsualDowntime, Slower))),
         ];
     }
 
@@ -88,7 +93,8 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     /// <remarks>A scenario fixes the view in advance, so it is one that a slow rollout would still allow.</remarks>
     private Rehearsal Activated(BriefOrder order, Rehearsal rollout)
     {
-        SimDuration activation = rollout.Length + Lead, lastCheck = Start + ClockFor(order).Simulated(order.Plan.End);
+        SimDuration activation = rollout.Length - Rest + Lead;
+        SimDuration lastCheck = Start + ClockFor(order).Simulated(order.Plan.End);
         UpgradePlan versions = ActivatingAt(order, activation);
         YamlMapping held = ((YamlMapping)versions.Governance.Single()).With("at", Rehearsal.Text(lastCheck))
             .With(GovernanceFormat.AfterRollouts.Key, true);

@@ -85,6 +85,9 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public string Abandoned => string.Join(" or ", Inventory.Newer.Select(one => one.Version).Order()
         .Select(version => version.ToString()).Distinct(StringComparer.Ordinal));
 
+    /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
+    public bool RevertsExecutors => Nodes(StepKind.Revert).Any(node => node.Role == Role.Execution);
+
     /// <summary>When the last step ends.</summary>
     public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
 

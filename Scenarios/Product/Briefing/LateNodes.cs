@@ -46,7 +46,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
             [
                 Name(role), Counted(role, [.. Of(role)]),
                 .. order.Playbook.HasDeadline ? (string[])[Counted(role, Late(role))] : [],
-                role == Role.Access ? "all" : IsWeighed(role)
+                IsWeighed(role)
                     ? FormattableString.Invariant($"a weight of {rule.AbsentWeight(role)}")
                         + (role == Role.Consensus ? $", and {Words.Count(WithoutShare, "node")} at most" : "")
                     : Number(Permitted(role)),
@@ -60,8 +60,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     {
         get
         {
-            Role[] wanting = [.. Roles.Where(role => role != Role.Access
-                && (Missing(role) > 0 || TooHeavy(role) > 0))];
+            Role[] wanting = [.. Roles.Where(role => Missing(role) > 0 || TooHeavy(role) > 0)];
             if (wanting.Length == 0)
                 return Roles.Any(role => Late(role).Length > 0)
                     ? "Yes, after the last check. Outdated nodes stop at that view, and the network stays live."
@@ -72,9 +71,8 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     private Role[] Roles => [.. order.Playbook.Needed.Where(role => Of(role).Any())];
 
-    /// <summary>A role's nodes with a weight above zero; for access nodes, all of them.</summary>
-    private IEnumerable<NodeSpec> Of(Role role) =>
-        inventory.Of(role).Where(node => role == Role.Access || node.Weight > 0);
+    /// <summary>A role's nodes with a weight above zero.</summary>
+    private IEnumerable<NodeSpec> Of(Role role) => inventory.Of(role).Where(RestartRule.Covers);
 
     /// <summary>Whether a role's limit on outdated nodes is a weight rather than a node count.</summary>
     private bool IsWeighed(Role role) => (role == Role.Consensus || (role == Role.Collection && clusters == 1))
@@ -94,7 +92,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
             Role.Collection => Enumerable.Range(0, all + 1).Last(late => Stuck(late, all) <= Unlucky),
             Role.Execution => all - Receipts,
             Role.Verification => Enumerable.Range(0, all + 1).Last(late => SecondsToHalt(late, all) >= Day),
-            Role.Access => all,
+            Role.Access => all - 1,
             _ => throw new InvalidOperationException($"{role} has no words"),
         };
     }
@@ -118,7 +116,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
             Role.Verification when Permitted(role) == all => "",
             Role.Verification => "Sealing halts within "
                 + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(all, Permitted(role) + 1), all)))} on average",
-            Role.Access => "Its clients must use another node",
+            Role.Access => "Clients have no node left to switch to",
             _ => throw new InvalidOperationException($"{role} has no words"),
         };
     }

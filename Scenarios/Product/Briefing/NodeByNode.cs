@@ -95,7 +95,7 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
             PrecautionText.WatchSealing];
 
     public override IReadOnlyList<Chore> Day(BriefOrder order) =>
-        [.. PlanFor(order).Steps.Select(step => Describe(step, order.Clock))];
+        [.. PlanFor(order).Steps.Select(step => Describe(step, order))];
 
     public override string CallOff(BriefOrder order)
     {
@@ -104,14 +104,15 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
             return $"The coordinator pauses the downgrade if {order.Inventory.To} does not start, or if sealing stops. "
                 + $"Nodes that work do not return to {plan.Abandoned}.";
         return "The coordinator stops the rollout if a result differs from the seal, an upgraded node exits, or "
-            + $"sealing stops. To return to {plan.Previous}, write a runbook for that downgrade.";
+            + $"sealing stops. To return to {order.Replaced}, write a runbook for that downgrade.";
     }
 
     public override string InsteadOfFaulty(BriefOrder order)
     {
-        (string faulty, var trusted) = order.Suspicion;
+        string faulty = order.Suspicion.Faulty;
         return $"Stop the rollout, and compare every execution node with the seal. If only nodes on {faulty} match, it "
-            + $"is too late: roll the others back, and re-execute with {faulty}. Otherwise return to {trusted}.";
+            + $"is too late: roll the others back, and re-execute with {faulty}. Otherwise re-execute with "
+            + $"{order.AfterRepair}.";
     }
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
@@ -132,11 +133,12 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         + "current versions, and must not be meant to change any execution result.";
 
     /// <summary>The scenario of the whole schedule, with the given median downtime.</summary>
-    private protected Rehearsal Rollout(BriefOrder order, SimDuration downtime)
+    /// <param name="slower">The additional time per block for which the run's length allows.</param>
+    private protected Rehearsal Rollout(BriefOrder order, SimDuration downtime, SimDuration slower = default)
     {
         FleetSchedule plan = Simulated(order, downtime);
         UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
-        SimDuration length = Start + plan.LengthWith(new RestartTimes(order)) + Rest;
+        SimDuration length = Start + plan.LengthWith(new RestartTimes(order, slower)) + Rest;
         return ClockFor(order).WithDowntime(Rehearsal.AsPlanned(upgrade, length), downtime);
     }
 
@@ -200,9 +202,10 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         Changing(order).Where(node => node is { Role: Role.Verification, Weight: > 0 }), SimDuration.Zero,
         RestartTimes.UsualDowntime).SingleOrDefault();
 
-    private static Chore Describe(PlanStep step, Clock clock)
+    private static Chore Describe(PlanStep step, BriefOrder order)
     {
-        string period = Sentence(clock.Text(step.From, step.Until));
+        string period = Sentence(order.Clock.Text(step.From, step.Until));
+        if (!order.IsShort && step.Roles.Contains(Role.Consensus)) period += ", but not during a DKG";
         if (step.Turns is not null)
         {
             return Chore.Of(step, "Execution nodes", $"Restart with {step.Version}, each node only in its turn.",

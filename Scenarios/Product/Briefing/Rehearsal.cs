@@ -174,8 +174,16 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
         Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
 
     /// <summary>The number of runs in which a gate stopped the rollout.</summary>
-    internal int Stopped => Runs.Count(run =>
-        RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true);
+    internal int Stopped => Runs.Count(IsStopped);
+
+    /// <summary>The median time until the network is back to normal. The metric leaves out collection, so a longer
+    /// stall of collection replaces it.</summary>
+    internal Estimate? Normal => Median.Of([.. Runs.Select(NormalOf).OfType<Bounded>()], "s");
+
+    /// <summary>The longest time that the rollouts took in a run that neither halted nor stopped them; null without
+    /// such a run.</summary>
+    internal Bounded? LongestRollout => Runs.Where(run => !HasHalted(run) && !IsStopped(run)).Select(RolloutOf)
+        .MaxBy(length => length?.Value);
 
     /// <summary>The number of runs in which new rules took effect.</summary>
     internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
@@ -202,6 +210,21 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
 
     /// <summary>Whether a run sealed a block without approvals.</summary>
     internal static bool IsUnverified(Measurement run) => RecordedHealth.Of(run).UnverifiedSeals > 0;
+
+    private static bool IsStopped(Measurement run) =>
+        RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true;
+
+    private static Bounded? NormalOf(Measurement run) => RunStalls.CollectionOutages(run)
+        .Select(Bounded? (stall) => stall.Length.Seconds).Prepend(run.Find(DivergenceMetrics.NormalAfter.Name))
+        .MaxBy(length => length?.Value);
+
+    private Bounded? RolloutOf(Measurement run)
+    {
+        if (run.Divergence?.Waves is not [_, ..] waves) return null;
+        SimTime end = waves.Max(wave => wave.Until ?? SimTime.Zero + Rehearsal.Length);
+        return new Bounded((end - waves.Min(wave => wave.From)).TotalSeconds,
+            waves.Any(wave => wave.Until is null) ? Bound.AtLeast : Bound.None);
+    }
 
     private static bool IsHalted(Measurement run) => run.ForkedSince is not null
         || RunStalls.Of(run).Any(stall => stall.Stage is Progression.Finalization && RunStalls.EndsRun(stall));

@@ -36,10 +36,12 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
     {
         SimDuration spare = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
         var pause = SimDuration.FromSeconds((long)spare.TotalSeconds / Count);
+        // Stories count waves of fixed sizes by role, but tell them as canaries if the rest follows.
+        Wave last = Count == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(Size, SimDuration.Zero);
         return rollout with
         {
             Window = SimDuration.Zero,
-            Waves = [.. Enumerable.Repeat(new Wave.Canaries(Size, pause), Count - 1), new Wave.Rest(SimDuration.Zero)],
+            Waves = [.. Enumerable.Repeat(new Wave.Canaries(Size, pause), Count - 1), last],
             WaitsForCatchUp = true,
         };
     }

@@ -65,7 +65,8 @@ internal static class RestartText
         string whole = role == Role.Collection && order.Clusters > 1
             ? Invariant($"The smallest of its {order.Clusters} clusters (as in {order.Profile})")
             : "It";
-        return Invariant($"{whole} has {Nodes(count, role)}, and needs {least} to spare one.");
+        string counted = order.Inventory.Of(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
+        return Invariant($"{whole} has {Nodes(count, role)}{counted}, and needs {least} to spare one.");
     }
 
     private static string[] Row(RestartBatches batches) =>

@@ -14,13 +14,14 @@ internal sealed class RestartTimes
 
     private readonly SimDuration loading, reloading, busyPerView, view;
 
-    public RestartTimes(BriefOrder order)
+    /// <param name="slower">How much longer than in the profile a block takes to execute.</param>
+    public RestartTimes(BriefOrder order, SimDuration slower = default)
     {
         ProcessingSpec work = order.Processing;
         loading = order.LoadState ?? StudyWorld.Long(work.ReachLedger);
         reloading = order.LoadState is null ? StudyWorld.Long(work.LoadState) : SimDuration.Zero;
         view = order.Lengths.ViewTime;
-        busyPerView = StudyWorld.ExecutionTime(order.PipelineSpec.Workload, work, view);
+        busyPerView = StudyWorld.ExecutionTime(order.PipelineSpec.Workload, work, view) + slower;
     }
 
     /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node makes up for that.

@@ -36,6 +36,10 @@ internal static class RollingText
         [ByHand] = PrecautionText.Admin("read-results", """{"block": "BLOCK_ID"}"""),
     };
 
+    /// <summary>What operators must know to run the script, if no other section says it.</summary>
+    public static (string Name, string Text)[] AboutScript =>
+        [("The script", $"It needs {PrecautionText.AdminFlag}. {Answers}"), PrecautionText.AdminPort];
+
     /// <summary>Which bugs the soak finds in the window.</summary>
     public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order, RollingTimes times)
     {
@@ -97,9 +101,21 @@ internal static class RollingText
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork)
+    public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork) =>
+        BeforeLeaving(plan.Abandoned, plan.Inventory.To, $"Assume that {plan.Abandoned} is faulty.", isSpork);
+
+    /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
+    public static SheetPart BeforeRevert(FleetSchedule plan)
     {
-        (var target, string faulty) = (plan.Inventory.To, plan.Abandoned);
+        string release = plan.Inventory.To.ToString();
+        SheetPart part =
+            BeforeLeaving(release, plan.Previous, $"{release} has executed blocks before the height.", isSpork: false);
+        string spare = HasSpare(plan.Inventory) ? "Begin a batch only if two other execution nodes match. " : "";
+        return part with { Points = [.. part.Points, ("Revert", $"{spare}Compare again afterwards. {CaughtUp}")] };
+    }
+
+    private static SheetPart BeforeLeaving(string faulty, Upgrades.SemanticVersion target, string why, bool isSpork)
+    {
         (string, string) compare = (Compare, "Run this on every execution node, whatever its version, and report the "
             + "answer to the coordinator. It needs the node's --admin-addr. If a node lacks that flag, or keeps "
             + "exiting, stop it and run 'util find-inconsistent-result --datadir PROTOCOL_DIR' instead. Stop only one "
@@ -115,7 +131,7 @@ internal static class RollingText
                 ("If only other nodes differ", $"Roll them back at once, and re-execute with {target} (see 'To roll "
                     + "back'). They then skip their turn."),
             ];
-        return new SheetPart(CompareFirst, $"Assume that {faulty} is faulty. Reinstalling {target} repairs no diverged "
+        return new SheetPart(CompareFirst, $"{why} Reinstalling {target} repairs no diverged "
             + "node, because the node keeps its incorrect results and builds on them.")
         { Points = [compare, PrecautionText.AdminPort, ByHandStep, .. remedies], Commands = Commands };
     }
@@ -161,8 +177,8 @@ internal static class RollingText
             + "differs, if an upgraded node has exited or stays offline, or if over 100 finalized blocks are unsealed. "
             + "Without the coordinator's word, nobody restarts a node.");
         yield return ("If an upgraded node differs or exits", "Call at once. On the coordinator's word, roll it back, "
-            + $"and re-execute with {plan.Previous} (see 'To repair in turn'). Reinstalling alone repairs no diverged "
-            + "node.");
+            + $"and re-execute with {order.AfterRepair}; see 'To repair in turn'. Reinstalling alone repairs no "
+            + "diverged execution node. A node of another role needs only that version.");
         yield return ($"If a node that never ran {target} differs", "Call, and roll back no node until the coordinator "
             + $"names the version: {target}'s results may have been sealed.");
     }

@@ -47,10 +47,10 @@ internal sealed class RollingTimes
         return turns + SimDuration.Max(leastForVerifiers, Minutes(turns.Times(1, VerifierDivisor)));
     }
 
-    /// <summary>The collections that the load yields, but at most one per cluster and block. Too low a rate only
-    /// lengthens the soak.</summary>
-    private static double CollectionsPerSecond(BriefOrder order) => Math.Min(
-        ScheduleEstimator.Collections(order.PipelineSpec), order.Clusters / order.Lengths.ViewTime.TotalSeconds);
+    /// <summary>The collections that the load yields, but at most one per block. That holds for mainnet's single
+    /// cluster, whatever the profile has, and too low a rate only lengthens the soak.</summary>
+    private static double CollectionsPerSecond(BriefOrder order) =>
+        Math.Min(ScheduleEstimator.Collections(order.PipelineSpec), 1 / order.Lengths.ViewTime.TotalSeconds);
 
     private RollingPlan LongestIn(SimDuration window)
     {

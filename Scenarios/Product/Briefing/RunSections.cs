@@ -77,7 +77,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
         string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
         return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
             + (Normal(outcome).IsOver
-                ? $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}."
+                ? $"network is back to normal after {BackAfter(outcome)}."
                 : "network is not back to normal when the runs end.");
     }
 
@@ -148,6 +148,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
         turns.AddRange(VariantSymptoms());
+        if (order.Playbook is NodeByNode && !isCompressed) turns.AddRange(Overruns());
         if (!isCompressed && !stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
                 ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
@@ -182,6 +183,18 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
             variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
         .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms));
 
+    /// <summary>A sentence for each variant whose rollout exceeds the schedule by a quarter.</summary>
+    private IEnumerable<string> Overruns()
+    {
+        SimDuration planned = order.Plan.End;
+        foreach (Outcome variant in outcomes.Skip(1))
+        {
+            if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
+            yield return $"{variant.Rehearsal.If}, the rollout can take {Words.Pause(longest.Value, longest.Bound)} "
+                + $"instead of {RollingText.Exact(planned)}.";
+        }
+    }
+
     private string[] IfActivating(string cell) => order.Playbook is ByProtocolVersion ? [cell] : [];
 
     private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
@@ -190,13 +203,14 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     private string[] Delays(Outcome outcome) => isCompressed ? [outcome.LongestSealingStall]
         : [outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter), BackAfter(outcome)];
 
-    private static string BackAfter(Outcome outcome) => outcome.HalfText(DivergenceMetrics.NormalAfter);
+    private static string BackAfter(Outcome outcome) =>
+        outcome.Normal is { } half ? Words.Pause(half.Value, half.Bound) : "";
 
     private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
     /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
     private static (bool IsOver, double Seconds) Normal(Outcome outcome) =>
-        outcome.Half(DivergenceMetrics.NormalAfter) is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
+        outcome.Normal is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
 
     private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
         one.IsOver == other.IsOver ? one.Seconds > other.Seconds + Layer.Tolerance.TotalSeconds : other.IsOver;

@@ -13,7 +13,8 @@ internal static class StepText
     private const string RollBackCommand = "If the node runs with --enable-storehouse, restore an earlier backup: the "
         + "tools do not roll that store back. Otherwise find LAST_GOOD (see below), and run 'util "
         + "rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR', with "
-        + "the node's --datadir and --chunk-data-pack-dir. Then trim the ledger (see below).";
+        + "the node's --datadir and --chunk-data-pack-dir. Then trim the ledger (see below). 'util' is built from "
+        + "flow-go's cmd/util.";
 
     /// <summary>The runbook's definitions of the named recovery steps.</summary>
     /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
@@ -60,12 +61,13 @@ internal static class StepText
     /// <summary>A step as it reads in a rolling plan, where no height says which version a block needs.</summary>
     private static (string, string) WithoutHeight((string Name, string Text) term, BriefOrder order)
     {
-        (string faulty, var trusted) = order.Suspicion;
+        string faulty = order.Suspicion.Faulty;
         return (term.Name, term.Name switch
         {
-            "To roll back" => $"Stop each execution node that diverged, and after a stall each that ran {faulty}. Stop "
-                + $"its ledger service too, and copy their data. {RollBackCommand} Install {trusted}, unless the "
-                + "coordinator names another version. Leave the node stopped until 're-execute'.",
+            "To roll back" => "Stop each execution node that diverged. After a stall, also stop those that ran "
+                + $"{faulty}, unless only they match the seal. Stop their ledger services too, and copy their data. "
+                + $"{RollBackCommand} Install {order.AfterRepair}, unless the coordinator names "
+                + "another version. Leave the node stopped until 're-execute'.",
             "To finish" => "Compare every execution node with the seal again, and confirm that sealing is live.",
             _ => term.Text,
         });
@@ -82,7 +84,8 @@ internal static class StepText
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,
         RunbookStep.RollBack => ("roll back", "Stop each execution node that diverged or ran the wrong version, and "
-            + $"its ledger service, and copy their data. {RollBackCommand} Install the version for the next block."),
+            + $"its ledger service, and copy their data. {RollBackCommand} Install the version for the next block, and "
+            + "leave the node stopped until 're-execute'."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
             + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "
@@ -97,7 +100,7 @@ internal static class StepText
         RunbookStep.Spork =>
             ("spork", "Restart the network from the last sealed block, with a new epoch and new keys."),
         RunbookStep.FinishUpgrade => ("finish", "Unless the upgrade is called off, give the nodes that you reverted "
-            + "the new or fixed version; before the activation of a protocol version, do so in turn. Under an HCU, a "
+            + "the new or fixed version. Under an HCU, a "
             + "verification node re-verifies with it, from the same copy, once the block before the height is sealed. "
             + "An execution node gets it when it stops at the height, but in a drain only on the coordinator's signal: "
             + "until then, start it with the old version and --pause-execution."),

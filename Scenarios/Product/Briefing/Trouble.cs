@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -85,24 +86,36 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         ? trial.HalfText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 
-    private string Tried(BriefOrder order, Outcome? trial) => trial is not { Runs: [var tried] } ? ""
-        : !Outcome.IsStuck(tried)
-            && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
-            ? "In a longer run, the network resumed "
-                // Simulated operators always replace an outdated image, and that counts as no recovery.
-                + (Cause is OutdatedNodes ? "once operators had started these nodes." : "without these steps.")
-        : $"With these steps after a diagnosis of {Words.Time(Diagnosis)}"
-            + (Cause is FaultyVersion ? " and no wait for the fix, " : ", ") + tried switch
-            {
-                var run when Outcome.IsStuck(run) => "the network did not recover.",
-                var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
-                var run when run[RecoveryMetrics.Outages.Name] > 0 =>
-                    $"sealing was down for {Down(trial)}"
-                        + (EmergencyCases.Unverified(trial) is > 0 and var blocks
-                            ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
-                var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
-                _ => "all nodes recovered without a halt.",
-            } + Reloading(order, tried);
+    private string Tried(BriefOrder order, Outcome? trial)
+    {
+        if (trial is not { Runs: [var tried] }) return "";
+        string harm = Harm.IncorrectSeal.IsIn(tried) ? " An incorrect result was sealed." : "";
+        if (Outcome.IsStuck(tried)
+            || tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] != 0)
+        {
+            string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
+            return $"With these steps after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
+                + Reloading(order, tried) + harm;
+        }
+
+        // Simulated operators always replace an outdated image, and that counts as no recovery.
+        if (Cause is OutdatedNodes)
+            return $"In a longer run, the network resumed once operators had started these nodes.{harm}";
+        return Stopped is [var (_, run), ..] && Outcome.IsStuck(run)
+            ? $"In a longer run, the network resumed without these steps.{harm}"
+            : $"No alert led to these steps.{harm}";
+    }
+
+    private static string Ending(Outcome trial) => trial.Runs[0] switch
+    {
+        var run when Outcome.IsStuck(run) => "the network did not recover.",
+        var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
+        var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {Down(trial)}"
+            + (EmergencyCases.Unverified(trial) is > 0 and var blocks
+                ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
+        var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
+        _ => "all nodes recovered without a halt.",
+    };
 
     private static string Reloading(BriefOrder order, Measurement tried)
     {

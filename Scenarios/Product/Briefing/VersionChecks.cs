@@ -14,7 +14,7 @@ internal static class VersionChecks
                 + "version can diverge on any block before the height: the probability is "
                 + PerHour(1)
                 + $" per hour if the new rules change {order.Change}"
-                + ". Revert now, and compare its state with the latest seal. If the height has already passed, do not "
+                + ". Compare it with the latest seal now, and then revert. If the height has already passed, do not "
                 + "revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
             yield return ("Version boundary", $"Set it to {boundary}, not {inventory.To}. flow-go reads a build "

@@ -99,7 +99,7 @@ public sealed class BriefPlanTests
             [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
             new DurationHistogram(), new ViewSeries(1, []));
         Assert.That(Evidence(new OutdatedNodes()), Does.EndWith("once operators had started these nodes."));
-        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("without these steps."));
+        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to these steps."));
 
         string Evidence(Cause cause) =>
             new Trouble(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];

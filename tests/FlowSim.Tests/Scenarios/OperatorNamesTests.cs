@@ -45,6 +45,7 @@ public sealed class OperatorNamesTests
         ("consensus_compliance_finalized_payload_total", "module/metrics/compliance.go", 116),
         ("consensus_compliance_finalized_height", "module/metrics/compliance.go", 88),
         ("collection_proposal_finalized_height", "module/metrics/collection.go", 39),
+        ("consensus_compliance_protocol_state_version", "module/metrics/compliance.go", 154),
         ("emergency_seal", "module/metrics/labels.go", 73),
         ("result_id", "engine/execution/ingestion/core.go", 375),
         ("stop_height", "engine/execution/ingestion/stop/stop_control.go", 647),

@@ -111,6 +111,64 @@ public sealed class RestartRuleTests
         Assert.That((trace.Returns, outcome.Stopped, trace.ReturnsAtAnnouncement), Is.EqualTo((4, 1, (int?)null)));
     }
 
+    [Test, Long]
+    public void A_withdrawn_release_is_not_activated()
+    {
+        using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
+        Rehearsal planned = fleet.Scenario();
+        const string Back = "{ image: v0-49-0, of: { nodes: [access-0] }, from: 500s }";
+        var (_, trace) = fleet.Run(planned with { Rollouts = [.. planned.Rollouts, Back] });
+        Assert.That((trace.Returns, trace.ReturnsAtAnnouncement), Is.EqualTo((2, (int?)null)));
+    }
+
+    [Test, Long]
+    public void The_story_has_a_view_that_the_rollout_left_no_room_for()
+    {
+        using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
+        var (outcome, _) = fleet.Run(fleet.Scenario() with
+        {
+            Governance = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }",
+            Length = SimDuration.FromSeconds(900),
+        });
+        Assert.That(RunCourse.Of(outcome.Runs[0].Course)!.Texts, Has.One.EndsWith("the activation at view 1050"));
+    }
+
+    [Test, Long]
+    public void An_activation_needs_an_access_node()
+    {
+        using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 1], edit: Upgraded("(?!access)"));
+        Assert.That(new LateNodes(fleet.Order, 1).Verdict, Is.EqualTo("No. First upgrade 1 more access node."));
+        Assert.That(fleet.Run(fleet.Scenario("today")).Outcome.Normal!.Value, Is.GreaterThan(RunStall.Minute));
+    }
+
+    [Test, Long]
+    public void Slow_blocks_delay_the_rollout_and_the_activation_follows()
+    {
+        using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("(?!execution-0)"));
+        fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1_200) };
+        Outcome slow = fleet.Run(fleet.Scenario("slow-blocks")).Outcome;
+        Assert.That(slow.Activated, Is.EqualTo(1));
+        Assert.That(new RunSections(fleet.Order, [slow, slow]).All[^1].Answer, Does.Match("rollout can take 1 h"));
+    }
+
+    [Test]
+    public void The_last_day_has_the_contact_and_the_recovery()
+    {
+        using RunbookFleet fleet = new("protocol-version", 10, Least, edit: Upgraded(""));
+        Sheet sheet = new BriefSheet(fleet.Order with { Contact = "Ada" }, [],
+            new Dictionary<string, Outcome>(StringComparer.Ordinal)).Done();
+        Assert.That(sheet.Parts.SelectMany(part => part.Points).Concat(sheet.Facts).Select(point => point.Text),
+            Has.Member("Ada").And.Member(PrecautionText.AdminPort.Text)
+                .And.Some.Contains("Install the previous version (once the view is set, 0.50.0 or its fix)"));
+    }
+
+    [Test]
+    public void A_soak_does_not_count_on_several_clusters()
+    {
+        using RunbookFleet fleet = new("rolling", 10, [7, 25, 3, 3, 2]);
+        Assert.That((fleet.Order.Clusters, NodeByNode.TimesOf(fleet.Order)!.ChunksPerSecond), Is.EqualTo((3, 2 / 0.8)));
+    }
+
     [TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0"), TestCase("protocol-version", "0.49.0")]
     public void The_recovery_is_written_even_if_no_bug_struck(string strategy, string version)
     {
@@ -140,6 +198,7 @@ public sealed class RestartRuleTests
         RunbookFleet.Absences trace = new(spec);
         Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
+        Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingText.CompareFirst));
         Assert.That(Duties.Lines(fleet.Order).Last(), Does.Contain("at most 1 access node may be offline"));
     }
 
