@@ -12,6 +12,9 @@ internal sealed class ClusterObstacles : ConsensusObstacles
     private readonly Committee committee;
     private readonly int place;
 
+    /// <summary>The epoch's first height. A member starts its replica only once it has finalized that block.</summary>
+    private readonly Height begin;
+
     /// <summary>The view of each node's newest cluster block.</summary>
     private readonly View[] newest;
 
@@ -27,7 +30,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
             spec.Pipeline!.Clusters.Pacemaker.MinTimeout)
     {
         (this.main, this.chain, committee, this.place) = (main, chain, chain.Newest.Committee, place);
-        newest = new View[spec.Nodes.Count];
+        (newest, begin) = (new View[spec.Nodes.Count], main.Final.Height);
     }
 
     protected override StallCause LostQuorum => StallCause.LostClusterQuorum;
@@ -83,8 +86,11 @@ internal sealed class ClusterObstacles : ConsensusObstacles
     public override Involvement? Absence(int node, SimTime at) => main.Absence(node, at);
 
     /// <summary>A member that has dropped a block may not fetch it for minutes, so its lag has no time limit.</summary>
-    protected override Involvement? Lag(int node, SimTime at) =>
-        newest[node] < certified ? Involvement.BehindCluster : null;
+    protected override Involvement? Lag(int node, SimTime at)
+    {
+        if (!main.HasFinalized(node, begin)) return Involvement.CatchingUp;
+        return newest[node] < certified ? Involvement.BehindCluster : null;
+    }
 
     protected override NodeId? LeaderOf(View view) => chain.Leader(view);
 

@@ -46,6 +46,8 @@ internal sealed class CourseRecorder
     /// <summary>Whether a node has yet to finalize the highest block that another one did.</summary>
     public bool Trails(int node) => nodes[node].Finalized < course.Finalized.Last;
 
+    public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
+
     public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(course) : null;
 
     public byte[] Pack(SimTime end)

@@ -59,6 +59,8 @@ internal sealed class FinalityObstacles(
             ? Involvement.Ejected
             : Nodes.Absence(node, at);
 
+    public bool HasFinalized(int node, Height height) => course.HasFinalized(node, height);
+
     /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
     protected override Involvement? Lag(int node, SimTime at) =>
         restarts.TryGetValue(node, out SimTime since) && at - since <= NodeConditions.StartUp && course.Trails(node)

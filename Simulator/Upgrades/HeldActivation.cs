@@ -4,7 +4,8 @@ namespace FlowSim.Upgrades;
 /// </summary>
 /// <param name="plan">The plan of the recovery runbook; null without one.</param>
 /// <param name="send">Submits the transaction.</param>
-internal sealed class HeldActivation(OperatorContext context, ContractCall call, VersionPlan? plan, Action<SimTime> send)
+internal sealed class HeldActivation(
+    OperatorContext context, ContractCall call, VersionPlan? plan, Action<SimTime> send)
 {
     private static readonly SimDuration LookInterval = SimDuration.FromSeconds(1);
 

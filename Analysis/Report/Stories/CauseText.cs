@@ -33,7 +33,7 @@ internal static class CauseText
         Involvement.Paused => "are paused",
         Involvement.CutOff => "are cut off",
         Involvement.Ejected => "are ejected",
-        Involvement.CatchingUp => "have not caught up since restarting",
+        Involvement.CatchingUp => "have not caught up with the main chain",
         Involvement.BehindCluster => "have not caught up with the cluster",
         Involvement.CrashedOnChunk => "crash on a chunk",
         Involvement.SealPoolFull => "have exited with too many candidate seals",

@@ -288,6 +288,9 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         return IsAtBoundary(one) ? ", as planned, while execution nodes switch images." : ", as planned.";
     }
 
+    private bool IsOfOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause
+        is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff;
+
     /// <summary>How a disruption begins and ends.</summary>
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
     {
@@ -301,6 +304,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             Progression.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
             Progression.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
             Progression.Clients => ("Some clients are not served", "These clients are served again"),
+            Progression.Collection when IsToldAsStall(one) && IsOfOneCluster(one) =>
+                ($"Collection stops in a cluster{length}", "That cluster can resume"),
             Progression.Collection when IsToldAsStall(one) => (stops, "Collection can resume"),
             Progression.Collection when one.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
                 ($"Clients cannot submit transactions{length}", "Clients can submit transactions again"),

@@ -327,10 +327,12 @@ public sealed class BriefTests
                 .Replace("c1,consensus,100,us-east-1,a,0.50.0", "c1,consensus,100,us-east-1,a,0.49.0",
                     StringComparison.Ordinal), "No. First upgrade 1 more consensus node."),
             (done.Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First upgrade 2 more collection nodes, 1 more consensus node and 1 more execution node."),
+                "No. First upgrade 2 more collection nodes, 1 more consensus node, 1 more execution node and "
+                    + "1 more access node."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First upgrade 1 more collection node, 1 more consensus node and 1 more execution node."),
+                "No. First upgrade 1 more collection node, 1 more consensus node, 1 more execution node and "
+                    + "1 more access node."),
         ])
         {
             using Written files = new Written().With("nodes.csv", list);

@@ -13,7 +13,7 @@ internal static class MockNode
 {
     private const string LengthHeader = "Content-Length:";
 
-    /// <param name="arguments">What follows the server's address: a path, and further arguments.</param>
+    /// <param name="arguments">What follows the server's address and a slash: a path, and further arguments.</param>
     /// <param name="answer">The response to a request's body. An empty one hangs, and null ends the script.</param>
     /// <param name="timeout">The value of WATCH_TIMEOUT.</param>
     public static async Task<(int Code, string Output)> Run(
@@ -23,7 +23,7 @@ internal static class MockNode
         using TcpListener endpoint = new(IPAddress.Loopback, 0);
         endpoint.Start();
         using Process script = Process.Start(new ProcessStartInfo("sh",
-            [files.PathOf(name), .. $"http://{endpoint.LocalEndpoint}{arguments}".Split(' ')])
+            [files.PathOf(name), .. $"http://{endpoint.LocalEndpoint}/{arguments}".Split(' ')])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -22,6 +22,20 @@ public sealed class ClusterCauseTests
         Assert.That(cause.Nodes, Is.EqualTo([new InvolvedNode("collection-002", Involvement.Offline, null)]));
     }
 
+    /// <summary>The epoch ends at 180 s, and half of the members learn of that only at 230 s.</summary>
+    [Test]
+    public void Members_that_missed_the_switchover_are_missing_from_the_new_cluster()
+    {
+        Performed run = Run(Load, "faults: [ { loss: 100%, from: { role: consensus }, to: { nodes: [collection-001, "
+            + "collection-002] }, during: 170s..230s } ]\n    network: { broadcast: direct }\n    epoch: { views: 225, "
+            + "target-view-time: 800ms }\n    protocol: { staking-views: 10, dkg-phase-views: 40, "
+            + "safety-threshold: 10 }", seconds: 260);
+
+        Obstacle cause = run.Measured.Disruptions!.Last(one => one.Of is Progression.Collection).Obstacle;
+        Assert.That(cause.Cause, Is.EqualTo(StallCause.LostClusterQuorum));
+        Assert.That(cause.Nodes.Select(node => node.How), Has.Exactly(2).EqualTo(Involvement.CatchingUp));
+    }
+
     [Test]
     public void A_stall_is_in_the_timeline_even_if_no_cause_was_recorded()
     {
@@ -49,7 +63,8 @@ public sealed class ClusterCauseTests
     private static IEnumerable<string> Timeline(Performed run, Measurement measured) =>
         RunStory.Of(run.Spec, measured, RunCourse.Of(measured.Course)!).Timeline().Select(row => row.Text);
 
-    private static Performed Run(string pipeline, string faults) => new(Plan.Of(ScenarioFile.Of("s.yaml", $$"""
+    private static Performed Run(string pipeline, string faults, int seconds = 180) =>
+        new(Plan.Of(ScenarioFile.Of("s.yaml", $$"""
         format: 2
         scenarios:
           - name: stall
@@ -57,7 +72,7 @@ public sealed class ClusterCauseTests
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 4, execution: 2, verification: 3, access: 1 }
             pipeline: { clusters: 1, {{pipeline}} }
-            duration: { time: 180s }
+            duration: { time: {{seconds}}s }
             may-halt: true
             seeds: [1]
             {{faults}}

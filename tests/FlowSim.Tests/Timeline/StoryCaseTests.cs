@@ -30,7 +30,7 @@ public sealed class StoryCaseTests
 
         Assert.That(told.Story.Headline, Does.Contain(
             FormattableString.Invariant($"inalization stalled for {told.Run["longest-finality-gap"]:0} s")));
-        Assert.That(told.Text, Does.Contain("go offline at random").And.Contain("has not caught up since restarting"));
+        Assert.That(told.Text, Does.Contain("go offline at random").And.Contain("has not caught up with the main"));
     }
 
     [Test]
