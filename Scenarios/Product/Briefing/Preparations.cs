@@ -126,11 +126,11 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
     private IEnumerable<(string, string)> StoppedByOne() =>
-        from limit in plan.Steps.SelectMany(step => step.Limits)
-        let nodes = Words.Count(limit.MostOffline, $"{NodesFormat.NameOf(limit.Nodes[0].Role)} node")
-        group nodes by limit.Nodes[0].Operator into own
+        from own in plan.Steps.SelectMany(step => step.Limits)
+            .GroupBy(limit => limit.Nodes[0].Operator, StringComparer.Ordinal)
+        let most = Words.List([.. own.Select(limit => RestartText.Nodes(limit.MostOffline, limit.Nodes[0].Role))])
         select ("Restart in batches",
-            $"{own.Key} may have at most {Words.List([.. own])} offline at a time, or the network may stall.");
+            $"{own.Key} may have at most {most} offline at a time, or the network may stall.");
 
     /// <summary>
     /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that

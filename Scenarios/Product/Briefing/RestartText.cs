@@ -75,5 +75,5 @@ internal static class RestartText
         $"Its {RestartRule.CaughtUp(batches.Role)}",
     ];
 
-    private static string Nodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
+    public static string Nodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
 }
