@@ -1,5 +1,4 @@
 using FlowSim.HotStuff;
-using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using MathNet.Numerics;
 
