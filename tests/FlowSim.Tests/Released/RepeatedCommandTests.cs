@@ -63,6 +63,7 @@ public sealed class RepeatedCommandTests(string commit)
     public void RepeatCommands()
     {
         then = new Release(commit);
+        if (commit is "9239569f") ShortenLoading(then.PathOf("studies.yaml"));
         foreach (string[] words in File.ReadLines(then.PathOf("commands.txt")).Select(line => line.Split(' ')))
         {
             if (IsLeftOut(words[2])) continue;
@@ -138,6 +139,11 @@ public sealed class RepeatedCommandTests(string commit)
                 .Where(change => !(IsCorrected(name) || IsCorrected(name.Split('/')[^2]))
                     || change.EndsWith(" is missing", StringComparison.Ordinal)));
     }
+
+    /// <summary>A correction: a rollback loads the state. If that takes only as long as reaching the ledger service,
+    /// the released values must return. The edit adds no line, as results quote line numbers.</summary>
+    private static void ShortenLoading(string file) => File.WriteAllText(file, File.ReadAllText(file)
+        .Replace("name: repair", "<<: { name: repair, processing: { load-state: 8s } }", StringComparison.Ordinal));
 
     private void AssertUnchanged(string ending, Func<string, IEnumerable<string>> changesIn)
     {

@@ -1,5 +1,5 @@
 // The halt risks of an HCU, in the page on the model.
-import { outOf, percent } from '../figures.js';
+import { common, outOf, percent } from '../figures.js';
 import { read } from '../files.js';
 import { study } from '../studies.js';
 import { riskOfGuide } from './upgrades.js';
@@ -40,6 +40,7 @@ function haltRisks(s) {
       'Up to 10 s after the height', '10 s', outOf(study('two-days-by-operator/two-days-by-operator').count('halted')),
       'Not compared'],
   ]);
+  s.fill`With such a node, ${common(['emergency', 'no-approvals'].map(haltsOf))} runs halted`;
   s.given('19 verifiers and 1.6 transactions per second, vs 12 and 0.5', 'with 0.1% of chunks', 'with 1% if',
     'only 3 comparable');
 }
