@@ -20,6 +20,9 @@ internal static partial class Applies
         "no node joins, and the latest beacon tells nothing of earlier blocks",
         "write 'joins' under 'protocol.members'", MayLearnBeacons);
 
+    public static RunCondition WithRollouts => new("the upgrade has a rollout", "there is no rollout to wait for",
+        "write 'rollouts' under 'upgrade'", use => use.Spec.Upgrade is { Rollouts.Count: > 0 });
+
     public static RunCondition WithAbsentVerifiers => new("'absent-verifiers' is above 0", "no operator is absent",
         "write 'absent-verifiers: 1' or more", use => use.Spec.Upgrade?.Drain is not { Absent: 0 });
 

@@ -46,7 +46,7 @@ public static class GovernanceFormat
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "When the transaction is submitted to an access node.", true);
 
-    internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.Always, Scalars.Truth,
+    internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.WithRollouts, Scalars.Truth,
         "Whether a 'protocol-version' or 'execution-version' also waits until all rollouts have finished, and their "
         + "gates pass once more. It is never sent if a rollout is stopped, or if a later one returns its nodes to an "
         + "earlier image. The view does not move, so leave room for a slow rollout. Default false.");

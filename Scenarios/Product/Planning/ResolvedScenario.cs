@@ -134,7 +134,7 @@ public sealed class ResolvedScenario
         int parameters = 0;
         foreach (WrittenGovernance act in scenario.Protocol?.Governance ?? [])
         {
-            bool awaitsRollouts = act.AwaitsRollouts && scenario.Upgrade is not null;
+            bool awaitsRollouts = act.AwaitsRollouts && scenario.Upgrade is { Rollouts.Count: > 0 };
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
                 acts.Add(new GovernanceAct(act.Time, new ContractCall.Emit(set with { Number = parameters++ })));
             else if (act.Ejects is null)

@@ -105,6 +105,9 @@ internal static class ConditionCases
             + "0.42.0, execution-versions: [0, (0|1)] } ], (|strategy: { name: component-versions }, releases: "
             + $"[ {{ image: new, at: 0s }} ]) }}; protocol: {{ {Staking}, governance: "
             + $"[ (|{{ at: 3s, execution-version: {{ version: 1, view: 45 }} }}) ] }}; {Long}",
+        "upgrade: { images: [ { name: old, version: 0.41.0, protocol-versions: [0, 3] }, { name: new, version: 0.42.0, "
+            + $"protocol-versions: [0, 3] }} ], (|{To}access }} }} ]) }}; protocol: {{ {Staking}, governance: "
+            + $"[ {{ at: 3s, <after-rollouts: true>, protocol-version: {{ version: 3, view: 60 }} }} ] }}; {Long}",
         $"upgrade: {{ {Images}<messages: [ {{ kind: vote, sends: 2 }} ]> }} ], "
             + $"{To}(execution|consensus), count: 2 }} }} ] }}; {Pipeline}",
         $"upgrade: {{ {Images}(|behaviours: [ {{ name: b, sensitivity: 0 }} ]) }} ], {To}execution }} }} ] }}; "
