@@ -64,7 +64,7 @@ calibration:
     predicts: see profile mainnet-2024
   - constant: serve-call
     cost: { lognormal: { median: 497ms, sigma: 0.3 } }
-    fitted-on: see profile mainnet-2025
+    fitted-on: submission latency from April to August 2025; see profile mainnet-2025
     predicts: nothing; no such network exists
 
 pipeline:

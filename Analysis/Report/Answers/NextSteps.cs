@@ -16,7 +16,8 @@ internal static class NextSteps
             string compare = Command("compare", result.Scenario, context.Seeds);
             yield return new LabelledLine("decide", Invariant($"{compare} --until-decided {most}"));
         }
-        else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [{ IsOfMostRuns: true }, ..] })
+        else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [{ IsOfMostRuns: true }, ..] }
+            && InconclusiveText.OfLeader(result, result.Decision) is null)
         {
             string seeds = Invariant($" --seeds {SequentialTest.FewestForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));

@@ -24,7 +24,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     {
         MetricEstimate? worst = Measured(ScheduleDrift.Drift.Name).MaxBy(one => (
             RunsOf(one).Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Of(RunsOf(one)) ?? one.Estimate!.Value),
-            Harm.OffSchedule.In(RunsOf(one)).Count()));
+            Harm.OffSchedule.In(RunsOf(one)).Count(),
+            KeyMetricText.Schedule(result, set, one.Condition).Text is not KeyMetricText.OnTime));
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
         bool isOnTime = text is KeyMetricText.OnTime;

@@ -30,7 +30,7 @@ internal static class KeyMetricText
         Measurement[] runs = RunsOf(result, set, condition);
         double? pooled = ScheduleDrift.Of(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
-        string side = (pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name])) < 0 ? "early" : "late";
+        string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
         Prose? drift = pooled is { } mean && IsTypical(mean, runs)
             ? Say($"{Digits.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
@@ -39,16 +39,25 @@ internal static class KeyMetricText
         if (drift is not null) return drift;
         if (runs.Any(run => run[ScheduleDrift.Drift.Name] is null && run[ScheduleDrift.OffSchedule.Name] is not null))
             return "run too short";
-        return median is null ? "-"
-            : pooled is null && median is { Value: 0, Low: null or 0, High: null or 0 } ? OnTime
-            : Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
+        if (median is null) return "-";
+        if (pooled is not null || median is not { Value: 0, Low: null or 0, High: null or 0 })
+            return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
+
+        // A run can end off schedule without a drift, which needs a saturated controller.
+        if (SamplesOf(result, set, condition).SelectMany(one => one.Symptoms)
+            .FirstOrDefault(one => one.Kind is SymptomKind.OffSchedule) is { } symptom)
+            return Invariant($"{Side(symptom.Worst.Size?.Value)} in {symptom.Each.Count} of {runs.Length}");
+        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
+        return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");
+
+        static string Side(double? lateness) => lateness < 0 ? "early" : "late";
     }
 
     public static Measurement[] RunsOf(ScenarioResult result, string set, string condition) =>
-    [
-        .. result.Samples.Where(one => (one.Scope.Set, one.Scope.Condition ?? result.Conditions[0]) == (set, condition))
-            .SelectMany(one => one.Runs),
-    ];
+        [.. SamplesOf(result, set, condition).SelectMany(one => one.Runs)];
+
+    private static IEnumerable<ScopedRuns> SamplesOf(ScenarioResult result, string set, string condition) =>
+        result.Samples.Where(one => (one.Scope.Set, one.Scope.Condition ?? result.Conditions[0]) == (set, condition));
 
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>

@@ -5,7 +5,7 @@ internal static class KeyLegend
 {
     private static readonly (string Mark, string Meaning)[] Entries =
     [
-        ("≥", "≥ Lower bound: the runs did not show all of it, as after a halt."),
+        ("≥", "≥ Lower bound: the runs halted, ended or otherwise did not show all of it."),
         ("≤", "≤ Upper bound: the runs ended before the value settled."),
         ("†", DivergenceRows.ZeroNote),
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),

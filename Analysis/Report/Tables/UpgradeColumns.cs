@@ -12,6 +12,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 {
+    private const string OfMedianRun = ", median run";
+
     private readonly DivergenceResult rates = result.Divergence!;
 
     private readonly KeyRows rows = new(result, statement,
@@ -42,9 +44,14 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         [.. PriceText.Metrics(result).Select(MetricCatalogue.Named).Select(Column)]);
 
     private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
-        (result.Seeds > 1 ? "means of " : "") + Count(rates.Arms.Max(arm => arm.Runs), "run")
-            + (overall.Concat(values).Any(HasInterval) ? " (95% CI)" : ""),
-        set => descriptions.Of(set) ?? Meaning(set), overall, values);
+        Caption([.. overall, .. values]), set => descriptions.Of(set) ?? Meaning(set), overall, values);
+
+    private string Caption(KeyColumn[] columns)
+    {
+        string runs = Count(rates.Arms.Max(arm => arm.Runs), "run");
+        if (columns.All(column => column.Heading.Contains(OfMedianRun, StringComparison.Ordinal))) return runs;
+        return (result.Seeds > 1 ? "means of " : "") + runs + (columns.Any(HasInterval) ? " (95% CI)" : "");
+    }
 
     private static bool HasInterval(KeyColumn column) =>
         column.Cells.Any(cell => cell.Text.Contains('(', StringComparison.Ordinal));
@@ -121,8 +128,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         if (metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged) return Nodes(IsMain(metric));
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
         {
-            string level =
-                metric.CountsCases || result.Seeds == 1 ? "" : $", median run{ResultTables.Interval(result)}";
+            string level = metric.CountsCases || result.Seeds == 1 ? "" : OfMedianRun + ResultTables.Interval(result);
             return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) + level };
         }
 

@@ -70,9 +70,10 @@ internal sealed class ArmText(ScenarioResult result)
             Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
             Details =
             [
-                RejoinText.Of(ByLabel), .. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(),
-                .. downtime.BreakEvens(),
+                HasNoPair ? RejoinText.Of(ByLabel) : null, .. Ranking(decision), .. downtime.LeftOut(),
+                .. downtime.Failures(), .. downtime.BreakEvens(),
             ],
+            Provisos = [("rejoins", HasNoPair ? null : RejoinText.Of(ByLabel))],
         };
         if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking) };
         bool isRanked = Today is null && Decided is not null;
@@ -286,6 +287,8 @@ internal sealed class ArmText(ScenarioResult result)
             "More seeds cannot decide this. Use 'time-compression: 1'.",
         var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
             $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
+        var decision when decision.Open.Any(one => InconclusiveText.WithoutCases(one) is not null) =>
+            "Give every set such starts, or name another metric under 'decides'.",
         var decision when IsCensored(decision) =>
             "More seeds cannot decide this. Remove the cause of the halts, or rank by them with 'decides: [halted]'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "

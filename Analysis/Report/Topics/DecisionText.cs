@@ -36,7 +36,11 @@ internal static class DecisionText
             Conclusion = asked ?? Answer(marked, marked.Decision!),
             Favoured = asked is null ? Favoured(result, decision)
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Details = [asked is null ? null : Answer(result, decision), .. Second(result, decision)],
+            Details =
+            [
+                asked is null ? null : Answer(result, decision), .. Second(result, decision),
+                InconclusiveText.OfLeader(result, decision),
+            ],
             Explanations = [.. CloseLeadersText.Of(result), .. GainsAndCosts(result, decision)],
             Provisos = [DefaultMetric(result)],
             Minor = [.. Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking)],
@@ -206,8 +210,9 @@ internal static class DecisionText
         return $"{verdict}{InTypicalRuns(change)}: {subject} {Effect(change)}{than}{where}";
     }
 
-    public static string NotMeasured(string metric) =>
-        $"no run measured {metric}; lengthen the runs, or remove it from 'decides'";
+    public static string NotMeasured(string metric) => RateMetrics.Find(metric) is null
+        ? $"no run measured {metric}; lengthen the runs, or remove it from 'decides'"
+        : $"no run measured {metric}, as no node of its role had such a start; name another metric under 'decides'";
 
     private static string Disqualified(Decision decision) =>
         $"Incorrect seals rule out {Capped(decision.At(SetPlace.SealsIncorrectly), "and")}";
@@ -247,7 +252,9 @@ internal static class DecisionText
 
     private static Prose Winner(ScenarioResult result, Decision decision)
     {
-        string winner = decision.Winners[0], isBest = $"{winner} {SymptomText.IsBest(result, winner)}";
+        string winner = decision.Winners[0];
+        bool isFullyCompared = InconclusiveText.OfLeader(result, decision) is null;
+        string isBest = $"{winner} {(isFullyCompared ? SymptomText.IsBest(result, winner) : "leads")}";
         string[] rivals = Rivals(decision);
         if (rivals.Length > 0)
         {
@@ -274,7 +281,7 @@ internal static class DecisionText
         }
 
         Contrast gain = decision.Gains[0];
-        if (result.Sets.Count > 2 || !result.MayBeBest(winner))
+        if (result.Sets.Count > 2 || !result.MayBeBest(winner) || !isFullyCompared)
         {
             return Compared(result, isBest + (hasLimits ? " within the limits" : ""), "it", gain,
                 $" vs {gain.Reference}");
@@ -313,8 +320,12 @@ internal static class DecisionText
             return $"{head} {Effect(mixed, hasAmount: false)} {InPairs(mixed)}{Under(mixed)}, but {average}";
         }
 
-        if (gain.IsOfMostRuns) head += " typically";
-        return $"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}";
+        Prose gained = Say($"{(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain)}{Under(gain)}");
+        if (IsAbout(decision, result.Sets[0])) return $"{head} {gained} but {Effect(cost)}{Under(cost)}";
+
+        // Between two alternatives, a cost would read as a harm although both may improve on the baseline.
+        return Say($"Trade-off: compared with each other, {gain.Set} {gained}, and {cost.Reference} ")
+            + Say($"{Effect(cost.Reversed)}{Under(cost)}");
 
         string Under(Contrast contrast) => Digits.Under(contrast, result);
     }

@@ -37,6 +37,10 @@ internal static class GravestProblems
             if (told is [] || LivenessText.Tells(result, harm)) continue;
             if (harm.Code is "missed-expectation" && ExpectationText.AreTheQuestion(result)) continue;
 
+            // Without a verdict, a set that fared worse is still a candidate.
+            double least = told.Min(one => one.Value.Share);
+            if (isOpen) told = [.. worst.Where(one => one.Value.Share >= least)];
+
             // Rivals that fared alike are named too, or the problem would seem to be the leader's own.
             var places = worst.GroupBy(one => Runs(result, one.Key, counts), one => one.Key)
                 .IntersectBy(told.Select(one => Runs(result, one.Key, counts)), same => same.Key)

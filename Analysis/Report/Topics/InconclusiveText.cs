@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ContrastText;
@@ -63,6 +64,36 @@ internal static class InconclusiveText
                 + $"equivalence margin: {Joined(open, "and")}."]
             : [];
 
+    /// <summary>Names a primary metric in which the winner's runs ended too early for a comparison with an eligible
+    /// rival; null if there is none.</summary>
+    public static string? OfLeader(ScenarioResult result, Decision decision)
+    {
+        if (result.Divergence is not null || decision.Winners is not [var leader, ..]) return null;
+        Contrast? open = result.Contrasts.FirstOrDefault(one => Same(one.Set, leader)
+            && one is { Verdict: Claim.Incomplete, Compared.Set.Censoring: not Bound.None }
+            && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
+            && decision.Ranking.Any(rival => rival.IsEligible && Same(rival.Set, one.Reference)));
+        return open is null ? null : $"The runs are too short to rank {leader} in {Called(open)}"
+            + $"{Digits.Under(open, result)}; lengthen 'duration'.";
+    }
+
+    /// <summary>The set that has none of the starts which a rate counts; null if both sets have some.</summary>
+    public static string? WithoutCases(Contrast contrast)
+    {
+        if (RateMetrics.Find(contrast.Metric) is null) return null;
+        if (contrast.SetValue is null) return contrast.Set;
+        return contrast.ReferenceValue is null ? contrast.Reference : null;
+    }
+
+    private static string WhyIncomplete(ScenarioResult result, Contrast contrast)
+    {
+        if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
+        if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
+        return result.Problems.Any(one => one.IsHalt) || result.Divergence is not null
+            ? "runs halted or ended first"
+            : "runs ended first; lengthen them";
+    }
+
     private static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
 
     private static string MarginOf(string metric, double? margin) =>
@@ -95,12 +126,8 @@ internal static class InconclusiveText
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
         {
-            string ended = result.Problems.Any(one => one.IsHalt) || result.Divergence is not null
-                ? "halted or ended first"
-                : "ended first; lengthen them";
             return $"{censored.Set} and {censored.Reference} cannot be compared in {Called(censored)}"
-                + $"{Digits.Under(censored, result)}, because "
-                + (CompressionText.Hidden(result, censored.Metric) ?? $"runs {ended}");
+                + $"{Digits.Under(censored, result)}, because {WhyIncomplete(result, censored)}";
         }
 
         if (result.Seeds < decision.FewestSeeds)

@@ -1,7 +1,5 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -17,29 +15,24 @@ internal static class RejoinText
     public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>
         sets.Count(set => !result.PrimaryMetrics.All(metric => IsUnranked(result, set, metric))) < 2;
 
-    /// <summary>The rates of such sets, with the old blocks that the nodes missed; null without such sets.</summary>
+    /// <summary>The reason, with the old blocks that the nodes missed; null without such sets.</summary>
     public static Prose? Of(DivergenceResult result)
     {
-        DivergenceArm[] timed = [.. result.Arms.Where(arm => arm.Returns is not null)];
-        DivergenceArm[] mistimed = [.. timed.Where(arm => arm.Returns!.IsMistimed)];
-        if (mistimed is []) return null;
-        Prose reason = "A rolling upgrade is not ranked by its rate per rejoin, as it has no planned activation.";
-        Prose[] rates = [.. mistimed.Select(Rate).OfType<Prose>()];
-        if (rates is []) return reason;
-        long[] others = [.. timed.Where(arm => !arm.Returns!.IsMistimed).Select(arm => arm.Returns!.OldBlocks)
-            .OfType<long>().Distinct().Order()];
-        Prose text = Say($"{reason} That rate is {Joined(rates, "and")}.");
-        if (others is []) return text;
-        string least = others.Length > 1 ? FormattableString.Invariant($"{others[0]} to ") : "";
-        return Say($"{text} With a planned activation, a node returned {least}{Blocks(others[^1])} behind.");
+        ILookup<bool, TimedRejoins> isMistimed =
+            result.Arms.Select(arm => arm.Returns).OfType<TimedRejoins>().ToLookup(one => one.IsMistimed);
+        if (!isMistimed[true].Any()) return null;
+        const string Reason =
+            "A rolling upgrade is not ranked by its rate per rejoin, as it has no planned activation.";
+        if (Missed(isMistimed[true]) is not { } own) return Reason;
+        string others = Missed(isMistimed[false]) is { } usual ? $", vs {usual} in the other sets" : "";
+        return $"{Reason} Its nodes missed a median of {own}{others}.";
     }
 
-    private static Prose? Rate(DivergenceArm arm)
+    private static string? Missed(IEnumerable<TimedRejoins> returns)
     {
-        if (arm.Of(RateMetrics.Rejoin) is not { } rate || Figure.Of(rate) is not { } figure) return null;
-        string missed = arm.Returns!.OldBlocks is { } blocks ? $" (a median of {Blocks(blocks)} behind)" : "";
-        return Say($"{figure.WithInterval(false).Words} with {arm.Name}{missed}");
+        long[] medians = [.. returns.Select(one => one.OldBlocks).OfType<long>().Distinct().Order()];
+        if (medians is []) return null;
+        string least = medians.Length > 1 ? FormattableString.Invariant($"{medians[0]} to ") : "";
+        return least + Count((int)medians[^1], "old block");
     }
-
-    private static string Blocks(long count) => Count((int)count, "old block");
 }

@@ -24,7 +24,9 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenChoice? 
             all.Select(one => one.Spec?.SharePerMillion ?? StudyFormat.Everything), Scalars.Percent.TextOf);
         return (all.Any(one => one.Spec?.When is ProcessAge.Cold or ProcessAge.Warm) ? $" {ages}" : "")
             + (all.Any(one => one.Of is not null) ? $" on {nodes}" : "")
-            + (all.Any(one => one.Spec?.SharePerMillion is not null) ? $", with a {chances} chance at each node" : "");
+            + (all.Any(one => one.Spec?.SharePerMillion is not null)
+                ? $", with a {chances} chance per node and chunk"
+                : "");
     }
 
     private static string AgeText(ProcessAge age, IEnumerable<WrittenBugConditions> same)

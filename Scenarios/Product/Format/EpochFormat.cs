@@ -148,7 +148,12 @@ public static class LengthFormat
     public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time],
         at => new RunLength(at.Has(Epochs) ? at.Get(Epochs) : null, at.Has(Views) ? at.Get(Views) : null,
             at.Has(Time) ? at.Get(Time) : null),
-        Epochs, Views, Time);
+        Epochs, Views, Time)
+    {
+        Advice = node => node is YamlScalar { Text: var count } && Epochs.Shape.Takes(node)
+            ? $"write '{count}s', '{{ epochs: {count} }}' or '{{ views: {count} }}'"
+            : null,
+    };
 
     /// <summary>
     /// Parses <c>duration</c>, including the short forms <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.

@@ -197,6 +197,8 @@ public static class AmountFormat
         "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
+        var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')
+            .Equals(KeyMetricText.Heading(metric.Name), StringComparison.Ordinal)) is { } headed => Advice(headed),
         // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
         var text when MetricCatalogue.All.FirstOrDefault(metric =>
             metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(

@@ -221,7 +221,8 @@ public static class ScenarioFormat
             IReadOnlyList<WrittenScenario> scenarios = at.Get(Scenarios);
             RefuseSameNames("scenario", scenarios, s => s.NameAt);
             return scenarios;
-        });
+        })
+    { Advice = node => node is YamlList ? "write the lines 'format: 2' and 'scenarios:' above it" : null };
 
     private static WrittenScenario Build(Values at)
     {

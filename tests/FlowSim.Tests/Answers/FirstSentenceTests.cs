@@ -91,7 +91,8 @@ public sealed class FirstSentenceTests
         Statement said = Said(Judged([P50, P99], Set("today", (P50, 3), (P99, 9)), Set("a", (P50, 1), (P99, 7)),
             Set("b", (P50, 2), (P99, 5))));
         Assert.That(said.Answer, Does.Match("^[ab] and [ab] are better than today"));
-        Assert.That(said.Details[0], Does.StartWith("Trade-off: "));
+        Assert.That(said.Details[0], Does.Match("^Trade-off: .*a (typically )?lowers median")
+            .And.Match("b (typically )?lowers p99"));
     }
 
     [TestCase(39, true)]

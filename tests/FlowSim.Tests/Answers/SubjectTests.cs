@@ -69,7 +69,8 @@ public sealed class SubjectTests
     [TestCase("when: cold", "sweep: { bug-memory: [1, 2, 5, 200] }",
         "gives incorrect results on 1% of chunks for 1 to 200 blocks after a start (verifiers share it).")]
     [TestCase("when: cold, effect: crash", "sweep: { bug-memory: [5, 20], bug-share: [10%, 50%] }",
-        "crashes nodes on 1% of chunks for 5 or 20 blocks after a start, with a 10% or 50% chance at each node (")]
+        "crashes nodes on 1% of chunks for 5 or 20 blocks after a start, "
+        + "with a 10% or 50% chance per node and chunk (")]
     [TestCase("effect: crash", "sets: [{ name: a }, { name: b, upgrade-study: { change: { bug: "
         + "{ chunks-affected: 2%, effect: random-result } } } }]",
         "crashes nodes on 1% of chunks (verifiers share it), or gives random results on 2% of chunks (")]

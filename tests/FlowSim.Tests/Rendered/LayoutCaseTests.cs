@@ -76,8 +76,10 @@ public sealed class LayoutCaseTests
         Assert.That(answer.Result.Contrasts.Where(one => one.Set.Names(rolling) || one.Reference.Names(rolling))
             .Select(one => one.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
         Assert.That(answer.Result.Contrasts.Select(one => one.Metric), Has.Member("diverged-per-rejoin"));
-        Assert.That(answer.Parts.Answer,
-            Has.One.Match(@"not ranked.*% with rolling \(a median of \d+ old blocks? behind\).*7\d old blocks"));
+        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
+            Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
+        Assert.That(answer.Table.Columns.Single(column => column.Heading.Names("per rejoin")).Cells[^1].Text,
+            Is.Not.Empty);
     }
 
     [Test]

@@ -60,7 +60,7 @@ public sealed class MistakeTests
     [TestCase("hotstuff-min-timeout: 1045ms", "seeds: 1..5",
         "s.yaml:20:9: unknown key 'seeds' in a parameter set; it belongs directly under the scenario")]
     [TestCase("{ epochs: 1 }", "300",
-        "s.yaml:16:15: expected duration, found '300'; write '{ epochs: 300 }' or '{ views: 300 }'")]
+        "s.yaml:16:15: expected duration, found '300'; write '300s', '{ epochs: 300 }' or '{ views: 300 }'")]
     [TestCase("800ms, behind-schedule: 0s }\n    seeds: 1..3\n    duration: { epochs: 1 }",
         "800s }\n    seeds: 1..3\n    duration: { time: 300s }", "s.yaml:3:5: the target view time of set one is "
             + "13m20s, longer than the run; write a shorter 'target-view-time' or a longer 'duration'")]

@@ -8,7 +8,8 @@ public sealed class MistakenFileTests
 {
     [TestCase("", "s.yaml:1:1: the file is empty; it must begin with 'format: 2'")]
     [TestCase("# nothing\n", "s.yaml:1:1: the file is empty; it must begin with 'format: 2'")]
-    [TestCase("- 1\n", "s.yaml:1:1: expected the file, found a list")]
+    [TestCase("- 1\n",
+        "s.yaml:1:1: expected the file, found a list; write the lines 'format: 2' and 'scenarios:' above it")]
     [TestCase("format: 2\nscenarios: []\n---\nformat: 1\n",
         "s.yaml:3:1: a second YAML document starts here; put each document in its own file")]
     [TestCase("format: 2\nscenarios: []\n",

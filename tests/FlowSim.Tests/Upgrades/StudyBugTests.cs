@@ -192,7 +192,7 @@ public sealed class StudyBugTests
     [TestCase(Cold + ", of: { count: 3 }", "(some verifiers may share it)")]
     [TestCase("chunks-affected: 1%, when: warm, in: both",
         "once a process has run for 100 blocks, in both images (verifiers do not share it)")]
-    [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance at each node")]
+    [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance per node and chunk")]
     public void The_answer_states_the_bug(string bug, string expected) =>
         Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyPremises
             .Single(one => one.Label is "bug").Text, Does.Contain(expected));
