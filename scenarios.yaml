@@ -5,7 +5,8 @@
 # hypothetical too.
 format: 2
 scenarios:
-  # Cruise control changes the length of views, so that an epoch ends on time. The latencies include the recovery.
+  # Cruise control changes the length of views, so that an epoch ends on time. We chose these sets after trying
+  # eight. KP 0.75 with KI 0 did better than low-gain, which has the gain that docs/findings/consensus.md recommends.
   - name: cruise-sets
     tags: [tour]
     question: Which cruise-control set is fastest, and which recovers first from a 20 s delay?
@@ -13,7 +14,7 @@ scenarios:
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
     epoch: { behind-schedule: 20s }
     seeds: 1..10                              # each set runs once per seed
-    duration: 4m                              # simulated time
+    duration: 4m                              # simulated time; the latencies include the recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
       - name: defaults                        # views aim at 800 ms, with a limit of 910 ms; KI is 0.6
@@ -21,12 +22,13 @@ scenarios:
         flags: --cruise-ctl-max-view-duration=1200ms --hotstuff-min-timeout=1335ms
       - name: low-gain                        # needs a release of flow-go
         constants: { KI: 0.06 }               # the controller's integral gain
-      - name: views-600ms                     # needs Flow's governance
+      - name: views-600ms                     # needs Flow's governance, and restarts
         epoch: { target-view-time: 600ms }
         flags: --cruise-ctl-max-view-duration=710ms --hotstuff-min-timeout=845ms
 
   # All sets share the release, the bug and the outage. One of 7 execution nodes misses 1 min of blocks: at 3% of
   # chunks, that is about as risky as missing 5 h at 0.01%. The bug is made up, and spoils a few starts in a hundred.
+  # We chose these inputs after trial runs, so that few seeds show each effect.
   - name: upgrade-strategies
     tags: [tour]
     question: How often do rolling or rejoining execution nodes diverge?
@@ -41,10 +43,12 @@ scenarios:
         bug: { when: cold, memory: 1, chunks-affected: 100%, share: 1%, effect: random-result, of: { role: execution } }
       rollout: { over: 2m }
       restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
-      drain: { window: 10s }                  # under hcu, execution waits while the verifiers upgrade
+      verifiers: by-operator                  # as in flow-go, they do not stop at the upgrade height
+      drain: { window: 10s }                  # so under hcu, execution waits while they upgrade
       observe: 90s
     sets:
-      - { name: hcu, description: height-coordinated upgrade; the rejoining node catches up on its old software }
+      - name: hcu
+        description: height-coordinated upgrade with a drain; the rejoining node catches up on its old software
       - name: hcu-mistake
         description: the operator upgrades the rejoining node before it has caught up
         upgrade-study: { restarts: { returns-with: new-image } }
@@ -67,9 +71,13 @@ scenarios:
       strategies: [hcu]
       change: { chunks-affected: 5% }
       rollout: { waves: [25%, 40%, rest], over: 2m, across: epoch-switchover }
+      verifiers: by-operator
       drain: { window: 10s }
       observe: 90s
-    expect: [ { metric: upgrades-passed, min: 1 }, { metric: halted, max: 0 } ]
+    expect:
+      - { metric: upgrades-passed, min: 1 }
+      - { metric: diverged-run, max: 0 }
+      - { metric: symptoms, max: 0 }          # such as a halt, an incorrect seal or a stall of a minute
 
   # `--tag main` selects the next three.
   # `flowsim new cruise` also compares sets on a healthy network and after an outage.

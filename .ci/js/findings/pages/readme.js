@@ -11,6 +11,7 @@ import { haltsOf, validation } from './model.js';
 function findings(s) {
   s.fill`become final ${percent(gainOf(study('no-new-software/flags-alone'), 'three-flags'))}% sooner`;
   s.fill`raise that to ${percent(gainOf(study('no-new-software/stress'), 'three-flags', 'calm'))}%`;
+  s.given('Waiting 5 min', 'assumed 10 ms');
 }
 
 /** @param {Section} s */
@@ -20,6 +21,7 @@ function limits(s) {
   s.fill`${haltsOf('spread')} halted, vs ${validation(/halts-planned .*? mainnet, (\d+ of \d+)/)[0]} real ones`;
   const [real, simulated] = validation(/\| outage-length .*? \| (\d+) \| (\d+) ±/);
   s.fill`for ${real} min, vs a simulated ${simulated}`;
+  s.given('1% of chunks');
 }
 
 /** @type {Fillers} */
