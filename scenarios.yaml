@@ -13,7 +13,7 @@ scenarios:
     profile: mainnet-2026                     # node counts, network delays and flow-go's settings
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
     epoch: { behind-schedule: 20s }
-    seeds: 1..10                              # each set runs once per seed
+    seeds: 1..10                              # each set runs once per seed; a verdict needs 8 or more
     duration: 4m                              # simulated time; the latencies include the recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
