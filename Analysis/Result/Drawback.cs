@@ -87,8 +87,9 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         if (metric == WindowMetrics.LateNodes || metric == WindowMetrics.LateWeight) return null;
         if (own is null || other is null) return KindOf(contrast);
-        bool hasMoreBlocks = metric == BlockRate.Rate && contrast is { IsSignificant: true, ReferenceValue: > 0 }
-            && contrast.Difference is { Censoring: Bound.None } more
+        // A secondary metric needs more seeds for a verdict than the gain does, so its CI suffices.
+        bool hasMoreBlocks = metric == BlockRate.Rate && contrast.ReferenceValue > 0
+            && contrast.Difference is { Censoring: Bound.None } more && (contrast.IsSignificant || more.Low > 0)
             && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
         if (hasMoreBlocks && own.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
         IEnumerable<double> asked = own.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);

@@ -22,6 +22,22 @@ public sealed class EditedTourTests
     }
 
     [Test]
+    public void Seeds_that_show_the_gain_of_shorter_views_also_show_their_extra_blocks()
+    {
+        Answered answer = Answered.Of(AnyStudy.FileOf(
+        [
+            "nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }", "seeds: 1..8",
+            "duration: 2m", "decides: [wait-to-finality-p50]",
+            "faults: [{ crash: { role: consensus, share: 10% }, during: 0s.. }]",
+            "sets: [{ name: slow }, { name: calm, constants: { KI: 0.06 } }, "
+                + "{ name: fast, epoch: { target-view-time: 600ms }, cruise-ctl-max-view-duration: 710ms }]",
+        ]));
+
+        Assert.That(answer.Result.Find("block-rate", "fast")!.VersusBaseline!.IsSignificant, Is.False);
+        Assert.That(answer.Parts.Answer, Has.One.Contains("more blocks to execute"));
+    }
+
+    [Test]
     public void A_controller_that_steers_the_wrong_way_is_not_on_time()
     {
         Answered answer = Delayed("duration: 4m", "seeds: 1..2",
