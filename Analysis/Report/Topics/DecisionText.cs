@@ -210,7 +210,7 @@ internal static class DecisionText
         return $"{verdict}{InTypicalRuns(change)}: {subject} {Effect(change)}{than}{where}";
     }
 
-    public static string NotMeasured(string metric) => RateMetrics.Find(metric) is null
+    public static string NotMeasured(string metric) => RateMetrics.Find(metric) is not { IsOfExposed: false }
         ? $"no run measured {metric}; lengthen the runs, or remove it from 'decides'"
         : $"no run measured {metric}, as no node of its role had such a start; name another metric under 'decides'";
 

@@ -80,7 +80,7 @@ internal static class InconclusiveText
     /// <summary>The set that has none of the starts which a rate counts; null if both sets have some.</summary>
     public static string? WithoutCases(Contrast contrast)
     {
-        if (RateMetrics.Find(contrast.Metric) is null) return null;
+        if (RateMetrics.Find(contrast.Metric) is not { IsOfExposed: false }) return null;
         if (contrast.SetValue is null) return contrast.Set;
         return contrast.ReferenceValue is null ? contrast.Reference : null;
     }
