@@ -61,7 +61,7 @@ export const studies = [
     ['spread', 'service', 'guide', 'guide-service', 'emergency', 'no-approvals'], { metrics: ['execution-paused'] }),
 
   ...of(`${STUDIES}/no-new-software.yaml`, ['stress', 'flags-alone'], { flags, files }),
-  ...of(`${STUDIES}/no-new-software.yaml`, ['rollout']),
+  ...of(`${STUDIES}/no-new-software.yaml`, ['rollout', 'rollout-no-wait']),
   ...of(`${STUDIES}/redundancy.yaml`, ['cluster-of-16', 'cluster-of-25', 'cluster-of-50'], { flags, files }),
   ...of(`${STUDIES}/cluster-restarts.yaml`, ['no-pause', 'pause', 'cluster-of-25'], { flags }),
   ...of(`${STUDIES}/latency.yaml`, ['ranking', 'protocol-changes'], { flags, metrics: ['messages-cluster-proposal'] }),

@@ -18,6 +18,7 @@ scenarios:
         set-config: [ { at: 1m, of: { count: 1 }, values: &none { consensus-required-approvals-for-sealing: 0 } } ]
       - { name: all-at-once, set-config: [ { at: 1m, values: *none } ] }
       - { name: all-in-turn, set-config: [ { at: 1m, over: 1m, values: *none } ] }
+      - { name: all-but-one, set-config: [ { at: 1m, of: { count: 3 }, values: *none } ] }
 
   - name: verifiers-lag
     question: Is the change safe while many results wait for their approvals?

@@ -45,7 +45,8 @@ scenarios:
       - { name: three-flags, flags: *three }
 
   # The flags alone, at 800 ms views. A run lasts about as long as the restarts of the 25 collection nodes.
-  - name: rollout
+  - &rollout
+    name: rollout
     question: What do clients see while collection and verification nodes restart one by one with the three flags?
     profile: mainnet-2026
     nodes: { consensus: 10, access: 2 }
@@ -71,3 +72,16 @@ scenarios:
             - { image: new, of: { role: verification }, from: 40s, max-offline: 1%, wait-for: caught-up }
       - { name: restarts-only, upgrade: { images: [ *old, { name: new, version: 0.50.0 } ], rollouts: *one-by-one } }
       - { name: half-done, upgrade: { initial: [ { image: new, of: { role: collection, share: 50% } } ] } }
+
+  - <<: *rollout
+    name: rollout-no-wait
+    question: What do clients see if a restart does not wait for the previous node to catch up?
+    duration: { time: 830s }
+    divergence-window: 0s..830s
+    sets:
+      - name: rollout
+        upgrade:
+          rollouts: &no-wait
+            - { image: new, of: { role: collection }, from: 40s, max-offline: 1% }
+            - { image: new, of: { role: verification }, from: 40s, max-offline: 1% }
+      - { name: restarts-only, upgrade: { images: [ *old, { name: new, version: 0.50.0 } ], rollouts: *no-wait } }

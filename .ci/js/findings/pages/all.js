@@ -1,4 +1,5 @@
 // The pages whose figures come from runs.
+import { significant } from '../figures.js';
 import { generated, written } from '../page.js';
 import { study } from '../studies.js';
 import { bugs } from './bugs.js';
@@ -11,7 +12,7 @@ import { readme } from './readme.js';
 import { rejoining } from './rejoining.js';
 import { sealing } from './sealing.js';
 import { software } from './software.js';
-import { upgrades } from './upgrades.js';
+import { drainThreshold, upgrades } from './upgrades.js';
 
 /** @param {string} strategy */
 const runbook = strategy => generated(`docs/examples/next-upgrade-${strategy}.md`, () => {
@@ -31,6 +32,7 @@ const topics = {
 export const pages = [
   written('README.md', readme),
   written('docs/findings.md', {
+    'Releases that change results': s => s.fill`about ${significant(1, 100)(drainThreshold())}% of chunks`,
     'Late and offline consensus nodes': s => s.given('at most 15%'),
     'How to read a finding': s => s.given('95% confidence', '99th', 'first 10 s', 'over 30 s'),
   }),

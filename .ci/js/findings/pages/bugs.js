@@ -52,7 +52,9 @@ function recommendedPlan(s) {
   s.fill`exactly one node diverged in ${diverged.filter(nodes => nodes === 1).length} of the ${diverged.length} runs in
     the first table's top row. Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
   s.fill`0 in ${plan.seeds} runs means that the true risk could still be up to ${percent(unseenRisk(plan.seeds))}%`;
-  s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades`;
+  s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades with the unintended change,
+    ${percent(1 - chanceToFind(0.01, 375 - 100))}% with the stale cache, and
+    ${percent(1 - chanceToFind(0.01 / 2, 375))}% with non-determinism`;
   s.claim('halted one run',
     study('rolling-plan/verifiers').count('halted', undefined, 'unintended-change').value === 1);
   s.fill`Runs last up to ${minutes(most(plan.values('run-length')))} min`;

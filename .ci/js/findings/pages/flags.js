@@ -167,16 +167,23 @@ function rollout(s) {
     ['rollout', 'Restarts with the three flags'],
     ['half-done', 'No restarts, and half of the collection nodes have the flags'],
   ];
-  /** @param {string} set */
-  const cells = set =>
-    networks.map(network => [FINAL, TAIL].map(metric => hundredths(one.estimate(metric, set, network))).join(' / '));
-  s.table(['Case', 'Healthy', '3 collection nodes stay offline'],
-    () => cases.map(([set, label]) => [label, ...cells(set)]));
+  const hurried = study('no-new-software/rollout-no-wait');
+  /** @param {Study} from
+   * @param {string[][]} sets */
+  const rows = (from, sets, tailDigits = hundredths) => sets.map(([set, label]) => [label,
+    ...networks.map(network =>
+      `${hundredths(from.estimate(FINAL, set, network))} / ${tailDigits(from.estimate(TAIL, set, network))}`),
+    outOf(from.symptom('collection-stall', set, 'three-offline'))]);
+  const columns = ['Healthy', '3 collection nodes stay offline', 'Of the latter, runs in which collection stalled'];
+  s.table(['Case', ...columns], () => rows(one, cases));
+  s.table(['Without the wait', ...columns], () => rows(hurried, cases.slice(1, 3), tenths));
+  s.fill`runs last ${minutes(most(hurried.values('run-length')))} min`;
   s.fill`in a run of ${minutes(1200)} min`;
   s.fill`from ${one.seeds} runs`;
   s.claim('No run halted', one.never('halted'));
-  const stalls = ['restarts-only', 'rollout'].map(set => outOf(one.symptom('collection-stall', set, 'three-offline')));
-  s.fill`With 3 nodes offline, collection stalled for a minute in ${common(stalls)} runs`;
+  s.claim('It stalled only without the wait', cases.every(([set]) =>
+    one.symptom('collection-stall', set, 'three-offline').value === 0)
+    && hurried.symptom('collection-stall', 'rollout', 'three-offline').value > 0);
   const [healthy, offline] = networks.map(network => [FINAL, TAIL]
     .map(metric => tenths(reach(cases.map(([set]) => one.estimate(metric, set, network)), 0.1))));
   s.fill`90% CIs lie within ${healthy[0]} s of each median and ${healthy[1]} s of each p99 in a healthy network. With

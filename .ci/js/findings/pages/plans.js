@@ -97,6 +97,7 @@ function breakingRelease(s) {
   s.table(['Plan', 'No bug: halted', 'With a bug: halted', 'With a bug: halted or sealed an incorrect result'], () => [
     ['guide', "HCU by Flow's guide"],
     ['drain', 'HCU with a drain'],
+    ['combined-protocol-version', 'Combined, but the new rules begin despite a failed canary (not in flow-go)'],
     ['combined-when-ready', 'Combined, and a failed canary stops the new rules (not in flow-go)'],
   ].map(([set, label]) => [label, outOf(breaking.count('halted', set)),
     ...['halted', HARM].map(harm => inTotal(pooled(breaking, harm, BUGS, set)))]));

@@ -115,7 +115,7 @@ function rareHalts(s) {
   const risky = halts.strata.filter(one => one.fewestLost >= 3);
   /** @param {typeof risky} strata */
   const halted = strata => `${sum(strata.map(one => one.events))} of ${sum(strata.map(one => one.runs))}`;
-  s.table(['Upgrades', 'Predicted share', 'Runs that halted', 'Halts that they cause'], () => [
+  s.table(['Upgrades', 'Predicted share', 'Runs that halted', 'Upper confidence limit on their halts'], () => [
     ['Those that lose three or more execution nodes', `${significant(2, 100)(sum(risky.map(one => one.weight)))}%`,
       halted(risky), `under ${Math.ceil(10_000 * sum(risky.map(one => one.high)))} per 10,000 upgrades`],
     ['All', '100%', halted(halts.strata), `under ${Math.ceil(100 * halts.high)} per 100 upgrades`],

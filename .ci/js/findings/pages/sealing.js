@@ -109,7 +109,7 @@ function throttle(s) {
   s.fill`finality from ${whole(burst.estimate(FINAL, 'shipped'))} s to ${whole(burst.estimate(FINAL, HALVES))} s`;
   const stalls = ['calm', FINALIZED].map(kind => outOf(burst.symptom('collection-stall', HALVES, kind)));
   s.fill`collection in ${common(stalls)} runs`;
-  s.fill`for up to ${decimals(1, 1 / 60)(burst.symptom('collection-stall', 'shipped', FINALIZED).size)} min`;
+  s.fill`for up to ${decimals(1, 1 / 60)(burst.symptom('collection-stall', 'shipped', FINALIZED).size)} min after`;
   longOverload(s);
   s.given('600 blocks', '250 transactions per second for 5 min, and otherwise 2 per second', 'lag of 570');
 }
@@ -128,6 +128,7 @@ function longOverload(s) {
   s.claim('does limit a longer overload', throttled.value < free.value);
   s.claim('has nothing left to hold back',
     LOAD.every(([metric]) => long.estimate(metric, 'shipped').value === long.estimate(metric, 'no-throttle').value));
+  s.fill`${decimals(0, 1 / 60)(long.symptom('collection-stall', 'shipped', FINALIZED).size)} min in the long`;
   s.fill`only ${long.seeds} seeds`;
   s.given('overload of 30 min', 'about 20 times');
 }

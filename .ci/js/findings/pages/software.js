@@ -52,7 +52,8 @@ function changes(s) {
     rankingRow('All of the above, and reputation', 'everything', protocol),
   ]);
   const saved = ranking.estimate(SEALED, 'flags-and-views').value - ranking.estimate(SEALED, 'proposed').value;
-  s.fill`600 ms views in place, two small changes to flow-go cut the time to seal by another ${tenths(saved)} s`;
+  s.fill`600 ms views in place, a lower gain and a new consensus rule cut the time to seal by another
+    ${tenths(saved)} s`;
   s.fill`finalizes ${percent(gainOf(ranking, 'proposed'))}% sooner than the defaults, and seals
     ${percent(gainOf(ranking, 'proposed', 'calm', SEALED))}% sooner`;
   s.fill`only ${common([ranking.seeds, protocol.seeds])} runs of 250 measured views`;

@@ -43,6 +43,10 @@ function downtimeCell(one, procedure, share) {
 const downtimeRows = (sealing, one) => SHARES.map(([share]) =>
   [sealing, share, ...PROCEDURES.map(procedure => downtimeCell(one, procedure, share))]);
 
+/** The share of changed chunks from which a drain loses less time than fast restarts. */
+export const drainThreshold = () =>
+  common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height')).share;
+
 /** The share at which fast restarts lose as much as a drain with their operators.
  * Small risks are linear in the share. */
 function breakEven() {
@@ -92,9 +96,9 @@ function procedures(s) {
     ${drain}`;
   s.claim('every run had unverified seals', noApprovals.rows('runs.csv')
     .every(run => noApprovals.symptom('unverified-seals', run.set).value === noApprovals.seeds));
-  const even = common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height'));
-  s.fill`more than about ${significant(1, 100)(even.share)}% of chunks`;
-  s.claim('is faster if the release changes very few', even.share > 0.0001);
+  s.fill`over about ${significant(1, 100)(drainThreshold())}% of chunks`;
+  s.fill`more than about ${significant(1, 100)(drainThreshold())}% of chunks`;
+  s.claim('is faster if the release changes very few', drainThreshold() > 0.0001);
   s.fill`1% of chunks, the estimated risk of a halt is ${percent(riskOfGuide())}%`;
   s.fill`from about ${significant(1, 100)(breakEven())}%`;
   const outage = common(required.rows('halt-risk.csv').map(row => Number(row['outage [s]'])));
@@ -170,8 +174,8 @@ function mechanisms(s) {
 /** @param {Section} s */
 function liveApprovals(s) {
   const live = study('live-approvals/live-approvals');
-  const sets = [['None', 'no-change'], ['One', 'one-node'], ['All at once', 'all-at-once'],
-    ['All in turn, within a minute', 'all-in-turn']];
+  const sets = [['None', 'no-change'], ['One', 'one-node'], ['All but one', 'all-but-one'],
+    ['All at once', 'all-at-once'], ['All in turn, within a minute', 'all-in-turn']];
   s.table(['Nodes set to zero', 'Verifiers work', 'All verifiers fail before the change',
     'All verifiers fail after the change'], () => sets.map(([label, set]) => [`${label} (\`${set}\`)`,
     ...['calm', 'stall-before', 'stall-after'].map(condition => outOf(live.symptom('halt', set, condition)))]));
@@ -187,7 +191,9 @@ function liveApprovals(s) {
   s.claim('Taking turns is not enough', lagging.symptom('halt', 'all-in-turn').value > 0);
   s.claim('keep at least one unchanged',
     ['no-change', 'all-but-one'].every(set => lagging.symptom('halt', set).value === 0));
-  s.claim('That ended every such halt', lagging.symptom('halt', 'restored').value === 0);
+  s.claim('To prevent a halt from missing', live.symptom('halt', 'all-but-one', 'stall-after').value === 0);
+  s.claim('Sealing then resumed in every run', lagging.symptom('halt', 'restored').value === 0);
+  s.fill`a stall of up to ${whole(lagging.symptom('sealing-stall', 'restored').size)} s`;
   s.given('after 1 min');
 }
 
@@ -219,7 +225,7 @@ function otherFailures(s) {
   });
   s.table(['If', 'Then'], () => [
     ['Each execution node needs 40 s to migrate its database at the height', `Execution pauses ${atHeight} s longer`],
-    ['The nodes can instead migrate beforehand, two at a time', `Execution pauses only ${beforehand} s longer`],
+    ['Under a rolling upgrade instead, nodes migrate two at a time', `Execution pauses only ${beforehand} s longer`],
   ]);
   s.claim('cannot execute blocks from before', !study('later-processing/history-at-height').never('history-wrong'));
   s.claim('can give clients incorrect answers', !study('scripts/before-the-beacon').never('scripts-wrong'));
