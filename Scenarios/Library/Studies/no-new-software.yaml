@@ -79,7 +79,7 @@ scenarios:
     duration: { time: 830s }
     divergence-window: 0s..830s
     sets:
-      - name: rollout
+      - name: with-flags
         upgrade:
           rollouts: &no-wait
             - { image: new, of: { role: collection }, from: 40s, max-offline: 1% }

@@ -176,14 +176,15 @@ function rollout(s) {
     outOf(from.symptom('collection-stall', set, 'three-offline'))]);
   const columns = ['Healthy', '3 collection nodes stay offline', 'Of the latter, runs in which collection stalled'];
   s.table(['Case', ...columns], () => rows(one, cases));
-  s.table(['Without the wait', ...columns], () => rows(hurried, cases.slice(1, 3), tenths));
+  s.table(['Without the wait', ...columns], () => rows(hurried,
+    [['restarts-only', 'Restarts that change no flag'], ['with-flags', 'Restarts with the three flags']], tenths));
   s.fill`runs last ${minutes(most(hurried.values('run-length')))} min`;
   s.fill`in a run of ${minutes(1200)} min`;
   s.fill`from ${one.seeds} runs`;
   s.claim('No run halted', one.never('halted'));
   s.claim('It stalled only without the wait', cases.every(([set]) =>
     one.symptom('collection-stall', set, 'three-offline').value === 0)
-    && hurried.symptom('collection-stall', 'rollout', 'three-offline').value > 0);
+    && hurried.symptom('collection-stall', 'with-flags', 'three-offline').value > 0);
   const [healthy, offline] = networks.map(network => [FINAL, TAIL]
     .map(metric => tenths(reach(cases.map(([set]) => one.estimate(metric, set, network)), 0.1))));
   s.fill`90% CIs lie within ${healthy[0]} s of each median and ${healthy[1]} s of each p99 in a healthy network. With
