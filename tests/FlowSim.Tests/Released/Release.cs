@@ -29,6 +29,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.7.0.</summary>
     public static readonly string Ninth = "9239569f";
 
+    /// <summary>Version 0.8.0.</summary>
+    public static readonly string Tenth = "b8afbf61";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 
 namespace FlowSim.Tests.Released;
 
@@ -12,6 +13,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("16ade3ae")]
 [TestFixture("0ba6110b")]
 [TestFixture("9239569f")]
+[TestFixture("b8afbf61")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of
@@ -138,6 +140,21 @@ public sealed class RepeatedCommandTests(string commit)
                     RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
                 .Where(change => !(IsCorrected(name) || IsCorrected(name.Split('/')[^2]))
                     || change.EndsWith(" is missing", StringComparison.Ordinal)));
+    }
+
+    /// <remarks>A CI server follows a test case by its names. There may be new cases.</remarks>
+    [Test]
+    public void JUnit_cases_keep_their_names_and_outcomes()
+    {
+        foreach (string name in Files("/check.xml").Where(name => !IsCorrected(name.Split('/')[0])))
+            Assert.That(Cases($"results/{name}"), Is.SubsetOf(Cases($"now/{name}")).And.Not.Empty, name);
+
+        (string? Class, string? Name, bool Passes)[] Cases(string file) =>
+        [
+            .. XDocument.Parse(Text(file)).Descendants("testcase").Select(test => (
+                test.Attribute("classname")?.Value, test.Attribute("name")?.Value,
+                test.Element("failure") is null && test.Element("error") is null)),
+        ];
     }
 
     /// <summary>A correction: a rollback loads the state. If that takes only as long as reaching the ledger service,

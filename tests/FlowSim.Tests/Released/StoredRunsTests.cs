@@ -29,7 +29,7 @@ public sealed class StoredRunsTests
     }
 
     [Test]
-    public void Records_open_whole([Values("59b6fc07", "0ba6110b", "9239569f")] string commit)
+    public void Records_open_whole([Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61")] string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
@@ -68,6 +68,7 @@ public sealed class StoredRunsTests
     [TestCase("16ade3ae", "nightly")]
     [TestCase("0ba6110b", "nightly")]
     [TestCase("9239569f", "nightly")]
+    [TestCase("b8afbf61", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -80,6 +81,7 @@ public sealed class StoredRunsTests
     [TestCase("a25a2a3a", 2, 8)]
     [TestCase("0ba6110b", 1, 3)]
     [TestCase("9239569f", 1, 3)]
+    [TestCase("b8afbf61", 1, 3)]
     public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
         using Release then = new(commit);
@@ -87,7 +89,7 @@ public sealed class StoredRunsTests
         string[] nights = [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal)];
         string[] stored = [.. nights.Select(File.ReadAllText)];
         HistoryFolder history = new(folder);
-        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 1), []).SkipLast(1)];
+        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 2), []).SkipLast(1)];
         Assert.That(history.Notes, Is.Empty);
         Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(nightCount).Items);
         foreach ((HistoryEntry entry, string text) in entries.Zip(stored))
