@@ -71,7 +71,17 @@ public sealed record SetThere(
 }
 
 /// <summary>Runs of a scenario's sets under a condition.</summary>
-public sealed record RunsThere(string Condition, IReadOnlyList<Measurement> Runs);
+public sealed record RunsThere(string Condition, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>The further runs that violated an invariant, and so have no measurement.</summary>
+    internal IReadOnlyList<RunKey> Violations { get; init; } = [];
+
+    /// <summary>All runs of a set, with null for the measurement of a violation.</summary>
+    internal IEnumerable<(RunKey Key, Measurement? Run)> Of(string set) =>
+        Runs.Select(run => (run.Key, Run: (Measurement?)run))
+            .Concat(Violations.Select(key => (Key: key, Run: (Measurement?)null)))
+            .Where(one => one.Key.Set.Equals(set, StringComparison.Ordinal));
+}
 
 /// <summary>The impact of each condition on each set, in one metric.</summary>
 /// <remarks>Runs with and without a condition are paired by seed, so common noise cancels.</remarks>

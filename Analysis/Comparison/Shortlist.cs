@@ -16,6 +16,16 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// </summary>
     public IReadOnlyList<string> NotIn { get; init; } = [];
 
+    /// <summary>The only set that it applies to; null for all.</summary>
+    internal string? Set { get; init; }
+
+    /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
+    internal bool IsRelative { get; init; }
+
+    /// <summary>The metric, in the unit of the bound.</summary>
+    internal MetricDefinition Quantity =>
+        IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
+
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition, StringComparer.Ordinal)
         && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal)));
@@ -26,7 +36,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <inheritdoc cref="Limit.TextOf"/>
     internal string TextOf(bool inPercent)
     {
-        string what = Limit.TextOf(Limit.Metric.Name + (Than is null ? "" : $" − that of {Than}"), inPercent);
+        string name = Limit.Metric.Name;
+        string what = IsRelative ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", true)
+            : Limit.TextOf(name + (Than is null ? "" : $" − that of {Than}"), inPercent);
+        if (Set is not null) what += $" with {Set}";
         return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
     }
 
@@ -34,98 +47,35 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// </summary>
     internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
 
+    /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
+    internal bool AppliesTo(string set) =>
+        set.Equals(Set ?? set, StringComparison.Ordinal) && !set.Equals(Than, StringComparison.Ordinal);
+
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
-    public Breach? Of(string set, RunsThere there)
-    {
-        if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
-        Estimate? figure = IsUntested(set, there) ? null : EstimateOf(set, there);
-        if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
-        if (ForbidsSymptoms && figure.Value > 0) return new Breach(this, there.Condition, figure, IsShown: true);
-        if (LacksSymptoms(set, there)) return new Breach(this, there.Condition, null, IsShown: false);
-        if (ForbidsSymptoms) return null;
-        // With too few seeds there is no interval, so the limit is neither confirmed nor broken.
-        if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
-        bool isWithin = !(figure.Low < Limit.Min) && !(figure.High > Limit.Max);
-        return isWithin || IsUnbrokenZero(set, there, figure) ? null
-            : new Breach(this, there.Condition, figure,
-                IsShown: figure.High < Limit.Min || figure.Low > Limit.Max);
-    }
+    public Breach? Of(string set, RunsThere there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
+        ? new Breach(this, there.Condition, check.Estimate, IsShown: check.Verdict is BoundVerdict.Missed)
+        : null;
 
-    /// <summary>The estimate that the limit is compared with; null if it was not measured.</summary>
-    internal Estimate? EstimateOf(string set, RunsThere there) => !Limit.Metric.IsOfWindow
-        ? Typical([.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)])
-        : Find(set, there) is not { } runs ? null
-        : Than is null ? SetFigure.Of(runs, Limit.Metric).Estimate
-        : Find(Than, there) is { } other ? Differences.Of(runs, other, 0, Limit.Metric, null).Typical : null;
+    /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
+    internal Estimate? EstimateOf(string set, RunsThere there) => Check(set, there)?.Estimate;
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
     public RareBreach? RareOf(string set, RunsThere there)
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
-        if (string.Equals(set, Than, StringComparison.Ordinal) || Limit.Metric.IsOfWindow) return null;
-        if (Than is not null && IsUntested(set, there)) return null;
-        Bounded[] all = [.. FiguresOf(set, there)];
-        Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
-            one.Value - (Limit.Max ?? double.PositiveInfinity), (Limit.Min ?? double.NegativeInfinity) - one.Value))];
+        if (Limit.Metric.IsOfWindow || Check(set, there) is not { } check) return null;
+        if (Than is not null && check.Cause is UnknownCause.Untested) return null;
+        Bounded[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()];
+        Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];
         return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0])
         {
-            Symptoms = Limit.SymptomsIn(Find(set, there)!.Runs),
+            Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
         };
     }
 
-    /// <summary>
-    /// The median over runs, or the mean for a failure count. The mean's interval allows for a failure that the sample
-    /// missed, as a t interval has zero width without failures.
-    /// </summary>
-    private Estimate? Typical(Bounded[] runs)
-    {
-        Estimate? usual = Differences.TypicalOf(Limit.Metric, runs);
-        if (!Limit.Metric.CountsCases || usual is not { HasInterval: true }) return usual;
-        double most = runs.Select(run => Math.Abs(run.Value)).Append(1).Max();
-        Estimate wide = BoundedMean.Of([.. runs.Select(run => run.Value)],
-            Than is null || Limit.IsDistance ? 0 : -most, most, usual.Unit)!;
-        return usual with
-        {
-            Low = double.IsFinite(usual.Low) ? wide.Low : usual.Low,
-            High = double.IsFinite(usual.High) ? wide.High : usual.High,
-            IsRange = true,
-        };
-    }
-
-    /// <summary>
-    /// Whether the limit allows no failure, and no run had one. This counts as meeting the limit, as no sample can
-    /// confirm a mean of zero.
-    /// </summary>
-    /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
-    private bool IsUnbrokenZero(string set, RunsThere there, Estimate figure) =>
-        Limit.Max is 0 && FiguresOf(set, there).All(run => Limit.IsMet(run))
-        && (!Limit.Metric.IsOfWindow ? Limit.Metric.CountsCases
-            : figure.N >= Median.Fewest
-                && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
-
-    /// <summary>Whether the limit is on symptoms, and they are not known for some run that it depends on.</summary>
-    private bool LacksSymptoms(string set, RunsThere there) => Limit.IsOnSymptoms()
-        && ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Runs.All(KnowsSymptoms) is false);
-
-    private static bool KnowsSymptoms(Measurement run) => Symptoms.AreStored(run) && !ScheduleDrift.IsUnjudged(run);
-
-    private bool IsUntested(string set, RunsThere there) =>
-        ((string[])[set, Than ?? set]).Any(one => Find(one, there) is { } runs
-            && (runs.Escapes(Limit.Metric) || (Than is not null && TimedRejoins.IsUnranked(runs, Limit.Metric))));
-
-    private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
-    {
-        string metric = Limit.Metric.Name;
-        return Find(set, there) is not { } runs ? []
-            : Than is null ? runs.Values(metric)
-            : Find(Than, there) is not { } other ? []
-            : runs.Pairs(other, metric).Select(pair => pair.This.Less(pair.Other));
-    }
-
-    private SetOfRuns? Find(string set, RunsThere there) => there.Runs.Count == 0 ? null
-        : Array.Find(SetOfRuns.Group([.. there.Runs.Select(Limit.Judged)]),
-            one => string.Equals(one.Name, set, StringComparison.Ordinal));
+    private SetCheck? Check(string set, RunsThere there) =>
+        AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, there) : null;
 }
 
 /// <summary>A limit that a set breaks, or may break.</summary>
@@ -152,8 +102,8 @@ public sealed record RareBreach(SetLimit Limit, string Condition, int Runs, int 
     /// <summary>For instance <c>|epoch-end-error| ≤ 5 s is broken in 10 of 40 runs, worst 15.6 s</c>.</summary>
     public string Text => Limit.Text + FormattableString.Invariant($" is broken in {Runs} of {Of} runs")
         + (Condition is JudgedThere.Calm ? "" : $" under {Condition}") + $", worst {Bounded.Sign(Worst.Bound)}"
-        + Worst.Value.ToString($"F{Limit.Limit.Metric.Decimals}", CultureInfo.InvariantCulture)
-        + $" {Limit.Limit.Metric.Unit}";
+        + Worst.Value.ToString($"F{Limit.Quantity.Decimals}", CultureInfo.InvariantCulture)
+        + $" {Limit.Quantity.Unit}";
 }
 
 /// <summary>A set with the limits that it breaks or may break.</summary>
@@ -218,7 +168,18 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
 {
     /// <summary>Whether a value meets the limit; an unmeasured one does not.</summary>
     /// <remarks>A censored value must meet it over its whole possible range.</remarks>
-    public bool IsMet(Bounded? value) => value is { } measured && measured.IsWithin(Min, Max);
+    public bool IsMet(Bounded? value) => value is { } known && VerdictOn(known.Low, known.High) is BoundVerdict.Met;
+
+    /// <summary>The verdict on a value that may be anywhere in a range.</summary>
+    internal BoundVerdict VerdictOn(double low, double high)
+    {
+        if (high < Min || low > Max) return BoundVerdict.Missed;
+        return low < Min || high > Max ? BoundVerdict.Unknown : BoundVerdict.Met;
+    }
+
+    /// <summary>How far a value is beyond the limit; negative within it.</summary>
+    internal double Excess(double value) =>
+        Math.Max(value - (Max ?? double.PositiveInfinity), (Min ?? double.NegativeInfinity) - value);
 
     /// <summary>The value that this limit judges; null if the run lacks the metric.</summary>
     internal Bounded? ValueOf(Measurement run) => WindowValues.Find(this.Judged(run), Metric.Name);

@@ -16,10 +16,46 @@ internal static class SymptomMetrics
         [WindowMetrics.Stuck.Name] = [SymptomKind.StuckNodes],
     };
 
+    /// <summary>The other metrics that are above 0 only with a symptom.</summary>
+    private static readonly MetricDefinition[] Counts =
+    [
+        IncorrectSeals.Count, RecoveryMetrics.Outages, ScriptedRecoveries.Count,
+        RecoveryMetrics.CalledOff, CollectionWatch.Longest, PipelineMetrics.UnverifiedSeals,
+        PipelineMetrics.EmergencySeals, PipelineMetrics.SealPoolCrashes, EpochMetrics.FallbackTime,
+        RateMetrics.FallbackRun, ScheduleDrift.OffSchedule, ScheduleDrift.Drift,
+    ];
+
+    /// <summary>The metrics that give a symptom's size, and count only in a run that has it.</summary>
+    internal static readonly (SymptomKind Kind, string[] Metrics)[] Sizes =
+    [
+        (SymptomKind.IncorrectSeal, ["unnoticed-wrong-seals"]),
+        (SymptomKind.FinalizationStall, ["finalization-stall", "longest-finality-gap", "finality-lost"]),
+        (SymptomKind.ExecutionStall, ["execution-pause", "execution-paused", "execution-lost", "execution-stalls"]),
+        (SymptomKind.SealingStall, ["sealing-lost", "sealing-lag-max", "expected-downtime", "outage-time"]),
+        (SymptomKind.EpochFallback, ["epoch-extensions", "next-epoch-missed", "sealing-halts-to-fallback"]),
+        (SymptomKind.UnsealedTransactions, ["tx-unfinished", "tx-refused", "tx-expired", "tx-dropped"]),
+        (SymptomKind.Overload, ["collection-load", "execution-load", "sealing-load"]),
+        (SymptomKind.CrashLoop, ["chunk-crashes", "refused-starts"]),
+        (SymptomKind.StuckNodes, ["executors-not-back", "followers-stopped", "replicas-left-behind"]),
+        (SymptomKind.NodesBehind, ["executors-not-back"]),
+    ];
+
+    /// <summary>Whether a run that does not meet a limit fails it for a symptom, and not merely for being slow.
+    /// </summary>
+    public static bool IsFailedBySymptom(this Limit limit, Measurement run)
+    {
+        if (limit.IsOnSymptoms()) return true;
+        if (!limit.IsCap()) return false;
+        string name = limit.Metric.Name;
+        if (OfWindow.ContainsKey(name) || Counts.Contains(limit.Metric)) return true;
+        return Sizes.Any(size => size.Metrics.Contains(name, StringComparer.Ordinal)
+            && Symptoms.InSet(run).Any(one => one.Kind == size.Kind || one.Kind is SymptomKind.Halt));
+    }
+
     /// <summary>Whether a limit caps a window metric that counts a symptom, and so also counts that after the window.
     /// A limit that asks for the symptom refers to the window only.</summary>
     public static bool CoversWholeRun(this Limit limit) =>
-        limit.Max is not null && !(limit.Min > 0) && OfWindow.ContainsKey(limit.Metric.Name);
+        limit.IsCap() && OfWindow.ContainsKey(limit.Metric.Name);
 
     /// <summary>Whether a limit is on the metric <c>symptoms</c>.</summary>
     public static bool IsOnSymptoms(this Limit limit) => limit.Metric == HealthObserver.Symptoms;
@@ -39,6 +75,8 @@ internal static class SymptomMetrics
                 value.Name.Equals(name, StringComparison.Ordinal) ? value with { Value = count } : value)],
         };
     }
+
+    private static bool IsCap(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
 
     private static double? Count(Limit limit, Measurement run)
     {

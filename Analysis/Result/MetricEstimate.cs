@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
@@ -202,13 +203,16 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>The limit with a share in percent, like the value beside it.</summary>
     internal string InPercent => Source?.TextOf(inPercent: true) ?? Limit;
 
+    /// <inheritdoc cref="SetLimit.Quantity"/>
+    internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
+
     internal static IEnumerable<LimitResult> Of(SetStanding set) =>
         from at in set.Breaches.Select(one => (one.Limit, one.Condition))
             .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
         let breach = set.Breaches.FirstOrDefault(one => (one.Limit, one.Condition) == at)
         let rare = set.Rare.FirstOrDefault(one => (one.Limit, one.Condition) == at)
         let state = breach is null ? LimitState.Met : breach.IsShown ? LimitState.Broken : LimitState.Unconfirmed
-        let limit = at.Limit with { In = [], NotIn = [] }
+        let limit = at.Limit with { In = [], NotIn = [], Set = null }
         orderby state descending
         select new LimitResult(set.Set, at.Condition, limit.Limit.Metric.Name, limit.Text, state)
         {

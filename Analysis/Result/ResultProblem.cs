@@ -94,7 +94,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>The problem's effect on the exit code. A halt that the scenario allows has none.</summary>
+    /// <summary>The exit code's status if its runs are selected. A halt that the scenario allows is ok.</summary>
     public ResultStatus Status { get; init; }
 
     /// <summary>The earliest onset over the affected runs, in real time.</summary>
@@ -144,8 +144,12 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>Whether some of those nodes could still have diverged.</summary>
     internal bool Censors { get; init; }
 
-    /// <summary>For an expectation on symptoms, those of the runs that miss it.</summary>
-    internal IReadOnlyList<Comparison.SharedSymptom> Symptoms { get; init; } = [];
+    /// <summary>The expectation that is not met; null for other problems.</summary>
+    internal BoundResult? Bound { get; init; }
+
+    /// <summary>Whether only cached runs outside the command's selection have it, so that the exit code ignores it.
+    /// </summary>
+    internal bool IsUnselected { get; init; }
 
     /// <summary>The verdict that a challenge reverses; null for other problems.</summary>
     internal SensitivityAnswer? Challenged { get; init; }
@@ -154,9 +158,18 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
 }
 
-/// <summary>An entry under <c>expect</c>. It is checked in the base case, in the runs that the command asked for.
-/// </summary>
+/// <summary>An entry under <c>expect</c>. It is checked in all runs that the result covers.</summary>
 /// <param name="Set">The set that it applies to; null for all.</param>
 /// <param name="Runs">The runs in which it was checked.</param>
-/// <param name="Missed">The runs that miss the expectation.</param>
-public sealed record ExpectationResult(string Metric, string? Set, double? Min, double? Max, int Runs, int Missed);
+/// <param name="Missed">The runs that miss the expectation, or leave it unknown.</param>
+public sealed record ExpectationResult(string Metric, string? Set, double? Min, double? Max, int Runs, int Missed)
+{
+    /// <summary>The reference set of a bound on a paired change; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Than { get; init; }
+
+    /// <summary>Whether it bounds the metric itself, in the base case.</summary>
+    internal bool IsPlain => Than is null && !HasConditions;
+
+    internal bool HasConditions { get; init; }
+}

@@ -4,55 +4,6 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The results of one command on one scenario file: what <c>--json</c> prints.</summary>
-/// <param name="File">The scenario file's name.</param>
-/// <param name="Program">The build that simulated it.</param>
-/// <param name="Scenarios">One result for each scenario that was run.</param>
-public sealed record FileResult(string File, string Program, IReadOnlyList<ScenarioResult> Scenarios)
-{
-    /// <summary>The version of the JSON format. Fields and enumerated values are added without raising it.</summary>
-    [JsonPropertyOrder(-3)]
-    public int Version { get; } = 1;
-
-    /// <summary>The gravest status of any scenario, unless the command itself failed.</summary>
-    [JsonPropertyOrder(-2)]
-    public ResultStatus Status { get; init; } = Scenarios.Select(one => one.Status).DefaultIfEmpty().Max();
-
-    /// <summary>The exit code of the command.</summary>
-    [JsonPropertyOrder(-1)]
-    public int ExitCode => ExitCodeOf(Status);
-
-    public static int ExitCodeOf(ResultStatus status) => status switch
-    {
-        ResultStatus.Ok => 0,
-        ResultStatus.CheckFailed => 1,
-        ResultStatus.Incomplete => 75,
-        ResultStatus.InternalError => 3,
-        ResultStatus.Interrupted => 130,
-        _ => throw new ArgumentOutOfRangeException(nameof(status)),
-    };
-}
-
-/// <summary>Whether a result can be used, in order of gravity.</summary>
-public enum ResultStatus
-{
-    /// <summary>No check failed. There may still be halts that the scenario allows.</summary>
-    Ok,
-
-    /// <summary>An unexpected halt, a fork, a missed expectation, a run that ended early or a reversed verdict.
-    /// </summary>
-    CheckFailed,
-
-    /// <summary>A worker was lost or a file could not be written. Repeating the command resumes it.</summary>
-    Incomplete,
-
-    /// <summary>FlowSim violated an invariant. Do not use the result.</summary>
-    InternalError,
-
-    /// <summary>The command was interrupted.</summary>
-    Interrupted,
-}
-
 /// <summary>The kind of question that a result answers.</summary>
 public enum StudyKind
 {
@@ -93,6 +44,10 @@ public sealed record ScenarioResult
 
     /// <summary>The gravest status of any problem.</summary>
     public ResultStatus Status => Problems.Select(problem => problem.Status).DefaultIfEmpty().Max();
+
+    /// <summary>The status of the runs that the command selected, which gives its exit code.</summary>
+    internal ResultStatus SelectedStatus =>
+        Problems.Where(problem => !problem.IsUnselected).Select(problem => problem.Status).DefaultIfEmpty().Max();
 
     /// <summary>The conclusion that opens the reports, for people. Its wording may change.</summary>
     public string Answer { get; init; } = "";
@@ -206,6 +161,10 @@ public sealed record ScenarioResult
 
     /// <summary>Limits that a set breaks, may break, or breaks in some runs.</summary>
     public IReadOnlyList<LimitResult> Limits { get; init; } = [];
+
+    /// <summary>The verdict on every expectation and limit, in each set and condition that has runs.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<BoundResult> Bounds { get; init; } = [];
 
     /// <summary>
     /// The estimates by condition and set: primary metrics, then those with limits or expectations, then headline ones.

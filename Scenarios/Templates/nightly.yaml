@@ -41,3 +41,4 @@ scenarios:
       - { metric: symptoms, max: 0 }                   # the planned pause is none
       - { metric: halted, max: 0 }
       - { metric: diverged-nodes, max: 0 }
+      - { metric: upgrades-passed, min: 1 }            # an upgrade that never activates harms nothing

@@ -8,7 +8,11 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Problems">Without any, it has only a caption that says so. Null if there are no runs either.</param>
 /// <param name="Next">Commands.</param>
 internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
-    KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next);
+    KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
+{
+    /// <summary>The expectations and limits, labelled with their verdicts. They follow Problems.</summary>
+    public IReadOnlyList<LabelledLine> Bounds { get; init; } = [];
+}
 
 /// <summary>What <c>--details</c> adds to an answer: why things happened, and how they were computed.</summary>
 /// <param name="Sentences">The size of the study, and what explains its answer.</param>
@@ -17,7 +21,7 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
 internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyList<SummaryTable> Tables,
     IReadOnlyList<string> Findings, IReadOnlyList<string> Notes);
 
-/// <summary>A row of Assumptions or of Next.</summary>
+/// <summary>A row of Bounds, Assumptions or Next.</summary>
 internal sealed record LabelledLine(string Label, string Text);
 
 /// <summary>What an answer needs beyond its result.</summary>

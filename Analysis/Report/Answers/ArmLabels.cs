@@ -53,7 +53,9 @@ internal sealed class ArmLabels
         {
             Set = OfAny(one.Set),
             Challenged = one.Challenged is { } answer ? Of(answer) : null,
+            Bound = one.Bound?.Labelled(Of),
         })],
+        Bounds = [.. result.Bounds.Select(one => one.Labelled(Of))],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
         Cancelled = [.. result.Cancelled.Select(one => one with { Set = Of(one.Set) })],
         Unchanged = result.Unchanged with

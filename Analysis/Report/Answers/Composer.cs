@@ -53,7 +53,8 @@ internal static class Composer
             [.. paragraphs.Where(text => text.Length > 0)],
             KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
             new ProblemsTable(counted, findings).Table(),
-            [.. assumptions], [.. NextSteps.Of(result, statement)]);
+            [.. assumptions], [.. NextSteps.Of(result, statement)])
+        { Bounds = [.. BoundLines.Of(result)] };
     }
 
     public static AnswerDetails DetailsOf(Statement statement)

@@ -115,8 +115,8 @@ public static class FindingCatalogue
             + "operator, and `runs` counts the runs that did."),
         new("missed-expectation", "An expectation was missed", Warning,
             ProblemFindings.MissedExpectations, text => text.Each(),
-            "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
-            + "condition are not checked."),
+            "A `metric` was outside the scenario's [`expect` bounds](../bounds.md), or could not be judged. `value` "
+            + "is its worst value, or with `than` its paired change."),
         new("early-end", "The run ended too early", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
             "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "

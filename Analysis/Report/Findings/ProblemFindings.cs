@@ -43,21 +43,16 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.ExpectationMissed)
-        let limit = new Limit(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max)
-        let worst = problem.Value switch
-        {
-            null => limit.IsOnSymptoms() ? SymptomText.NotStored : "not measured",
-            _ when problem.Symptoms.Count > 0 => SymptomText.Clauses(problem.Symptoms),
-            { } value when limit.IsMet(value) =>
-                $"censored, as {CompressionText.Hidden(result, problem.Metric!) ?? "the run halted or ended first"}",
-            { } value => "worst: "
-                + new Digits(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min)).Text(value),
-        }
+        let bound = problem.Bound?.Bound
+            ?? new Limit(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max).Text
+        let label = $"The expectation {bound} "
+            + (problem.Bound?.Verdict is BoundVerdict.Unknown ? "could not be judged" : "was missed")
         let one = Of(problem)
         select one with
         {
-            Label = $"The expectation {limit.Text} was missed",
-            Detail = $"The expectation {limit.Text} was missed {FindingText.Runs(result, one)} ({worst}).",
+            Label = label,
+            Detail = $"{label} {FindingText.Runs(result, one)}"
+                + (problem.Bound is { } judged ? $" ({BoundText.Evidence(judged)})." : "."),
         };
 
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>

@@ -36,7 +36,7 @@ internal static class ProblemLabels
     public static IEnumerable<string> Remarks(Diagnostic finding) => finding.Code switch
     {
         "halt" => HaltRemarks(finding.Occurrences),
-        "missed-expectation" or "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
+        "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
             [finding.Text],
         "early-end" => ByKind(finding.Code, finding.Occurrences).SelectMany(Remedies),
         "outside-window" => ["To count all divergences, write a longer 'divergence-window'."],

@@ -124,7 +124,7 @@ internal static class StudyFindings
         }
 
         Prose worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
-            : "worst: " + new Digits(limit.Metric, [limit.Worst]).Text(
+            : "worst: " + new Digits(limit.Quantity, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });
         return $"{limit.Set} breaks {limit.InPercent} in {runs}"
             + $"{Digits.Under(limit.Condition, result)} ({worst}), "

@@ -25,7 +25,7 @@ internal static class LimitChart
         {
             (string Set, LimitedValue[] Values)[] rows =
                 [.. sets.Select(set => (set, ValuesOf(result, judged, limit, set)))];
-            Digits amounts = new(limit.Limit.Metric.Name,
+            Digits amounts = new(limit.Quantity,
                 rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
             return new Facet("", Named(limit, amounts.Axis),
             [
@@ -53,21 +53,20 @@ internal static class LimitChart
     /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
     public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
     {
-        if (judged?.Shortlist?.Limits.FirstOrDefault(one =>
-            one.Limit.Metric.Name.Equals(metric, StringComparison.Ordinal)) is not { } limit) return null;
+        if (judged?.Shortlist?.Limits.FirstOrDefault(one => one.AppliesTo(set)
+            && one.Limit.Metric.Name.Equals(metric, StringComparison.Ordinal)) is not { } limit) return null;
         Breach? breach = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
             .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsShown);
         LimitedValue? worst = ValuesOf(result, judged, limit, set).MaxBy(one => (
             string.Equals(one.Condition, breach?.Condition, StringComparison.Ordinal),
-            Math.Max(one.Estimate.Value - (limit.Limit.Max ?? double.PositiveInfinity),
-                (limit.Limit.Min ?? double.NegativeInfinity) - one.Estimate.Value)));
+            limit.Limit.Excess(one.Estimate.Value)));
         if (worst is null) return null;
         RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
             .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
-        Digits amounts = new(metric, [worst.Estimate.Value]);
+        Digits amounts = new(limit.Quantity, [worst.Estimate.Value]);
         return new KeyNumber(
             Named(limit, amounts.Label), result.Sets.Count > 1 ? set : null,
-            amounts.Cell(worst.Estimate).Text, $"limit {(limit with { In = [] }).Text}"
+            amounts.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {Digits.Heading(worst.Condition)}" : ""))
         {
             Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
@@ -81,7 +80,7 @@ internal static class LimitChart
     [
         .. from world in judged.Worlds.Index()
            where !result.IsCancelled(set, world.Item.Condition)
-           where limit.HoldsIn(world.Item.Condition) && !set.Equals(limit.Than, StringComparison.Ordinal)
+           where limit.HoldsIn(world.Item.Condition) && limit.AppliesTo(set)
            let estimate = IntervalEstimate.OfLimited(
                limit.EstimateOf(set, new RunsThere(world.Item.Condition, world.Item.Judged.Runs)), limit.Limit.Metric)
            where estimate is not null

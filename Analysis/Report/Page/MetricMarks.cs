@@ -159,7 +159,8 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
             limit.EstimateOf(set, new RunsThere(condition, world.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
     private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
-        one.Than is null && one.HoldsIn(condition) && (Same(one.Limit.Metric.Name, metric) || IsOnShare(one.Limit)));
+        one.Than is null && (one.Set is null || result.Sets.Count == 1) && one.HoldsIn(condition)
+        && (Same(one.Limit.Metric.Name, metric) || IsOnShare(one.Limit)));
 
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
     private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
@@ -169,7 +170,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private Zone? Expected(string condition) => ZoneOf("expected",
         from one in result.Expectations
         where Same(one.Metric, metric) && Same(condition, result.Conditions[0])
-        where one.Set is null || result.Sets.Count == 1
+        where one.IsPlain && (one.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), one.Min, one.Max));
 
     /// <summary>The range that meets all limits. A limit on a signed value is no range of its absolute value.</summary>

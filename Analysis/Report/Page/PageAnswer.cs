@@ -4,14 +4,15 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The <see cref="AnswerParts"/> as the report's script reads them.</summary>
 internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<string> Answer, PageTable? Results,
-    PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
+    PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next,
+    IReadOnlyList<LabelledLine> Bounds)
 {
     /// <summary>The runs that the counts of Problems open, row by row.</summary>
     internal IEnumerable<RunKey> Runs =>
         (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run).OfType<RunKey>();
 
     public static PageAnswer Of(AnswerParts parts) => new(parts.Errors, parts.Answer, PageTable.Of(parts.Results),
-        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next);
+        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next, parts.Bounds);
 }
 
 /// <summary>A <see cref="KeyTable"/> by rows.</summary>

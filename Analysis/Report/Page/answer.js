@@ -8,7 +8,7 @@
  *   rows: KeyRow[], sentences: string[], notes: string[] }} KeyTable
  * @typedef {{ label: string, text: string }} LabelledLine
  * @typedef {{ errors: string[], answer: string[], results: KeyTable | null, problems: KeyTable | null,
- *   assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
+ *   bounds?: LabelledLine[], assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
  */
 
 /**
@@ -180,7 +180,7 @@ const mainPicture = scenario => {
  * @returns {Tab[]} None without an answer.
  */
 const answerTab = scenario => {
-  const { errors, answer, results, problems, assumptions, next } = partsOf(scenario);
+  const { errors, answer, results, problems, bounds = [], assumptions, next } = partsOf(scenario);
   const { overview, ofSubject } = scenario;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
   const paragraphs = (texts, attributes) =>
@@ -196,7 +196,7 @@ const answerTab = scenario => {
       paragraphs(answer, { id: 'answer' }), ...!isLive && isStory(scenario) ? [charts] : [],
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
-      ...isLive || isStory(scenario) ? [] : [charts],
+      ...listPart('Bounds', bounds), ...isLive || isStory(scenario) ? [] : [charts],
       ...listPart('Assumptions', assumptions), ...listPart('Next', next));
     layOutTables(host);
     drawCards(charts, isLive && !scenario.divergences ? pagesOf(overview.charts, scenario) : mainPicture(scenario));

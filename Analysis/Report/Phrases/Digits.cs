@@ -20,8 +20,13 @@ internal sealed class Digits
     private readonly int decimals;
 
     public Digits(string metric, IEnumerable<double?> values, double? difference = null)
+        : this(MetricCatalogue.Named(metric), values, difference)
     {
-        this.metric = MetricCatalogue.Named(metric);
+    }
+
+    public Digits(MetricDefinition metric, IEnumerable<double?> values, double? difference = null)
+    {
+        this.metric = metric;
         int most = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
         decimals = Math.Min(most,
             Math.Max(Decimals(values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max(), 3),

@@ -67,10 +67,6 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         List<string> notes =
             [.. Shown.Where(set => describe(set) is not null).Select(set => $"{LabelOf(set)}: {describe(set)}")];
-        notes.AddRange(result.Limits.Where(limit => limit.State is not LimitState.Met && sets.Count > 1)
-            .GroupBy(limit => (limit.InPercent, IsBroken: limit.State is LimitState.Broken), limit => limit.Set)
-            .Select(same => $"The limit {same.Key.InPercent} is {(same.Key.IsBroken ? "broken" : "not confirmed")} "
-                + $"with {OverrideText.Named(same.Distinct(StringComparer.Ordinal))}."));
         if (result.Decision?.At(SetPlace.Halts) is [_, ..] halting)
             notes.Add($"ruled out: {OverrideText.Named(halting)} had a halt, a fork or a violation.");
         if (result.Decision?.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)

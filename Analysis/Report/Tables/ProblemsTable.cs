@@ -124,10 +124,10 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
             yield return remark;
-        if (result.Conditions.Count > 1 && findings.Any(one => one.Code is "missed-expectation"))
-            yield return "Expectations are checked only in the base case.";
         if (findings.Where(one => one.Fails).Select(one => one.Code).ToArray() is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
+        if (result.Status > result.SelectedStatus)
+            yield return "The exit code ignores the cached runs that this command did not select.";
     }
 
     /// <summary>Says that the sets and conditions without a column have only zeros; null if there are none.</summary>

@@ -20,14 +20,19 @@ internal static class ExpectationText
     {
         ExpectationResult[] all = [.. result.Expectations.Where(one => one.Runs > 0)];
         if (result.PrimaryMetrics.Count > 0 || all.Length == 0) return null;
-        if (result.Problems.FirstOrDefault(problem => problem.Kind is ProblemKind.ExpectationMissed) is { } miss)
+        if (result.Problems.Where(problem => problem.Kind is ProblemKind.ExpectationMissed)
+            .MaxBy(problem => problem.Bound?.Verdict) is { } miss)
         {
+            if (miss.Bound is { } bound && (bound.Cause is not null || !result.Expectations[bound.Entry].IsPlain))
+                return Unmet(result, bound);
             string held = Clause(result, [new ExpectationResult(miss.Metric!, null, miss.Min, miss.Max, 0, 0)]);
             string with = result.Sets.Count > 1 ? $"with {miss.Set}, " : "", runs = Count(miss.OfRuns, "run");
             return Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation that {held}.");
         }
 
         if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
+        if (!all.All(one => one.IsPlain))
+            return all.Length == 1 ? "The expectation is met." : Invariant($"All {all.Length} expectations are met.");
         string[] clauses =
             [.. all.GroupBy(one => one.Metric, StringComparer.Ordinal).Select(same => Clause(result, [.. same]))];
         return $"In {Checked(result)}, {Joined(clauses, "and")}, as expected.";
@@ -50,11 +55,20 @@ internal static class ExpectationText
         IReadOnlyList<ExpectationResult> all = result.Expectations;
         if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
         int missed = all.Count(one => one.Missed > 0), held = all.Count(one => one.Runs > 0);
-        yield return missed > 0 ? Invariant($"Expectations missed: {missed} of {all.Count}.")
+        yield return missed > 0 ? Invariant($"Expectations not met: {missed} of {all.Count}.")
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
+            : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {all.Count}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
             : Invariant($"{held} of {held} expectations hold in {Checked(result)}")
                 + (held < all.Count ? Invariant($"; not checked: {all.Count - held} about other sets.") : ".");
+    }
+
+    private static string Unmet(ScenarioResult result, BoundResult bound)
+    {
+        string where = (result.Sets.Count > 1 ? $" with {bound.Set}" : "") + Digits.Under(bound.Condition, result);
+        return bound.Verdict is BoundVerdict.Unknown
+            ? $"Not confirmed: the expectation {bound.Bound} could not be judged{where}."
+            : $"Not as expected: {bound.Bound} was missed{where} ({BoundText.Evidence(bound)}).";
     }
 
     private static string Checked(ScenarioResult result) => result.Expectations.Max(one => one.Runs) switch

@@ -79,10 +79,10 @@ internal static class LimitText
     }
 
     /// <summary>Advice on how to confirm the limits.</summary>
-    public static string Advice(ScenarioResult result) => result.Limits.Any(limit =>
-        limit is { State: LimitState.Unconfirmed, Estimate.Censoring: Bound.None })
-        ? result.Seeds < Median.Fewest ? Invariant($"use at least {Median.Fewest} seeds") : "add seeds"
-        : "the limited metrics are censored or not measured";
+    public static string Advice(ScenarioResult result) =>
+        result.Bounds.Where(one => one is { Key: BoundKey.Limits, Cause: not null }).MaxBy(one => one.Cause) is { } open
+            ? BoundText.Remedy(open)
+            : "add seeds, or lengthen the runs";
 
     /// <summary>A set's limit results, most severe first.</summary>
     public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
@@ -93,7 +93,7 @@ internal static class LimitText
     /// </summary>
     public static Prose Sentence(ScenarioResult result, LimitResult limit)
     {
-        Digits amounts = new(limit.Metric, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
+        Digits amounts = new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
             + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
@@ -117,7 +117,7 @@ internal static class LimitText
 
         Prose[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
             (one.Symptoms is [var gravest, ..] ? SymptomText.Noun(gravest.Kind)
-                : Say($"{one.Metric} {new Digits(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}"))
+                : Say($"{one.Metric} {new Digits(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
                     + Where(one))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
             + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")

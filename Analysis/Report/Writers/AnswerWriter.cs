@@ -18,6 +18,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach (string paragraph in answer.Answer) Line(Indent + paragraph, Tone.Strong);
         Table("Results", answer.Results);
         Table("Problems", answer.Problems);
+        Rows("Bounds", answer.Bounds, width);
         Rows("Assumptions", answer.Assumptions, width);
 
         // A command stays on one line, so that it can be pasted.

@@ -12,6 +12,7 @@ internal static class MarkdownAnswer
             Literal(answer.Question), .. answer.Errors.Select(Literal),
             .. Part("Answer", [.. answer.Answer.Select(paragraph => $"**{Literal(paragraph)}**")]),
             .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
+            .. Part("Bounds", List(answer.Bounds.Select(row => $"{row.Label}: {row.Text}"))),
             .. Part("Assumptions", List(answer.Assumptions.Select(row => $"{row.Label}: {row.Text}"))),
             .. Part("Next", List(answer.Next.Select(row => $"{row.Label}: {row.Text}"))),
             .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Tables.Select(Text),

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -328,17 +329,25 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     internal IReadOnlyList<RunSymptom> Unexpected { get; private init; } = [];
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
-    public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(
+    public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) =>
+        Of(run, record, plan, [.. WrongRun.Unmet(run, record).Select(one => one.Expectation)]);
+
+    /// <inheritdoc cref="Of(PlannedRun, RunRecord, IReadOnlyList{string})"/>
+    /// <param name="unmet">The expectations that the run does not meet, as a part of its set.</param>
+    internal static RunLine Of(
+        PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet) => new(
         run.Key, Build.ShortOf(run.Asked), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
-        [.. WrongRun.Words(run, record)],
+        [.. WrongRun.Words(run, record, unmet)],
         record.Measurement.Values.Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
             value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
     {
         Planned = run,
         Counts = record.Measurement.Counts,
         EndsHalted = RunStalls.Of(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
-        Unexpected = WrongRun.OfSymptoms(run, record) is null ? [] : Symptoms.InSet(record.Measurement),
+        Unexpected = unmet.Any(one => one.Limit.IsFailedBySymptom(record.Measurement))
+            ? Symptoms.InSet(record.Measurement)
+            : [],
     };
 
     /// <summary>

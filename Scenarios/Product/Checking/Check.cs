@@ -48,6 +48,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
     internal IReadOnlyList<SafetyChange> Safety { get; init; } = [];
 
+    /// <summary>Every expectation and limit, in each set.</summary>
+    internal IReadOnlyList<CheckedBound> Bounds { get; init; } = [];
+
     /// <summary>The warnings and notes about runs with the file's seeds. They do not affect the verdict.</summary>
     internal IReadOnlyList<(string Scenario, ResultFinding Finding)> Findings { get; init; } = [];
 
@@ -106,9 +109,10 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 
     public IReadOnlyList<ComparedRun> Changed => [.. Runs.Where(run => !run.IsUnchanged)];
 
-    /// <summary>Whether the check passed. No baseline can accept symptoms that <c>expect</c> forbids.</summary>
-    public bool IsUnchanged =>
-        Unjudged is null && !HasChanged && Found.Count == 0 && !Runs.Any(run => run.Now?.Unexpected.Count > 0);
+    /// <summary>Whether the check passed. No baseline can accept a symptom or a violation for which an expectation is
+    /// not met.</summary>
+    public bool IsUnchanged => Unjudged is null && !HasChanged && Found.Count == 0
+        && !Runs.Any(run => run.Now?.Unexpected.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
 
     /// <summary>Whether any run or verdict differs from the baseline.</summary>
     public bool HasChanged => Changed.Count > 0 || Turned.Count > 0;
@@ -296,74 +300,4 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
     public static IReadOnlyList<MovedFigure> Of(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria) =>
         new ChangeTests(runs, criteria).Moved;
-}
-
-/// <summary>Codes for the failures of a single run that make <c>run</c> exit with code 1.</summary>
-public static class WrongRun
-{
-    /// <summary>An invariant was violated because more nodes are faulty than the protocol tolerates.</summary>
-    public const string Broken = "broken";
-
-    internal const string ChainStopped = "chain-stopped";
-
-    internal const string Forked = "forked";
-
-    private const string Missed = "missed:";
-
-    /// <summary>The failure codes of a run; usually none.</summary>
-    public static IEnumerable<string> Words(PlannedRun run, RunRecord record)
-    {
-        if (OfChain(run, record) is { } word) yield return word;
-        if (CutShort.IsCutShort(run, record)) yield return "cut-short";
-        // Expectations apply only to the base case, not to model variants.
-        if (run.Scenario.World is not null) yield break;
-        foreach (string bounds in Expected.MissedBy(run.Scenario, record.Measurement).Select(BoundsOf)
-            .Distinct(StringComparer.Ordinal))
-            yield return Missed + bounds;
-    }
-
-    /// <summary>The code of a fork or halt that the scenario does not allow; null if there is none.</summary>
-    public static string? OfChain(PlannedRun run, RunRecord record) =>
-        !BrokenChains.IsMissed(run.Scenario, [record.Measurement]) ? null
-        : record.Measurement.ForkedSince is not null ? Forked
-        : record.Measurement.Halted is not null ? ChainStopped
-        : "sealing-stopped";
-
-    /// <summary>The code of a missed expectation on symptoms; null if there is none.</summary>
-    internal static string? OfSymptoms(PlannedRun run, RunRecord record) => run.Scenario.World is not null ? null
-        : Expected.MissedBy(run.Scenario, record.Measurement).Where(one => one.Limit.IsOnSymptoms())
-            .Select(one => Missed + BoundsOf(one)).FirstOrDefault();
-
-    /// <summary>Whether a code denotes a missed expectation rather than a failure of the chain.</summary>
-    public static bool IsMissed(string word) => word.StartsWith(Missed, StringComparison.Ordinal);
-
-    /// <summary>The wording of a failure code for users.</summary>
-    internal static string Text(string word) => word switch
-    {
-        Broken => "a protocol invariant was violated",
-        ChainStopped => "finalization halted",
-        "sealing-stopped" => "sealing halted",
-        "cut-short" => "the simulation ended early or before a fault began",
-        _ => Sentence(word),
-    };
-
-    /// <summary>The wording of a failure code in <c>check.json</c>. These values are released and must not change.
-    /// </summary>
-    /// <exception cref="FormatException">The code is unknown.</exception>
-    public static string Sentence(string word) => word switch
-    {
-        Broken => "the protocol broke",
-        Forked => "the chain forked",
-        ChainStopped => "the chain stopped",
-        "sealing-stopped" => "sealing stopped",
-        "cut-short" => "the run ended before its time or before a fault",
-        _ when IsMissed(word) => "missed the expected " + word[Missed.Length..]
-            .Replace("≥", " ≥ ", StringComparison.Ordinal).Replace("≤", " ≤ ", StringComparison.Ordinal),
-        _ => throw new FormatException($"'{word}' says nothing of a run"),
-    };
-
-    /// <summary>An expectation's code. It includes the bounds, so editing them yields a new code.</summary>
-    private static string BoundsOf(Expectation expectation) => string.Create(CultureInfo.InvariantCulture,
-        $"{expectation.Metric}{(expectation.Min is { } min ? $"≥{min:R}" : "")}")
-        + string.Create(CultureInfo.InvariantCulture, $"{(expectation.Max is { } max ? $"≤{max:R}" : "")}");
 }

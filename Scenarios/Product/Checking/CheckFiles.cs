@@ -53,7 +53,8 @@ public sealed partial record CheckJson(
     [property: Description("The scenario file.")] string File,
     [property: Description("The date of the check, as in `2026-12-23`.")] DateOnly Night,
     [property: Description("The FlowSim version and build.")] string Program,
-    [property: Description("Whether all runs match the baseline, without unexpected symptoms.")] bool Unchanged,
+    [property: Description("Whether all runs match the baseline, without unexpected symptoms or violations.")]
+    bool Unchanged,
     [property: Description("Why the check is incomplete, such as a full disk; null if it is complete.")]
     string? Unjudged,
     [property: Description("The answer in one sentence.")] string Answer,
@@ -96,6 +97,9 @@ public sealed partial record CheckJson(
     [Description("The story of the worst run that fails the check with a harm or a divergence, as lines.")]
     public IReadOnlyList<string> Story { get; init; } = [];
 
+    [Description("The verdict on each [expectation and limit](../bounds.md) in each set, accepted or not.")]
+    public IReadOnlyList<Judged> Bounds { get; init; } = [];
+
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
 
@@ -111,10 +115,27 @@ public sealed partial record CheckJson(
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
         Story = check.Story?.Lines ?? [],
+        Bounds = [.. check.Bounds.Select(Judged.Of)],
         HistoryNotes = check.HistoryNotes,
         Findings = [.. check.Findings.Select(one => new Warned(one.Scenario, one.Finding.Scope.Set, one.Finding.Code,
             Strings.NameOf(one.Finding.Severity), one.Finding.Message))],
     };
+
+    /// <summary>An expectation or limit in one set.</summary>
+    public sealed record Judged(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("The parameter set.")] string Set,
+        [property: Description("`expect` or `limits`.")] string Key,
+        [property: Description("The bound's position under that key, from 0.")] int Entry,
+        [property: Description("The [metric](metrics.md).")] string Metric,
+        [property: Description("`met`, `missed` or `unknown`.")] string Verdict,
+        [property: Description("The value that was judged; null if there is none.")] double? Value,
+        [property: Description("The same as a line, with the bound.")] string Message)
+    {
+        internal static Judged Of(CheckedBound bound) => new(bound.Scenario, bound.Result.Set,
+            Strings.NameOf(bound.Result.Key), bound.Result.Entry, bound.Result.Metric,
+            Strings.NameOf(bound.Result.Verdict), bound.Result.Value, bound.Text);
+    }
 
     /// <summary>A finding of one scenario's current runs.</summary>
     public sealed record Warned(
@@ -247,6 +268,7 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
                 new CheckedSet(set.Key.Scenario, set.Key.Set,
                 [
                     .. CheckText.Changes(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
+                    .. CheckText.Violated(check.Bounds.Where(bound => bound.IsOf(set.Key.Scenario, set.Key.Set))),
                     .. check.Story is { } story && set.Any(one => one.Key == story.Run) ? story.Lines : [],
                     .. set.Contains(check.Asked) ? check.Beginning : [],
                     .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),
@@ -271,7 +293,8 @@ public static class CheckMarkdown
     {
         StringBuilder text = new();
         int bytes = 0, left = 0;
-        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check)).Concat(
+        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check))
+            .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(
             List("Findings, accepted or not:",
                 check.Findings.Select(one => $"{one.Scenario}: {CheckText.Line(one.Finding)}"))))
         {

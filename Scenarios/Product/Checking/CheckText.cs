@@ -17,7 +17,17 @@ public static class CheckText
 
     /// <summary>The verdict in one sentence.</summary>
     public static string Answer(Check check) => OfBaseline(check)
-        + string.Concat(Unexpected(check.Runs).Select(line => $"; {line}")) + NewSeedText.Clause(check);
+        + string.Concat(Unexpected(check.Runs).Concat(Violated(check.Bounds)).Select(line => $"; {line}"))
+        + NewSeedText.Clause(check);
+
+    /// <summary>A line on the violations that leave some expectations unknown; none without any.</summary>
+    internal static string[] Violated(IEnumerable<CheckedBound> bounds) => bounds.Any(bound => bound.HasViolation)
+        ? ["the check fails, accepted or not, as a run that violated an invariant meets no expectation"]
+        : [];
+
+    /// <summary>A line for each bound in each set, the gravest verdicts first.</summary>
+    internal static IEnumerable<string> Bounds(Check check) =>
+        check.Bounds.OrderByDescending(bound => bound.Result.Verdict).Select(bound => bound.Line);
 
     /// <summary>A line on the symptoms of some runs that miss an expectation; none without any.</summary>
     internal static string[] Unexpected(IReadOnlyList<ComparedRun> runs) =>

@@ -47,12 +47,13 @@ public static class CheckXml
         lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
             Clean(string.Join('\n', lines))));
 
-    /// <summary>The test case of a set, with the set's findings as output.</summary>
+    /// <summary>The test case of a set, with its findings and the verdict on each bound as output.</summary>
     private static XElement SetCase(Check check, CheckedSet set)
     {
         XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
         string[] findings = [.. check.Findings.Where(one => IsOf(one.Scenario, one.Finding.Scope))
-            .Select(one => CheckText.Line(one.Finding))];
+            .Select(one => CheckText.Line(one.Finding)),
+            .. check.Bounds.Where(bound => bound.IsOf(set.Scenario, set.Set)).Select(bound => bound.Text)];
         if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
         return test;
 

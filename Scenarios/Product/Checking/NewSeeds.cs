@@ -92,7 +92,7 @@ internal sealed class NewSeeds(
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
                     if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word, WrongRun.Text(word));
-                    else if (WrongRun.OfSymptoms(planned, record) is { } missed) Find(planned, missed, Told(record));
+                    else FindSymptom(planned, record);
                 }
                 else if (broken.Contains(planned.Key))
                 {
@@ -115,9 +115,18 @@ internal sealed class NewSeeds(
             found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
         }
 
-        static string Told(RunRecord record) => Symptoms.Shared(Symptoms.InSet(record.Measurement), 1) is [_, ..] all
-            ? SymptomText.Clauses(all).Text
-            : "it lacks the expected symptoms";
+        void FindSymptom(PlannedRun planned, RunRecord record)
+        {
+            foreach ((Expectation cap, RunCheck check) in WrongRun.Unmet(planned, record))
+            {
+                string word = WrongRun.CodeOf(cap);
+                if (!cap.Limit.IsFailedBySymptom(record.Measurement) || IsKnown(planned, word)) continue;
+                Find(planned, word, Symptoms.Shared(Symptoms.InSet(record.Measurement), 1) is [_, ..] all
+                    ? SymptomText.Clauses(all).Text
+                    : $"{cap.Metric} {Expected.Miss(cap, check)}");
+                return;
+            }
+        }
     }
 
     private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
@@ -218,9 +227,8 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         if (Harm.CalledOff.IsIn(measured)) yield return (RunEvent.CalledOff, "the upgrade was called off");
         if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
             is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
-        // Expectations apply only to the base case, not to model variants.
-        foreach (Expectation missed in run.Scenario.World is null ? Expected.MissedBy(run.Scenario, measured) : [])
-            yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, measured)}");
+        foreach ((Expectation missed, RunCheck check) in WrongRun.Unmet(run, record))
+            yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, check)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));
         List<string> told = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
         if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true }) told.Add(RunEvent.CrashLoop.Name);

@@ -5,6 +5,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -21,7 +22,8 @@ internal sealed class Tonight(
     ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
 {
     private readonly Dictionary<RunKey, RunLine> made = [];
-    private readonly Dictionary<RunKey, IReadOnlyList<string>> missed = [];
+    private readonly List<RunNote> missed = [];
+    private readonly List<CheckedBound> bounds = [];
     private readonly List<(string Key, string Line)> turned = [];
     private readonly List<string> searches = [];
     private readonly Dictionary<string, string> written = new(StringComparer.Ordinal);
@@ -76,6 +78,7 @@ internal sealed class Tonight(
         Batch batch = new(file, run, output, error, columns)
         {
             IsContinued = true,
+            PublishesFailures = true,
             IsKnownToBreak = planned => broken.Any(one => one.IsOf(planned)),
         };
         Page = batch.NewPage();
@@ -85,8 +88,9 @@ internal sealed class Tonight(
         foreach (OnRecord on in batch.Simulate(Chosen, cancel))
         {
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
-            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
-            if (on.Scenario.Challenge.Count > 0)
+            ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
+            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, unmet);
+            if (on.Scenario.Challenge.Count > 0 && on.Runs.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
                     [answer]).Select(line => (ReversalKey.Of(on.Scenario.Name, answer), line))));
@@ -133,10 +137,12 @@ internal sealed class Tonight(
         ChangeTests tests = new([.. runs.Where(one => !screened.Contains(one.Key.Scenario))],
             asked.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria, StringComparer.Ordinal));
+        ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
         var check = new Check(run.File, night, accepted, runs, tests.Moved,
-            [.. runs.Where(one => one.NewlyWrong.Any()).SelectMany(one => missed.GetValueOrDefault(one.Key, [])
-                .Select(line => new RunNote(one.Key, line)))])
+            [.. runs.Where(one => one.NewlyWrong.Any()).SelectMany(one => notes[one.Key])
+                .DistinctBy(note => (note.Run.Scenario, note.Line))])
         {
+            Bounds = bounds,
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
             Safety = SafetyChange.Of(runs, tests, screened),
             Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
@@ -190,11 +196,31 @@ internal sealed class Tonight(
             CheckScope.Line(planned), .. HostChange.Lines(planned)];
     }
 
+    /// <summary>Adds the verdicts on a scenario's bounds, and returns the expectations that each run fails.</summary>
+    private ILookup<RunKey, Expectation> JudgeBounds(OnRecord on)
+    {
+        List<(RunKey Run, Expectation Expectation)> unmet = [];
+        foreach (BoundResult bound in new BoundEvaluation(on).All)
+        {
+            Scenario there = on.In([bound.Condition]).FirstOrDefault(on).Scenario;
+            Expectation? expectation = bound.Key is BoundKey.Expect ? there.Expectations[bound.Entry] : null;
+            // A condition has the same baseline whether it is checked alone or with its scenario.
+            if (expectation?.HoldsIn(there) is false) continue;
+            bounds.Add(new CheckedBound(there.Name, bound));
+            if (expectation is null) continue;
+            unmet.AddRange(bound.Check.Failing.Select(one => (one.Key, expectation)));
+            missed.AddRange(
+                Expected.Lines(there, bound).SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
+        }
+
+        return unmet.ToLookup(one => one.Run, one => one.Expectation);
+    }
+
     /// <summary>
     /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
     /// whether or not its scenario names one.
     /// </summary>
-    private void Take(OnRecord on)
+    private void Take(OnRecord on, ILookup<RunKey, Expectation> unmet)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
         DivergenceWindow? window = on.Runs.Any(one => one.Run.Spec.Upgrade is not null)
@@ -208,10 +234,8 @@ internal sealed class Tonight(
                 plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
             }
 
-            made[planned.Key] = RunLine.Of(planned, CountedWindow.Measured(planned, record, window), lines);
-            missed[planned.Key] = on.Scenario.World is null
-                ? Expected.Missed(planned.Scenario, [record.Measurement])
-                : [];
+            made[planned.Key] =
+                RunLine.Of(planned, CountedWindow.Measured(planned, record, window), lines, [.. unmet[planned.Key]]);
         }
     }
 }

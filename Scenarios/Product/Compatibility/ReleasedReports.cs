@@ -124,7 +124,7 @@ public static partial class Expected
     {
         int all = scenario.Expectations.Count;
         if (all == 0) return null;
-        int met = scenario.Expectations.Count(one => runs.All(run => IsMet(scenario, one, run)));
+        int met = scenario.Expectations.Count(one => Missed(scenario with { Expectations = [one] }, runs).Count == 0);
         return FormattableString.Invariant($"{met} of {all} expectations hold in all runs");
     }
 }

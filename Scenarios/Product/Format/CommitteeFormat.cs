@@ -46,7 +46,8 @@ internal static class CommitteeFormat
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
-        if (scenario.Limits.Select(limit => limit.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
+        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(one => one.Written).Concat(scenario.Limits);
+        if (bounds.Select(bound => bound?.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
             throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
     }
 

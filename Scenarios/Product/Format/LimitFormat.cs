@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -8,13 +7,33 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed limit: a constraint that disqualifies parameter sets.</summary>
+/// <summary>A parsed entry of <c>limits</c> or <c>expect</c>.</summary>
 /// <param name="Than">The reference set, if the limit is relative.</param>
 /// <param name="In">The conditions under which it applies; empty for all.</param>
 public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
 {
+    /// <inheritdoc cref="SetLimit.Set"/>
+    internal YamlScalar? Set { get; init; }
+
+    /// <inheritdoc cref="SetLimit.IsRelative"/>
+    internal bool IsRelative { get; init; }
+
+    /// <summary>Whether <c>in</c> is written, even as <c>all</c>.</summary>
+    internal bool HasConditions { get; } = In.Count > 0;
+
     /// <summary>The limit in the form that the comparison of parameter sets uses.</summary>
-    internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
+    internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)])
+    {
+        Set = Set?.Text,
+        IsRelative = IsRelative,
+    };
+
+    /// <summary>The same bound with other names for its sets.</summary>
+    internal WrittenLimit Renamed(Func<string, string> nameOf) => this with
+    {
+        Set = Set is null ? null : Set with { Text = nameOf(Set.Text) },
+        Than = Than is null ? null : Than with { Text = nameOf(Than.Text) },
+    };
 
     /// <summary>Treats <c>in: all</c> as "every condition", unless a condition is named <c>all</c>.</summary>
     internal WrittenLimit Among(IReadOnlyList<OtherWorld> conditions) =>
@@ -26,7 +45,9 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
     internal void Check(WrittenScenario scenario, string[] sets)
     {
-        Refuse("set", Than is null ? [] : [Than], sets);
+        Refuse("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
+        if (Than is not null && Than.Text.Equals(Set?.Text, StringComparison.Ordinal))
+            throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
         Refuse("condition", In, [CostTable.Calm, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
@@ -60,208 +81,89 @@ public static class LimitFormat
     private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(), "Upper bound, inclusive.");
 
     private static readonly Field<YamlScalar> Than = new("than", Applies.Always, Word("a set", Scalars.SetCalled),
-        "A reference set: the limit applies to the paired difference from it, seed by seed.");
+        "A reference set: the bound applies to the paired change from it, seed by seed. A percentage is then relative "
+        + "to that set's value, or for a share, in percentage points.");
+
+    internal static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
+        "The parameter set to check. Default every set.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
-        "The conditions under which the limit applies, by name; calm is the base case. Default all.");
+        "The conditions under which the bound applies, by name, or all; calm is the base case. Without it, a limit "
+        + "applies under all, and an expectation in the base case.");
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
+    /// <summary>The keys of an entry under <c>limits</c> or <c>expect</c>.</summary>
+    internal static readonly IReadOnlyList<Field> BoundFields = [.. Fields, Set, Than, In];
+
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
-        new ListShape<WrittenLimit>("a list of limits", new Section<WrittenLimit>("a limit", [.. Fields, Than, In],
-            at => new WrittenLimit(Of(at), at.At, at.Or(Than, null!), at.Or(In, []))), 0, 100),
+        new ListShape<WrittenLimit>("a list of limits",
+            new Section<WrittenLimit>("a limit", BoundFields, at => Bound(at, "a limit")), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
         + "best remaining set.");
 
     /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
-    public static Limit Of(Values at)
+    public static Limit Of(Values at) => RangeOf(at, MetricCatalogue.Named(at.Get(MetricName)), "an outcome");
+
+    /// <summary>Reads an entry of <c>limits</c> or <c>expect</c>.</summary>
+    /// <param name="what">Its name in messages.</param>
+    internal static WrittenLimit Bound(Values at, string what)
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
+        bool isRelative = IsRelative(at, metric);
+        Limit range = RangeOf(at, isRelative ? metric with { Unit = "share" } : metric, what);
+        return new WrittenLimit(range with { Metric = metric }, at.At, at.Or(Than, null!), at.Or(In, []))
+        {
+            Set = at.Has(Set) ? Scalars.Placed(Scalars.SetName).Read(at.Node(Set)!) with { Text = at.Get(Set) } : null,
+            IsRelative = isRelative,
+        };
+    }
+
+    /// <summary>Whether the bound is a percentage of the reference's value. For a share, it is in points.</summary>
+    private static bool IsRelative(Values at, MetricDefinition metric)
+    {
+        YamlScalar[] ends = [.. ((Field[])[Within, Min, Max]).Select(at.Node).OfType<YamlScalar>()];
+        if (AmountFormat.Whole(metric) is not null || Array.Find(ends, IsPercentage) is not { } share) return false;
+        if (!at.Has(Than))
+        {
+            throw share.At.Error($"{share.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; write "
+                + $"{AmountOf(metric)}, or name a set to compare with under 'than'");
+        }
+
+        if (Array.Find(ends, end => !IsPercentage(end) && end.Text is not "0") is { } plain)
+            throw plain.At.Error($"'{plain.Text}' and '{share.Text}' have different units; write an entry for each");
+        return true;
+
+        static bool IsPercentage(YamlScalar end) => end.Text.EndsWith('%');
+    }
+
+    private static Limit RangeOf(Values at, MetricDefinition metric, string what)
+    {
         bool isBounded = at.Has(Min) || at.Has(Max);
-        if (at.Has(Within) == isBounded) throw at.Error("an outcome needs either 'within', or min, max or both");
+        if (at.Has(Within) == isBounded) throw at.Error($"{what} needs either 'within', or min, max or both");
         if (at.Has(Within))
         {
             (Amount amount, Place place) = (at.Get(Within), at.Node(Within)!.At);
             double within = amount.Of(metric, place) * (!amount.IsShare ? 1 : AmountFormat.Whole(metric)
                 ?? throw place.Error($"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
-                    + $"write {(metric.Unit is "s" ? "a duration" : "a number")}"));
+                    + $"write {AmountOf(metric)}"));
             return new Limit(metric, -within, within);
         }
 
         double? min = AmountFormat.Bound(at, Min, metric);
         double? max = AmountFormat.Bound(at, Max, metric);
-        return min > max ? throw at.Error("min is above max", Min) : new Limit(metric, min, max);
+        if (min > max) throw at.Error(FormattableString.Invariant($"min {min} is above max {max}"), Min);
+        return new Limit(metric, min, max);
     }
+
+    private static string AmountOf(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";
 
     private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> called) => Scalars.Placed(
         new ScalarShape<string>(expected, called, () => new JsonObject { ["type"] = "string" }));
 }
 
-/// <summary>A parsed metric amount: a duration, a percentage or a number in the metric's unit.</summary>
-/// <param name="Text">As written.</param>
-/// <param name="Value">Seconds, a share, or the number.</param>
-/// <param name="IsDuration">Whether it has a time unit.</param>
-/// <param name="IsShare">Whether it has a percent sign.</param>
-public readonly record struct Amount(string Text, double Value, bool IsDuration, bool IsShare)
-{
-    /// <summary>The amount in the metric's unit; for a percentage, the fraction.</summary>
-    /// <exception cref="ScenarioException">The amount is not positive, or is a duration for a metric that is not a
-    /// time.</exception>
-    public double Of(MetricDefinition metric, Place at)
-    {
-        if (IsDuration && metric.Unit is not "s")
-            throw at.Error($"{Text} is a duration, but {metric.Name} has the unit {metric.Unit}; write a number");
-        return Value > 0 ? Value : throw at.Error($"{Text} leaves no tolerance; it must be above 0");
-    }
-}
-
-/// <summary>
-/// Parses a metric's <c>min</c> or <c>max</c>. <see cref="AmountFormat.Bound"/> checks the unit, which depends on the
-/// metric.
-/// </summary>
-internal sealed class BoundShape : Shape<double>
-{
-    private readonly ScalarShape<double> number = Scalars.Real(-1e15, 1e15);
-
-    public override string Expected => number.Expected;
-
-    public override string Allowed => number.Allowed;
-
-    public static bool HasUnit(YamlNode node) =>
-        node is YamlScalar { Text: var text } && Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z");
-
-    public override JsonObject Schema(bool isPartial) => number.Schema(isPartial);
-
-    public override double Read(YamlNode node) => number.Read(node);
-
-    public override string TextOf(double value) => number.TextOf(value);
-
-    public override void Check(YamlNode node)
-    {
-        if (!HasUnit(node)) Read(node);
-    }
-
-    internal override void Examine(YamlNode node, bool isComplete) => Check(node);
-}
-
-/// <summary>Parses metric names and values.</summary>
-public static class AmountFormat
-{
-    private static readonly string Pattern =
-        $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
-
-    public static readonly ScalarShape<string> Metric =
-        Scalars.OneOf("a metric", [.. MetricCatalogue.Known.Select(metric => metric.Name)],
-            [.. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
-                .Where(name => FirstNames.MetricNow(name) is not null)], MeantBy);
-
-    /// <summary>Parses a duration, a number or a percentage.</summary>
-    public static readonly ScalarShape<Amount> WithShare = new("an amount such as 20ms, 0.5 or 1%",
-        text => text.EndsWith('%') ? Share(text) : Plain(text), () => Schema(Pattern));
-
-    /// <summary>Parses a duration or a number, but no percentage.</summary>
-    public static readonly ScalarShape<Amount> InUnit = new("an amount such as 1s or 0.5", Plain,
-        () => Schema($@"{GoDuration.Pattern}|^\d+(\.\d+)?$"));
-
-    /// <summary>Reads a bound in the metric's unit; null if absent.</summary>
-    /// <exception cref="ScenarioException">The value does not fit the metric's unit.</exception>
-    public static double? Bound(Values at, Field<double> field, MetricDefinition metric)
-    {
-        if (at.Node(field) is not { } node) return null;
-        if (node is not YamlScalar { Text: var text } || !BoundShape.HasUnit(node)) return at.Get(field);
-        try
-        {
-            if (!text.EndsWith('%') && metric.Unit is "s")
-                return TypedDuration.Parse(text).Nanoseconds / (double)SimDuration.NanosecondsPerSecond;
-            if (text.EndsWith('%') && Whole(metric) is { } whole)
-                return Quantity.WithUnit(text, Quantity.Shares, "1%") / (1e6 / whole);
-        }
-        catch (FormatException e)
-        {
-            throw node.At.Error(e.Message);
-        }
-
-        return Numeral.Plain(text) is null
-            ? throw node.At.Error($"'{text}' is not a number; {metric.Name} has the unit {metric.Unit}")
-            : at.Get(field);
-    }
-
-    /// <summary>The value of 100% in a metric's unit; null if the metric is not a share.</summary>
-    internal static double? Whole(MetricDefinition metric) =>
-        metric.Unit switch { "share" => 1, "per 1000" => 1_000, _ => null };
-
-    /// <summary>Suggests a metric for an everyday word, where edit distance would suggest an unrelated one.</summary>
-    private static string? MeantBy(string word) => word.ToLowerInvariant() switch
-    {
-        "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
-        "throughput" or "tps" => Advice(BlockRate.Rate),
-        "divergence" => Advice(WindowMetrics.Diverged),
-        var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')
-            .Equals(KeyMetricText.Heading(metric.Name), StringComparison.Ordinal)) is { } headed => Advice(headed),
-        // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
-        var text when MetricCatalogue.All.FirstOrDefault(metric =>
-            metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
-                text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal),
-                StringComparer.Ordinal)) is { } same => Advice(same),
-        var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
-            && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
-            && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,
-    };
-
-    private static string Advice(MetricDefinition metric) =>
-        $"write {metric.Name} for the {metric.Called}; 'flowsim schema' lists all metrics";
-
-    private static JsonObject Schema(string pattern) => new()
-    {
-        ["anyOf"] = new JsonArray(
-            new JsonObject { ["type"] = "string", ["pattern"] = pattern },
-            new JsonObject { ["type"] = "number", ["minimum"] = 0 }),
-    };
-
-    private static Amount Share(string text) =>
-        new(text, Quantity.WithUnit(text, Quantity.Shares, "1%") / 1e6, false, true);
-
-    private static Amount Plain(string text) => Numeral.Plain(text) is not null
-        ? new Amount(text, Quantity.Scaled(text, 1_000_000) / 1e6, false, false)
-        : new Amount(text, Seconds(text), true, false);
-
-    private static double Seconds(string text)
-    {
-        SimDuration duration = TypedDuration.Parse(text);
-        return duration >= SimDuration.Zero
-            ? duration.Nanoseconds / (double)SimDuration.NanosecondsPerSecond
-            : throw new FormatException($"{text} is negative; it must be above 0");
-    }
-}
-
-/// <summary>The <c>margins</c> section: overrides the default equivalence margin per metric.</summary>
-public static class MarginFormat
-{
-    private static readonly TableShape<(Amount Amount, Place At)> Table = new("margins by metric",
-        new MappedShape<Amount, (Amount, Place)>(AmountFormat.WithShare, (amount, node) => (amount, node.At)),
-        AmountFormat.Metric);
-
-    public static readonly Shape<IReadOnlyDictionary<string, Margin>> Shape =
-        new MappedShape<IReadOnlyList<(YamlScalar Key, (Amount Amount, Place At) Value)>,
-            IReadOnlyDictionary<string, Margin>>(Table, (rows, _) => Build(rows));
-
-    private static Dictionary<string, Margin> Build(
-        IReadOnlyList<(YamlScalar Key, (Amount Amount, Place At) Value)> rows)
-    {
-        Dictionary<string, Margin> margins = new(StringComparer.Ordinal);
-        foreach ((YamlScalar key, (Amount amount, Place at)) in rows)
-        {
-            MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(key));
-            if (!margins.TryAdd(metric.Name, new Margin(amount.Of(metric, at), amount.IsShare)))
-                throw key.At.Error($"{metric.Name} has two margins; keep one");
-        }
-
-        return margins;
-    }
-}
-
-/// <summary>A bound that every run of a set must meet; otherwise the scenario fails.</summary>
+/// <summary>A bound that a set must meet; otherwise the scenario fails.</summary>
 /// <param name="Metric">One of <see cref="MetricCatalogue.All"/>.</param>
 /// <param name="Set">The parameter set, or null for all.</param>
 /// <param name="Min">Smallest value allowed, if bounded.</param>
@@ -269,35 +171,36 @@ public static class MarginFormat
 public sealed record Expectation(Place At, string Metric, string? Set, double? Min, double? Max)
 {
     internal Limit Limit => new(MetricCatalogue.Named(Metric), Min, Max);
+
+    /// <summary>The entry as it was parsed; null if a caller made it.</summary>
+    internal WrittenLimit? Written { get; private init; }
+
+    internal string? Than => Written?.Than?.Text;
+
+    internal SetLimit AsSetLimit => (Written?.AsSetLimit ?? new(Limit, null, [])) with { Limit = Limit, Set = Set };
+
+    /// <summary>Whether it has <c>in</c>. Otherwise it is about the base case.</summary>
+    internal bool HasConditions => Written?.HasConditions is true;
+
+    internal static Expectation Of(WrittenLimit bound) =>
+        new(bound.Set?.At ?? bound.At, bound.Limit.Metric.Name, bound.Set?.Text, bound.Limit.Min, bound.Limit.Max)
+        { Written = bound };
+
+    /// <summary>Whether it applies to the base case or to a condition. Other model variants have none.</summary>
+    internal bool HoldsIn(Scenario there)
+    {
+        if (!HasConditions) return there.World is null;
+        bool isCondition = there.Condition.Equals(there.World ?? JudgedThere.Calm, StringComparison.Ordinal);
+        return isCondition && AsSetLimit.HoldsIn(there.Condition);
+    }
 }
 
 /// <summary>An entry of <c>expect</c>.</summary>
 public static class ExpectationFormat
 {
-    private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
-            "The metric to check.", true);
+    /// <summary>The key <c>set</c>.</summary>
+    public static readonly Field<string> Set = LimitFormat.Set;
 
-    /// <summary>The key <c>set</c>; public so that the scenario can check that the set exists.</summary>
-    public static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
-        "The parameter set to check. Default every set.");
-
-    private static readonly Field<double> Min = new("min", Applies.Always, new BoundShape(),
-        "Smallest value allowed.");
-
-    private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(),
-        "Largest value allowed.");
-
-    public static readonly Section<Expectation> Section = new("an expectation", [MetricName, Set, Min, Max],
-        Build);
-
-    private static Expectation Build(Values at)
-    {
-        MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
-        double? min = AmountFormat.Bound(at, Min, metric);
-        double? max = AmountFormat.Bound(at, Max, metric);
-        if (min is null && max is null) throw at.Error("an expectation needs min, max or both");
-        if (min > max) throw at.Error(FormattableString.Invariant($"min {min} is above max {max}"), Min);
-        string? set = at.Has(Set) ? at.Get(Set) : null;
-        return new Expectation(at.Node(Set)?.At ?? at.At, metric.Name, set, min, max);
-    }
+    public static readonly Section<Expectation> Section =
+        new("an expectation", LimitFormat.BoundFields, at => Expectation.Of(LimitFormat.Bound(at, "an expectation")));
 }

@@ -137,7 +137,7 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect", Applies.Always,
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
-        "Bounds on metrics that every run must meet; they make the scenario a regression test. "
+        "Bounds on every run, or with 'than' on the median paired change; they make the scenario a regression test. "
             + "[ { metric: symptoms, max: 0 } ] fails over a broken network.");
 
     private static readonly Field<WrittenMap> Map = new("map", Applies.Always, MapFormat.Section,
@@ -266,6 +266,7 @@ public static class ScenarioFormat
             Outages = at.Or(Outages, null!),
             Assumed = at.Or(AssumptionFormat.Assumed, []),
             Limits = [.. at.Or(LimitFormat.Limits, []).Select(limit => limit.Among(conditions))],
+            Expectations = [.. at.Or(Expect, []).Select(one => Expectation.Of(one.Written!.Among(conditions)))],
             Conditions = conditions,
             Challenge = at.Or(Challenge, []),
             MayHalt = at.Has(MayHalt) ? at.Get(MayHalt) : null,
@@ -276,7 +277,9 @@ public static class ScenarioFormat
         StudyConflicts.RefuseInWorlds(scenario);
         foreach (Expectation expectation in scenario.Expectations)
         {
-            if (scenario.Study is null) RefuseUnknownSet(expectation, [.. scenario.Sets.Select(set => set.Name)]);
+            if (scenario.Study is null) expectation.Written!.Check(scenario);
+            if (scenario.Map is not null && expectation.Than is not null)
+                throw expectation.At.Error("a map generates its own sets; remove 'than', or the map");
             if (scenario.Map is not null && expectation.Set is not null)
                 throw expectation.At.Error("a map generates its own sets; remove 'set', or the map");
             if (scenario.Grid is not null)
@@ -318,13 +321,6 @@ public static class ScenarioFormat
                 throw fault.DuringAt.Error($"{WindowFormat.Format(fault.During)} ends after calm-from, "
                     + GoDuration.Format(calm - SimTime.Zero));
         }
-    }
-
-    internal static void RefuseUnknownSet(Expectation expectation, IReadOnlyList<string> names)
-    {
-        if (expectation.Set is not null && !names.Contains(expectation.Set, StringComparer.Ordinal))
-            throw expectation.At.Error(
-                $"there is no set '{expectation.Set}'; {Nearest.Allowed(expectation.Set, names)}");
     }
 
     internal static void RefuseSameNames<T>(string what, IReadOnlyList<T> things, Func<T, YamlScalar> nameOf)

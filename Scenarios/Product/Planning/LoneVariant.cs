@@ -13,7 +13,8 @@ internal static class LoneVariant
 
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
     /// <remarks>Only a study's sets get the values of <c>overrides-sets</c>, as others may come from a sweep.</remarks>
-    public static YamlMapping Of(InputFile file, Scenario scenario)
+    /// <param name="keepsExpectations">Whether a variant gets the expectations of the base case too.</param>
+    public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
         YamlMapping written = scenario.Expansion ?? LoneScenario.Of(file, scenario.NameInFile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
@@ -34,6 +35,9 @@ internal static class LoneVariant
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
+            .With("expect", Entries(written.Find("expect")).Zip(scenario.Expectations)
+                .Where(one => one.Second.HoldsIn(scenario) || (keepsExpectations && !one.Second.HasConditions))
+                .Select(one => one.First.With("in", null)))
             .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
                 .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))
                 // A limit on the weighted sum says nothing about one of its terms.

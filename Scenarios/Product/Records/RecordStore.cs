@@ -66,6 +66,21 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     /// <summary>Whether an invariant violation is recorded for the run.</summary>
     public bool HasViolation(string id) => File.Exists(ViolationPathOf(id));
 
+    /// <summary>The violation that is stored instead of a run's record; null for none. Even a damaged file shows that
+    /// there was one.</summary>
+    internal Violation? FindViolation(PlannedRun run)
+    {
+        if (!HasViolation(run.Id) || Has(run.Id)) return null;
+        try
+        {
+            return Violation.Read(BytesOf(ViolationPathOf(run.Id)));
+        }
+        catch (InvalidDataException unreadable)
+        {
+            return new Violation(run.Id, run.Key, $"invariant violated: {unreadable.Message}", "", "");
+        }
+    }
+
     /// <summary>
     /// The cached run, labelled with the caller's key; null if missing. A damaged file is quarantined, so that the run
     /// is simulated again.

@@ -66,6 +66,33 @@ public sealed record Violation(string Id, RunKey Key, string Line, string Digest
 {
     internal const string Format = "flowsim-violation/1";
 
+    private const string InternalKey = "isInternalError";
+
+    /// <summary>Whether FlowSim is at fault, as no more nodes were faulty than the protocol tolerates.</summary>
+    internal bool IsInternalError { get; init; }
+
+    /// <summary>Parses a violation file.</summary>
+    /// <exception cref="InvalidDataException">It is damaged.</exception>
+    internal static Violation Read(byte[] text)
+    {
+        try
+        {
+            using JsonDocument json = JsonDocument.Parse(text);
+            JsonElement said = json.RootElement;
+            string Text(string name) => said.GetProperty(name).GetString() ?? "";
+            RunKey key = new(Text("scenario"), Text("set"), said.GetProperty("seed").GetUInt64());
+            return new Violation(Text("id"), key, Text("violation"), Text("digest"), Text("replay"))
+            {
+                IsInternalError = said.TryGetProperty(InternalKey, out JsonElement flag) && flag.GetBoolean(),
+            };
+        }
+        catch (Exception damaged) when (damaged is JsonException or KeyNotFoundException or InvalidOperationException
+            or FormatException)
+        {
+            throw new InvalidDataException("the violation record is damaged", damaged);
+        }
+    }
+
     /// <summary>Serializes the violation as one JSON object.</summary>
     public byte[] Text()
     {
@@ -82,6 +109,7 @@ public sealed record Violation(string Id, RunKey Key, string Line, string Digest
             json.WriteString("violation", Line);
             json.WriteString("digest", Digest);
             json.WriteString("replay", Replay);
+            if (IsInternalError) json.WriteBoolean(InternalKey, true);
             json.WriteEndObject();
         }
 

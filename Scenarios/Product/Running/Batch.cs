@@ -6,6 +6,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -123,6 +124,8 @@ public sealed partial class Batch(
     {
         IReadOnlyList<PlannedRun> elsewhere = Elsewhere(chosen);
         runs = [.. chosen, .. elsewhere];
+        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
+        runs = [.. runs, .. References(runs).Where(run => !asked.Contains(run.Key))];
         if (!IsContinued)
         {
             RecordStore.TellOthers(options.Out, runs.Select(run => run.Id), output);
@@ -131,7 +134,6 @@ public sealed partial class Batch(
 
         if (early is not null)
             runs = [.. runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal).SelectMany(own => own)];
-        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
         ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
             .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
         IEnumerable<Scenario> scenarios = chosen.Select(run => run.Scenario).Distinct();
@@ -163,6 +165,20 @@ public sealed partial class Batch(
             Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
                 .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true),
     ];
+
+    /// <summary>The runs with which expectations compare the given ones.</summary>
+    private IEnumerable<PlannedRun> References(IReadOnlyList<PlannedRun> judged)
+    {
+        HashSet<RunKey> keys =
+        [
+            .. from run in judged
+               from one in run.Scenario.Expectations
+               where one.Than is not null && one.AsSetLimit.AppliesTo(run.Set.Name)
+               where one.HoldsIn(run.Scenario) || run.Scenario.Name.Equals(options.Selection.Scenario, Ordinal)
+               select run.Key with { Set = one.Than! },
+        ];
+        return keys.Count == 0 ? [] : Plan.Where(run => keys.Contains(run.Key));
+    }
 
     /// <summary>Passes an outcome to every exporter and counts it towards the exit code.</summary>
     internal void Export(ScenarioOutcome outcome)
@@ -256,6 +272,10 @@ public sealed partial class Batch(
     {
         FinishedRun[] known;
         lock (finished) known = [.. finished];
+        HashSet<RunKey> simulated = [.. runs.Select(run => run.Key)];
+        IEnumerable<PlannedRun> unselected = Plan.Where(run =>
+            run.Scenario.NameInFile.Equals(scenario.NameInFile, Ordinal) && !simulated.Contains(run.Key));
+        known = [.. known, .. FinishedRun.Violations(unselected, Folder.Records)];
         var on = OnRecord.Of(scenario, variants, Plan, Folder.Records.Find, known, asked);
         if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
         if (on.Violated.Count > 0) Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
@@ -287,7 +307,7 @@ public sealed partial class Batch(
         ResultStatus own = Failed.Any(done => !done.Failure!.IsLost) ? ResultStatus.InternalError
             : Failed.Count > 0 || gone > 0 || Folder.HasFailed ? ResultStatus.Incomplete
             : complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
-        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.Status).Append(own).Max());
+        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.SelectedStatus).Append(own).Max());
     }
 
     private void Tell(FinishedRun done)
@@ -324,6 +344,7 @@ public sealed partial class Batch(
     /// </summary>
     private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }
         ? new Violation(done.Run.Id, done.Run.Key, done.Failure.Line, digest, ReplayLine(done.Run))
+        { IsInternalError = !done.Failure.IsResult }
         : null;
 
     private string ReplayLine(PlannedRun run) =>

@@ -64,6 +64,7 @@ internal static class Evaluation
             SeedsWithOutage = frame.SeedsWithOutage,
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
+            Bounds = frame.Bounds,
             Samples = frame.Samples,
             Cancelled = frame.Cancelled,
             IdleKeys = frame.IdleKeys,
@@ -149,20 +150,21 @@ internal static class Evaluation
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
     public static ScenarioOutcome Framed(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
     {
-        ScenarioResult frame = Frame(on, kind);
+        BoundEvaluation bounds = new(on);
+        ScenarioResult frame = Frame(on, kind, bounds);
         Measurement[] runs = on.Measured;
         return new ScenarioOutcome(frame, frame.RareCause is null ? report : ReportKind.Divergence, runs)
         {
             On = on,
             Rates = (on.Divergence is null ? null : frame with { Kind = StudyKind.Divergence }, runs),
-            Complaints = Expected.Missed(on.Scenario, on.OfAsked.Measured),
+            Complaints = bounds.Complaints,
             Example = (frame.RareCause is { } risks ? risks.ExampleRun() : FirstTroubled(on))
                 ?? runs.FirstOrDefault()?.Key,
         };
     }
 
     /// <summary>Builds the parts common to all results: study size, problems and divergence rates.</summary>
-    private static ScenarioResult Frame(OnRecord on, StudyKind kind)
+    private static ScenarioResult Frame(OnRecord on, StudyKind kind, BoundEvaluation bounds)
     {
         Scenario scenario = on.Scenario;
         OnRecord[] worlds = [on, .. on.In(scenario.Conditions)];
@@ -189,7 +191,7 @@ internal static class Evaluation
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
             FaultPeriods = FaultPeriods.Of(conditions.Zip(worlds)),
-            Problems = ProblemSearch.Of(on),
+            Problems = ProblemSearch.Of(on, bounds),
             Samples = [.. on.Samples],
             Cancelled = [.. on.Cancelled],
             Unchanged = UnchangedSearch.Of(on),
@@ -202,7 +204,8 @@ internal static class Evaluation
             SetsWithRules = RuleEvaluation.Sets(on),
             SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.Rollouts(on),
-            Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
+            Expectations = [.. bounds.Tallies],
+            Bounds = bounds.All,
             Divergence = on.Divergence,
             ScheduleEstimates = StudyEstimates.Of(scenario).WithDecidingInput(on.Runs.Select(run => run.Run.Set.Name))
                 is [_, ..] estimates ? estimates : null,
@@ -242,11 +245,6 @@ internal static class Evaluation
             .FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
         ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run
         ?? on.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
-
-    private static ExpectationResult Checked(Scenario scenario, Expectation expectation, Measurement[] runs) => new(
-        expectation.Metric, expectation.Set, expectation.Min, expectation.Max,
-        runs.Count(run => string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)),
-        runs.Count(run => !Expected.IsMet(scenario, expectation, run)));
 
     private static IEnumerable<ResultProblem> Reversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged

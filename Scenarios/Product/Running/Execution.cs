@@ -17,7 +17,19 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="IsReused">Whether the result came from the cache.</param>
 /// <param name="Elapsed">Wall-clock duration.</param>
 public sealed record FinishedRun(
-    PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused, TimeSpan Elapsed);
+    PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused, TimeSpan Elapsed)
+{
+    /// <summary>A run whose violation an earlier command stored.</summary>
+    internal static FinishedRun Of(PlannedRun run, Violation stored) => new(run, 0,
+        new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true, TimeSpan.Zero);
+
+    /// <summary>Those of some runs that have a stored violation instead of a record.</summary>
+    internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
+        from run in runs
+        let stored = store.FindViolation(run)
+        where stored is not null
+        select Of(run, stored);
+}
 
 /// <summary>Executes planned runs in parallel worker processes and caches each result.</summary>
 /// <remarks>Only this process reads and writes records; the other workers only simulate.</remarks>

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 
@@ -10,63 +10,76 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Checks run results against a scenario's expectations.</summary>
 public static partial class Expected
 {
-    /// <summary>One message per run and missed expectation.</summary>
-    /// <remarks>A censored value must meet the expectation over its whole possible range, with two exceptions. If the
-    /// scenario allows halts, an event count is checked as of the halt, since no more events follow. Scenario format 1
-    /// checks every censored value as if it were exact.</remarks>
+    /// <summary>One message per run and expectation that it does not meet. An expectation with <c>than</c> has one per
+    /// set.</summary>
     public static IReadOnlyList<string> Missed(Scenario scenario, IReadOnlyList<Measurement> runs) =>
-    [
-        .. from expectation in scenario.Expectations
-           from run in runs
-           where !IsMet(scenario, expectation, run)
-           select Line(expectation, run),
-    ];
+        [.. BoundEvaluation.Expectations(scenario, new RunsThere(scenario.Condition, runs), isMain: true)
+            .SelectMany(bound => Lines(scenario, bound), (_, line) => line.Text)];
 
-    /// <summary>The expectations that a run misses.</summary>
+    /// <summary>The expectations on single runs that a run does not meet.</summary>
     public static IEnumerable<Expectation> MissedBy(Scenario scenario, Measurement run) =>
         scenario.Expectations.Where(expectation => !IsMet(scenario, expectation, run));
 
-    /// <summary>Whether a run meets an expectation; true if the expectation is for another set.</summary>
-    public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run)
+    /// <summary>Whether a run meets an expectation; true if that is about another set or condition, or about a paired
+    /// change.</summary>
+    public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run) =>
+        Check(scenario, expectation, run) is null or { Verdict: BoundVerdict.Met };
+
+    /// <summary>Judges one run; null if the expectation does not apply to it alone.</summary>
+    internal static RunCheck? Check(Scenario scenario, Expectation expectation, Measurement run)
     {
-        if (!string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)) return true;
-        Bounded? value = expectation.Limit.ValueOf(run);
-        bool isAsThen = scenario.Format.TakesUnfinished
-            || (scenario.MayHalt && run.Halted is not null && IsNumberOfCases(expectation));
-        return Holds(expectation, isAsThen ? value?.Value : value);
+        SetLimit bound = expectation.AsSetLimit;
+        if (bound.Than is not null || !bound.AppliesTo(run.Key.Set)) return null;
+        if (expectation.HasConditions && !expectation.HoldsIn(scenario)) return null;
+        return JudgeOf(scenario).Judge(bound, run.Key, run);
     }
 
-    private static bool IsNumberOfCases(Expectation expectation) =>
-        MetricCatalogue.Named(expectation.Metric) is { Unfinished: var unfinished } metric
-        && unfinished == Unfinished.Nothing
-        && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
+    internal static BoundJudge JudgeOf(Scenario scenario) => new(IsExpectation: true)
+    {
+        TakesUnfinished = scenario.Format.TakesUnfinished,
+        MayHalt = scenario.MayHalt,
+    };
 
-    /// <summary>
-    /// Whether a value is in the expected range; false if unmeasured, or censored and possibly outside.
-    /// </summary>
-    private static bool Holds(Expectation expectation, Bounded? value) =>
-        value is { } measured && measured.IsWithin(expectation.Min, expectation.Max);
+    /// <summary>The messages on an expectation, each with the runs that it is about; none if it is met.</summary>
+    internal static IEnumerable<(RunKey[] Runs, string Text)> Lines(Scenario scenario, BoundResult bound)
+    {
+        if (bound.Verdict is BoundVerdict.Met) return [];
+        Expectation expectation = scenario.Expectations[bound.Entry];
+        string start = $"{expectation.At}: expectation missed: ";
+        string set = $"set {bound.Set}" + (expectation.HasConditions ? $" under {bound.Condition}" : "");
+        IReadOnlyList<RunCheck> runs = bound.Check.Failing;
+        if (bound.Than is not null)
+        {
+            string text = $"{start}{bound.Bound} with {set}: {BoundText.Evidence(bound)}";
+            return [([.. runs.Select(run => run.Key)], text)];
+        }
 
-    private static string Line(Expectation expectation, Measurement run) => string.Create(CultureInfo.InvariantCulture,
-        $"{expectation.At}: expectation missed: {expectation.Metric} of set {run.Key.Set}, seed {run.Key.Seed} ")
-        + Miss(expectation, run);
+        return runs.Select(run => ((RunKey[])[run.Key], FormattableString.Invariant(
+            $"{start}{bound.Metric} of {set}, seed {run.Key.Seed} {Miss(expectation, run)}")));
+    }
 
     /// <summary>The value and the expected range as text, as in <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
-    internal static string Miss(Expectation expectation, Measurement run)
+    internal static string Miss(Expectation expectation, RunCheck check)
     {
-        string expected = $"expected {Range(expectation)}";
-        Limit limit = expectation.Limit;
-        if (limit.ValueOf(run) is not { } value)
-            return $"is {(limit.IsOnSymptoms() ? SymptomText.NotStored : "not measured")}; {expected}";
-        if (limit.SymptomsIn([run]) is [_, ..] symptoms)
-            return FormattableString.Invariant($"is {value.Value} ({SymptomText.Clauses(symptoms)}); {expected}");
-        string scope = value.Value > run[expectation.Metric] ? " over the whole run" : "";
-        return $"is {TextOf(expectation, value)}{scope}; {expected}";
+        string text = $"is {ValueText(expectation.Limit, check)}; expected {Range(expectation)}";
+        return check is { Verdict: BoundVerdict.Unknown, Found.Cause: { } cause }
+            ? $"{text}; to judge it, {BoundText.Remedy(cause)}"
+            : text;
     }
 
-    private static string TextOf(Expectation expectation, Bounded value)
+    private static string ValueText(Limit limit, RunCheck check)
     {
-        string number = NumberOf(expectation, value);
+        if (check is not { Run: { } run, Found.Value: { } value })
+        {
+            string reason = BoundText.Reason(check.Found.Cause!.Value);
+            return check.Found.Cause is UnknownCause.NotMeasured or UnknownCause.NotStored ? reason
+                : $"not measured ({reason})";
+        }
+
+        if (limit.SymptomsIn([run]) is [_, ..] symptoms)
+            return FormattableString.Invariant($"{value.Value} ({SymptomText.Clauses(symptoms)})");
+        int decimals = BoundText.Decimals(limit, value.Value, limit.Metric.Decimals);
+        string number = value.Value.ToString($"F{decimals}", CultureInfo.InvariantCulture);
         return value.Bound switch
         {
             Bound.None => number,
@@ -74,17 +87,7 @@ public static partial class Expected
             Bound.AtMost => $"at most {number} (censored)",
             Bound.InPart => $"unknown ({number} until the halt)",
             _ => throw new InvalidOperationException($"{value.Bound} has no words"),
-        };
-    }
-
-    /// <summary>Formats the value with the metric's decimals, adding digits if rounding would hide the miss.</summary>
-    private static string NumberOf(Expectation expectation, Bounded value)
-    {
-        const int Most = 15;
-        int decimals = MetricCatalogue.Named(expectation.Metric).Decimals;
-        while (decimals < Most
-            && Holds(expectation, value with { Value = Math.Round(value.Value, decimals) })) decimals++;
-        return value.Value.ToString($"F{decimals}", CultureInfo.InvariantCulture);
+        } + (value.Value > run[limit.Metric.Name] ? " over the whole run" : "");
     }
 
     private static string Range(Expectation expectation) => (expectation.Min, expectation.Max) switch

@@ -55,7 +55,7 @@ public sealed record OnRecord(
         {
             Asked = asked,
             Failures = [.. finished.Where(done => done.Failure is not null && done.Run.Scenario == which)
-                .OrderBy(done => done.Run.Spec.Seed)],
+                .OrderBy(done => done.Run.Spec.Seed).ThenBy(done => done.Run.Set.Name, StringComparer.Ordinal)],
         };
     }
 
@@ -165,6 +165,7 @@ public sealed record OnRecord(
         (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => IsWanted(run.Run))];
         return (this with
         {
+            Whole = Whole ?? this,
             Runs = runs,
             Failures = [.. Failures.Where(done => IsWanted(done.Run))],
             Others = [.. Others.Select(other => other.OfSets(sets, plan))],
@@ -216,7 +217,7 @@ public sealed record OnRecord(
     /// <summary>Reads a run's whole record again.</summary>
     internal Func<PlannedRun, RunRecord?>? Find { get; private init; }
 
-    /// <summary>The runs that failed during this command.</summary>
+    /// <summary>The runs that failed during this command, and the stored violations of the others.</summary>
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
 
     /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
@@ -227,8 +228,32 @@ public sealed record OnRecord(
     public IReadOnlySet<RunKey>? Asked { get; init; }
 
     /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
-    public OnRecord OfAsked => Asked is null ? this
-        : this with { Runs = [.. Runs.Where(run => Asked.Contains(run.Run.Key))] };
+    public OnRecord OfAsked => Asked is null ? this : Only(Asked.Contains);
+
+    /// <summary>The runs from which these were selected; null if they are all.</summary>
+    private OnRecord? Whole { get; init; }
+
+    /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
+    internal OnRecord WithReference(string set)
+    {
+        HashSet<RunKey> own = [.. Runs.Select(run => run.Run.Key), .. Failures.Select(done => done.Run.Key)];
+        return Whole?.Only(run => own.Contains(run) || run.Set.Equals(set, StringComparison.Ordinal)) ?? this;
+    }
+
+    private OnRecord Only(Func<RunKey, bool> isWanted) => this with
+    {
+        Whole = Whole ?? this,
+        Runs = [.. Runs.Where(run => isWanted(run.Run.Key))],
+        Failures = [.. Failures.Where(done => isWanted(done.Run.Key))],
+    };
+
+    /// <summary>The comparable runs, as bounds judge them.</summary>
+    internal RunsThere Paired => AsRuns(Comparable);
+
+    internal RunsThere AsRuns(Measurement[] measured) => new(Condition, measured)
+    {
+        Violations = [.. Failures.Where(done => done.Failure!.IsResult).Select(done => done.Run.Key)],
+    };
 
     /// <summary>The metrics named in the scenario's expectations.</summary>
     public IReadOnlySet<string> ExpectedMetrics => Scenario.Expectations.Select(expectation => expectation.Metric)
@@ -322,7 +347,7 @@ public sealed record OnRecord(
     {
         get
         {
-            RunsThere there = new(Condition, AsCondition);
+            RunsThere there = AsRuns(AsCondition);
             return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, OwnCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", WorldParts.Except(Condition.Split(','), StringComparer.Ordinal)),
@@ -334,23 +359,21 @@ public sealed record OnRecord(
 
     /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
     private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(
-        Limits, [new RunsThere(Condition, Comparable), .. UnderConditions], Scenario.Criteria.Deciding);
+        Limits, [Paired, .. UnderConditions], Scenario.Criteria.Deciding);
 
     private string Condition => Scenario.Condition;
 
     private string[] WorldParts => Scenario.World?.Split(',') ?? [];
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
-    private IReadOnlyList<SetLimit> Limits =>
-    [
-        .. Scenario.Limits.Select(limit => limit.AsSetLimit)
-            .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
-                : limit with { NotIn = [.. Scenario.Chances.All.Select(one => one.Condition)] })
-            .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition))),
-    ];
+    private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
+        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition)))];
 
-    private IReadOnlyList<RunsThere> UnderConditions =>
-        [.. In(Scenario.Conditions).Select(other => new RunsThere(other.Scenario.World!, other.Comparable))];
+    internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
+        .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
+            : limit with { NotIn = [.. Scenario.Chances.All.Select(one => one.Condition)] });
+
+    private IReadOnlyList<RunsThere> UnderConditions => [.. In(Scenario.Conditions).Select(other => other.Paired)];
 
     /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
     public SummaryTable WithLength(SummaryTable table)

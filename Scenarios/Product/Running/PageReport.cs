@@ -156,6 +156,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             scenario.Question, .. scenario.Criteria.Decides, $"{scenario.DivergenceWindow?.From.Nanoseconds}",
             $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
             .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),
+            .. scenario.Expectations.Where(one => one.Than is not null || one.HasConditions)
+                .Select(one => one.AsSetLimit.Text),
             .. scenario.Descriptions?.Select(one => $"{one.Key} {one.Value}") ?? [],
             .. scenario.Limits.Select(limit => limit.AsSetLimit.Text),
             .. scenario.Chances.All.Select(one => FormattableString.Invariant($"{one.Condition} {one.Share}")),

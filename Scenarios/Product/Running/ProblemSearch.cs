@@ -16,11 +16,11 @@ namespace FlowSim.Scenarios.Running;
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
-    public static IReadOnlyList<ResultProblem> Of(OnRecord records) =>
+    public static IReadOnlyList<ResultProblem> Of(OnRecord records, BoundEvaluation? bounds = null) =>
     [
         .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
                 ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.World }))
-            .Concat(OfExpectations(records.OfAsked)).OrderBy(problem => problem.Kind),
+            .Concat((bounds ?? new BoundEvaluation(records)).Problems()).OrderBy(problem => problem.Kind),
     ];
 
     /// <summary>Finds violations, forks and halts per parameter set. A map or grid scenario pools its sets.</summary>
@@ -53,8 +53,8 @@ internal static class ProblemSearch
                 yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
                 {
                     Set = set,
-                    Status = StatusOf(
-                        BrokenChains.IsMissed(scenario, [.. halted.Where(run => keys.Contains(run.Key))])),
+                    Status = StatusOf(BrokenChains.IsMissed(scenario, halted)),
+                    IsUnselected = !BrokenChains.IsMissed(scenario, [.. halted.Where(run => keys.Contains(run.Key))]),
                     Detail = DetailOf(scenario, kind.Key, halted),
                     UnreadableMessages = kind.Key is ProblemKind.Fork ? null : Any(halted.Sum(RunHalt.UnreadableIn)),
                 };
@@ -98,8 +98,8 @@ internal static class ProblemSearch
                 Set = set.Key,
                 Example = early[0].Run.Key,
                 Affected = [.. early.Select(run => run.Run.Key)],
-                Status = StatusOf(!records.Scenario.Format.MayEndEarly
-                    && early.Any(run => records.Asked?.Contains(run.Run.Key) ?? true)),
+                Status = StatusOf(!records.Scenario.Format.MayEndEarly),
+                IsUnselected = !early.Any(run => IsAsked(records, run.Run.Key)),
             };
     }
 
@@ -114,6 +114,7 @@ internal static class ProblemSearch
             {
                 Example = violated[one.Set].First(),
                 Affected = [.. violated[one.Set]],
+                IsUnselected = !violated[one.Set].Any(run => IsAsked(records, run)),
             })];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
@@ -173,11 +174,13 @@ internal static class ProblemSearch
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
+        let failing = records.Measured.Where(run => Same(run.Key.Set, arm.Set)
+            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.IsMissed(records.Scenario, [run])).ToArray()
         select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
             Set = arm.Set,
-            Status = StatusOf(BrokenChains.IsMissed(records.Scenario, [.. records.OfAsked.Measured.Where(run =>
-                Same(run.Key.Set, arm.Set) && halts.Any(halt => halt.Seed == run.Key.Seed))])),
+            Status = StatusOf(failing.Length > 0),
+            IsUnselected = !failing.Any(run => IsAsked(records, run.Key)),
             UnreadableMessages = Any(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
@@ -199,29 +202,8 @@ internal static class ProblemSearch
             failed.Count(), records.Planned)
         {
             Status = failed.Key ? ResultStatus.Incomplete : ResultStatus.InternalError,
+            IsUnselected = failed.All(done => done.IsReused && !IsAsked(records, done.Run.Key)),
             Detail = failed.First().Failure!.Line,
-        };
-
-    private static IEnumerable<ResultProblem> OfExpectations(OnRecord records) =>
-        from expectation in records.Scenario.Expectations
-        from set in records.Measured.Where(run => Same(expectation.Set ?? run.Key.Set, run.Key.Set))
-            .GroupBy(run => run.Key.Set, StringComparer.Ordinal)
-        let missed = set.Where(run => !Expected.IsMet(records.Scenario, expectation, run)).ToArray()
-        where missed.Length > 0
-        select new ResultProblem(ProblemKind.ExpectationMissed, missed.Length, set.Count())
-        {
-            Set = set.Key,
-            Status = StatusOf(records.Scenario.Grid is null || records.IsStudy),
-            Example = missed[0].Key,
-            Affected = [.. missed.Select(run => run.Key)],
-            Metric = expectation.Metric,
-            Min = expectation.Min,
-            Max = expectation.Max,
-            Symptoms = expectation.Limit.SymptomsIn(missed),
-            Value = missed.Select(run => expectation.Limit.ValueOf(run)?.Value).OfType<double>()
-                .OrderByDescending(value => Math.Max(expectation.Min - value ?? double.MinValue,
-                    value - expectation.Max ?? double.MinValue)).Cast<double?>().FirstOrDefault(),
-            Detail = Path.GetFileName(expectation.At.ToString()),
         };
 
     /// <summary>A run's fork, or else the halt that censors its metrics, with its real time.</summary>
@@ -258,6 +240,8 @@ internal static class ProblemSearch
     /// The key by which problems are grouped: the set's name, or null in a map or grid, which has too many cells.
     /// </summary>
     public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
+
+    private static bool IsAsked(OnRecord records, RunKey run) => records.Asked?.Contains(run) ?? true;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 

@@ -29,7 +29,10 @@ internal static class ReportFiles
         [Json, Markdown, Csv, FigureFiles.Write];
 
     public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
-        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result]))));
+        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result])
+            {
+                SelectedStatus = outcome.Result.SelectedStatus,
+            })));
 
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {

@@ -40,7 +40,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public Statement Head(ScenarioResult frame)
     {
         frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
-        Statement statement = ResultText.Of(frame with { Expectations = [] }, Context);
+        Statement statement = ResultText.Of(frame with { Expectations = [], Bounds = [] }, Context);
         Print(frame, statement);
         return statement;
     }

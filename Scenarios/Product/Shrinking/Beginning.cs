@@ -93,9 +93,9 @@ public static class Beginning
                 : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
         .With(set.Parameters);
 
-    /// <summary>The expectations that apply to the parameter set, under any of its names.</summary>
+    /// <summary>The expectations on single runs of the parameter set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
-        (written?.Each ?? []).OfType<YamlMapping>()
+        (written?.Each ?? []).OfType<YamlMapping>().Where(one => one.Find("than") is null)
             .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
             .Select(one => one.With("set", null));
 

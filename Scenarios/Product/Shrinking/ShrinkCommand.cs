@@ -56,7 +56,9 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
             throw new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
                 + (first.Run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
                 + (run.Spec.Upgrade is null ? "" : ", no node diverges")
-                + ", and all expectations are met");
+                + (run.Scenario.Expectations.Any(one => one.Than is not null)
+                    ? ", and an expectation with 'than' is about many pairs of runs; bound the metric itself"
+                    : ", and all expectations are met"));
         foreach (string line in Told(first)) output.Write($"{line}\n");
         if (!NewFile.TryCreate(to, FileOf(first, files))) throw IsThere();
         Shrinker shrinker = new(laboratory, first, Progressed);

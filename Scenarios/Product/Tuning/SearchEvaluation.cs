@@ -52,7 +52,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             Result = Of(on, judged, outcome.Result),
             Rows = Log.Rows,
             Judged = judged,
-            Complaints = Expected.Missed(on.Scenario, on.OfAsked.Measured),
+            Complaints = new BoundEvaluation(on).Complaints,
         };
     }
 

@@ -156,12 +156,9 @@ public sealed partial class TrialRuns
     private static bool IsBroken(
         WrittenLimit limit, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> made)
     {
-        if (!limit.AsSetLimit.HoldsIn(run.Scenario.Condition)) return false;
-        Bounded? figure = limit.Limit.ValueOf(measured);
-        if (limit.Than is { } than)
-            figure = made(than.Text, run.Scenario) is { } reference && limit.Limit.ValueOf(reference) is { } other
-                ? figure?.Less(other)
-                : null;
-        return !limit.Limit.IsMet(figure);
+        SetLimit bound = limit.AsSetLimit;
+        if (!bound.HoldsIn(run.Scenario.Condition) || !bound.AppliesTo(run.Set.Name)) return false;
+        Measurement? reference = bound.Than is { } than ? made(than, run.Scenario) : null;
+        return BoundJudge.OfLimits.Judge(bound, run.Key, measured, reference).Fails;
     }
 }

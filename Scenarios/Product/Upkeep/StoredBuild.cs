@@ -100,18 +100,6 @@ internal sealed class StoredBuild
     private static Violation ViolationIn(StoredFile file)
     {
         file.Use();
-        try
-        {
-            using JsonDocument json = JsonDocument.Parse(File.ReadAllBytes(file.Path));
-            JsonElement said = json.RootElement;
-            string Text(string name) => said.GetProperty(name).GetString() ?? "";
-            RunKey key = new(Text("scenario"), Text("set"), said.GetProperty("seed").GetUInt64());
-            return new Violation(Text("id"), key, Text("violation"), Text("digest"), Text("replay"));
-        }
-        catch (Exception damaged) when (damaged is JsonException or KeyNotFoundException or InvalidOperationException
-            or FormatException)
-        {
-            throw new InvalidDataException("the violation record is damaged", damaged);
-        }
+        return Violation.Read(File.ReadAllBytes(file.Path));
     }
 }

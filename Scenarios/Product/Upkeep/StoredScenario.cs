@@ -46,8 +46,7 @@ internal sealed class StoredScenario
         {
             IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
             if (!Add(run.Key, ids) && build.ViolationOf(ids) is { } broken)
-                violations.Add(new FinishedRun(run, 0, new Failure(broken.Line, broken.Digest, "", IsResult: true),
-                    IsReused: true, TimeSpan.Zero));
+                violations.Add(FinishedRun.Of(run, broken));
         }
 
         // These are runs under other seeds, and in variants that the file does not list.

@@ -45,7 +45,8 @@ internal sealed record RenderedStudy(
         JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data), parts = page.GetProperty("parts");
         AnswerParts answer = new($"{page.Word("name")}: {page.Word("question")}", parts.Texts("errors"),
             parts.Texts("answer"), TableOf(parts.At("results")), TableOf(parts.At("problems")),
-            LinesOf(parts.Items("assumptions")), LinesOf(parts.Items("next")));
+            LinesOf(parts.Items("assumptions")), LinesOf(parts.Items("next")))
+        { Bounds = LinesOf(parts.Items("bounds")) };
         IEnumerable<ShownCell> cells =
             from table in page.Items("details.tables")
             from row in table.Items("rows")

@@ -46,6 +46,7 @@ internal static class SameCells
     [
         parts.Question + string.Concat(parts.Errors), .. Part("Answer", parts.Answer),
         .. OfPage("Results", parts.Results), .. OfPage("Problems", parts.Problems),
+        .. Part("Bounds", [.. parts.Bounds.Select(row => row.Label + row.Text)]),
         .. Part("Assumptions", [.. parts.Assumptions.Select(row => row.Label + row.Text)]),
         .. Part("Next", [.. parts.Next.Select(row => WithoutPaths($"{row.Label} {row.Text}"))]),
     ];

@@ -24,8 +24,10 @@ internal static class BoundRules
         Scenario scenario = sets[0].Scenario;
         IEnumerable<(string What, Place At, Limit Limit, bool IsOfDifference)> bounds =
         [
-            .. scenario.Limits.Select(one => ("limit", one.At, one.Limit, one.Than is not null)),
-            .. scenario.Expectations.Select(one => ("expectation", one.At, one.Limit, false)),
+            .. scenario.Limits.Where(one => !one.IsRelative)
+                .Select(one => ("limit", one.At, one.Limit, one.Than is not null)),
+            .. scenario.Expectations.Where(one => !one.AsSetLimit.IsRelative)
+                .Select(one => ("expectation", one.At, one.Limit, one.Than is not null)),
             .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
                 : ((string, Place, Limit, bool)[])[],
             .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)

@@ -91,19 +91,24 @@ internal static class QuestionRules
 
     /// <summary>Every other requested metric must be measurable in some run.</summary>
     /// <remarks>
-    /// All given runs are under the same condition. A limit needs its metric only under the conditions where it
-    /// applies, and an expectation only in the base case.
+    /// All given runs are under the same condition. A bound needs its metric only under the conditions where it
+    /// applies.
     /// </remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
-            RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
+            RefuseUnmeasured(limit.At, limit.Limit.Metric, Of(limit.Set?.Text), scenario.Conditions.Count == 0
+                ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
-        foreach (Expectation expected in scenario.Expectations.Where(_ =>
-            scenario is { World: null, Format.MayExpectAnything: false }))
-            RefuseUnmeasured(expected.At, MetricCatalogue.Named(expected.Metric),
-                [.. runs.Where(run => expected.Set is null || IsOf(run, expected.Set))]);
+        foreach (Expectation expected in scenario.Expectations.Where(one => one.HoldsIn(scenario)))
+        {
+            RefuseUnpaired(expected, scenario);
+            if (scenario.Format.MayExpectAnything) continue;
+            RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(expected.Set));
+            if (expected.Than is { } than) RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(than));
+        }
+
         if (scenario.Map?.Text is { } map) RefuseUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
         if (scenario.Grid?.Text is not { } grid) return;
         foreach (WrittenCondition condition in grid.Scoreboard.SelectMany(criterion => criterion.All))
@@ -115,6 +120,18 @@ internal static class QuestionRules
             RefuseUnmeasured(condition.Case.At, condition.Outcome.Metric,
                 [.. runs.Where(run => cells.Any(cell => IsOf(run, cell)))]);
         }
+
+        PlannedRun[] Of(string? set) => [.. runs.Where(run => set is null || IsOf(run, set))];
+    }
+
+    /// <summary>An expectation that has no set to judge would pass unseen.</summary>
+    private static void RefuseUnpaired(Expectation expected, Scenario scenario)
+    {
+        if (expected.Written?.Than is not { } than) return;
+        if (scenario is { Sets.Count: 1, Tune: null })
+            throw than.At.Error("'than' needs a second set to compare; add one under 'sets', or remove 'than'");
+        if (!scenario.ComparesSets)
+            throw than.At.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
     private static void RefuseUnmeasured(Place at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)

@@ -63,15 +63,14 @@ public static class ExpandedFile
         List<YamlMapping> written = [];
         foreach (Scenario variant in study.World is null ? all : [study])
         {
-            YamlMapping own = LoneVariant.Of(file.Files.Root, variant);
+            YamlMapping own = LoneVariant.Of(file.Files.Root, variant, keepsExpectations: false);
             if (variant.World is not null)
             {
                 string name = LoneVariant.NameOf(variant);
                 for (int number = 2; !names.Add(name); number++)
                     name = FormattableString.Invariant($"{LoneVariant.NameOf(variant)}-{number}");
                 comments.Append($"# {OfVariant(name)} {variant.Name}.\n");
-                // Expectations apply only to the base case.
-                own = own.With("name", name).With("expect", null);
+                own = own.With("name", name);
             }
 
             written.Add(own);

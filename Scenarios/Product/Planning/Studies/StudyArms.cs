@@ -55,11 +55,8 @@ internal static class StudyArms
     /// <exception cref="ScenarioException">A key names an unknown arm or needs more arms.</exception>
     public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
     {
-        string[] Allowed(string? name) => arms.Any(arm => arm.Set.Equals(name, StringComparison.Ordinal))
-            ? [name!]
-            : [.. arms.Select(arm => arm.Label)];
-        foreach (Expectation one in text.Expectations) ScenarioFormat.RefuseUnknownSet(one, Allowed(one.Set));
-        foreach (WrittenLimit one in text.Limits) one.Check(text, Allowed(one.Than?.Text));
+        WrittenLimit[] expected = [.. text.Expectations.Select(one => Resolved(one.Written!))];
+        WrittenLimit[] limits = [.. text.Limits.Select(Resolved)];
         if (arms.Count == 1 && text.Challenge is [{ At: var challenge }, ..])
             throw challenge.Error("'challenge' needs a verdict to test: at least two sets or strategies");
         return expanded with
@@ -69,11 +66,18 @@ internal static class StudyArms
             Conditions = text.Conditions,
             Assumed = text.Assumed,
             Challenge = text.Challenge,
-            Expectations = [.. text.Expectations.Select(one =>
-                one.Set is null ? one : one with { Set = SetCalled(one.Set, arms) })],
-            Limits = [.. text.Limits.Select(one =>
-                one.Than is null ? one : one with { Than = one.Than with { Text = SetCalled(one.Than.Text, arms) } })],
+            Expectations = [.. expected.Select(Expectation.Of)],
+            Limits = limits,
         };
+
+        WrittenLimit Resolved(WrittenLimit bound)
+        {
+            bound.Renamed(LabelOf).Check(text, [.. arms.Select(arm => arm.Label)]);
+            return bound.Renamed(name => SetCalled(name, arms));
+        }
+
+        string LabelOf(string name) =>
+            arms.FirstOrDefault(arm => arm.Set.Equals(name, StringComparison.Ordinal))?.Label ?? name;
     }
 
     /// <summary>Resolves an arm label to its set name; other names are returned unchanged.</summary>

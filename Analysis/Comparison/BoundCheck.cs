@@ -1,0 +1,97 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The verdict on an expectation or a limit, in order of gravity. Only <see cref="Met"/> passes.</summary>
+internal enum BoundVerdict : byte
+{
+    Met,
+    Unknown,
+    Missed,
+}
+
+/// <summary>Why a bound cannot be judged. Of several causes, the first in this order is reported.</summary>
+internal enum UnknownCause : byte
+{
+    Violation,
+    Fork,
+
+    /// <summary>The reference set has no run with any of the set's seeds.</summary>
+    NoReference,
+
+    /// <summary>The set is not exposed to what the metric tests.</summary>
+    Untested,
+
+    /// <summary>The record is of a release that did not measure the metric.</summary>
+    NotStored,
+    Halt,
+
+    /// <summary>The run ended too soon after a change of parameters.</summary>
+    UnjudgedSchedule,
+    Compression,
+    NotMeasured,
+
+    /// <summary>A percentage of a reference that is 0.</summary>
+    ZeroReference,
+    Censored,
+
+    /// <summary>A rate whose denominator is 0.</summary>
+    NoCase,
+    FewSeeds,
+
+    /// <summary>The confidence interval includes the bound.</summary>
+    WideInterval,
+}
+
+/// <summary>What one run, or its pair with the reference set, gives a bound.</summary>
+/// <param name="Value">Null if nothing was measured.</param>
+/// <param name="Cause">Why the value is absent, partial or censored; null if it is exact.</param>
+internal sealed record BoundValue(Bounded? Value, UnknownCause? Cause = null)
+{
+    /// <summary>A value that may be anything.</summary>
+    private static readonly Bounded Any = new(0, Bound.InPart);
+
+    /// <summary>What the true value may be.</summary>
+    public Bounded Range { get; init; } = Value ?? Any;
+
+    /// <summary>Whether an estimate from <see cref="Value"/> alone would overlook what is unknown.</summary>
+    public bool IsPartial => Value != Range;
+
+    /// <summary>Whether the value only says that nothing was seen, in a run too short to judge its schedule.</summary>
+    public bool IsAsObserved { get; init; }
+}
+
+/// <summary>The verdict on a bound in one run or pair.</summary>
+/// <param name="Run">Null if the run violated an invariant.</param>
+internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, BoundVerdict Verdict)
+{
+    /// <summary>Whether it counts against its set. A run without a case leaves a rate to the others.</summary>
+    public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
+}
+
+/// <summary>The verdict on a bound in one set, under one condition.</summary>
+internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IReadOnlyList<RunCheck> Runs)
+{
+    public BoundVerdict Verdict { get; init; } = BoundVerdict.Unknown;
+
+    /// <summary>Why the verdict is unknown; otherwise null.</summary>
+    public UnknownCause? Cause { get; init; }
+
+    /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
+    public Estimate? Estimate { get; init; }
+
+    /// <summary>The runs for which the set does not meet the bound; none if it does.</summary>
+    public IReadOnlyList<RunCheck> Failing
+    {
+        get
+        {
+            if (Verdict is BoundVerdict.Met) return [];
+            return Runs.Any(run => run.Fails) ? [.. Runs.Where(run => run.Fails)] : Runs;
+        }
+    }
+
+    /// <summary>The value that is furthest beyond the bound, or else nearest to it; null if no run has one.</summary>
+    public Bounded? Worst => Runs.Where(run => run.Found.Value is not null)
+        .MaxBy(run => (run.Verdict, Bound.Limit.Excess(run.Found.Value!.Value.Value)))?.Found.Value;
+}

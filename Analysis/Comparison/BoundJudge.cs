@@ -1,0 +1,153 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Judges every expectation and limit, for all commands and charts: met, missed or unknown.</summary>
+/// <remarks>A bound is met only if it holds for every value that the runs leave possible. This type has all exceptions
+/// to that rule.</remarks>
+/// <param name="IsExpectation">An expectation judges each run, or the typical paired change. A limit judges a
+/// confidence interval.</param>
+internal sealed record BoundJudge(bool IsExpectation)
+{
+    public static readonly BoundJudge OfLimits = new(IsExpectation: false);
+
+    /// <summary>Whether censored values count as exact, as they do for the expectations of scenario format 1.</summary>
+    public bool TakesUnfinished { get; init; }
+
+    /// <summary>Whether a count of events is taken as of a halt, after which no more follow.</summary>
+    public bool MayHalt { get; init; }
+
+    /// <summary>Judges one run, or one pair.</summary>
+    /// <param name="run">Null if it violated an invariant.</param>
+    /// <param name="reference">The same for the reference set's run, if the bound has <c>than</c>.</param>
+    public RunCheck Judge(SetLimit bound, RunKey key, Measurement? run, Measurement? reference = null)
+    {
+        BoundValue found = ValueOf(bound, run);
+        if (bound.Than is not null)
+        {
+            bool isSameRun = run?.Digest is { } digest && digest.Equals(reference?.Digest, StringComparison.Ordinal);
+            found = BoundStatistic.Change(bound, found, ValueOf(bound, reference), isSameRun);
+        }
+
+        return new RunCheck(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
+    }
+
+    /// <summary>Judges a set.</summary>
+    public SetCheck Judge(SetLimit bound, string set, RunsThere there)
+    {
+        SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
+        if (check.Runs.Count == 0)
+            return check with { Cause = bound.Than is null ? UnknownCause.NotMeasured : UnknownCause.NoReference };
+        if (IsExpectation && bound.Than is null) return With(check, OfEveryRun(check.Runs));
+
+        BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
+        if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
+        if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
+
+        check = With(check, OfStatistic(check, statistic));
+        // The measured runs alone could look as if they settled it.
+        bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
+        return misleads ? check : check with { Estimate = estimate };
+    }
+
+    private RunCheck[] RunsOf(SetLimit bound, string set, RunsThere there)
+    {
+        if (bound.Than is null) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
+        var references = there.Of(bound.Than).ToDictionary(one => one.Key.Seed, one => one.Run);
+        return [.. there.Of(set).Where(one => references.ContainsKey(one.Key.Seed))
+            .Select(one => Judge(bound, one.Key, one.Run, references[one.Key.Seed]))];
+    }
+
+    private static BoundVerdict OfEveryRun(IReadOnlyList<RunCheck> runs)
+    {
+        if (runs.Any(run => run.Fails)) return runs.Max(run => run.Verdict);
+        return runs.Any(run => run.Verdict is BoundVerdict.Met) ? BoundVerdict.Met : BoundVerdict.Unknown;
+    }
+
+    private BoundVerdict OfStatistic(SetCheck check, BoundStatistic statistic)
+    {
+        if (check.Bound.ForbidsSymptoms) return OfEveryRun(check.Runs);
+        if ((IsExpectation ? statistic.PointRange : statistic.Interval) is not var (low, high))
+            return BoundVerdict.Unknown;
+
+        BoundVerdict verdict = check.Bound.Limit.VerdictOn(low, high);
+        if (verdict is BoundVerdict.Unknown && !IsExpectation && statistic.IsUnbrokenZero) verdict = BoundVerdict.Met;
+        bool isUnconfirmed = statistic.OmitsRuns || check.Runs.Any(run =>
+            run.Found.Cause is UnknownCause.Violation or UnknownCause.UnjudgedSchedule);
+        return verdict is BoundVerdict.Met && isUnconfirmed ? BoundVerdict.Unknown : verdict;
+    }
+
+    private SetCheck With(SetCheck check, BoundVerdict verdict) =>
+        check with { Verdict = verdict, Cause = verdict is BoundVerdict.Unknown ? CauseOf(check) : null };
+
+    private UnknownCause CauseOf(SetCheck check)
+    {
+        UnknownCause? cause = check.Failing.Where(run => run.Verdict is BoundVerdict.Unknown)
+            .Min(run => run.Found.Cause);
+        bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);
+        if (cause is { } known && !(known is UnknownCause.NoCase && hasCase)) return known;
+        if (IsExpectation) return check.Runs.Min(run => run.Found.Cause) ?? UnknownCause.Censored;
+        return check.Runs.Count < Median.Fewest ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
+    }
+
+    private BoundValue ValueOf(SetLimit bound, Measurement? run)
+    {
+        if (run is null) return new BoundValue(null, UnknownCause.Violation);
+        MetricDefinition metric = bound.Limit.Metric;
+        if (Read(bound, run) is not { } value) return Unmeasured(metric, run);
+        if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
+            return new BoundValue(null, UnknownCause.NoCase);
+
+        if (bound.Limit.IsOnSymptoms() && ScheduleDrift.IsUnjudged(run))
+        {
+            return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
+                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = Bound.AtLeast } };
+        }
+
+        bool isExact = value.Bound is Bound.None || TakesUnfinished
+            || (MayHalt && run.Halted is not null && CountsEvents(metric));
+        if (isExact) return new BoundValue(value.Value);
+        return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
+    }
+
+    /// <summary>An expectation on single runs takes an upgrade's counts as they were observed. A statistic must allow
+    /// for what a halt prevented, or a set would gain by halting.</summary>
+    private Bounded? Read(SetLimit bound, Measurement run)
+    {
+        Limit limit = bound.Limit;
+        if (IsExpectation && bound.Than is null) return limit.ValueOf(run);
+        return CensoredValues.ValuesOf(limit.Judged(run))
+            .Where(value => value.Name.Equals(limit.Metric.Name, StringComparison.Ordinal))
+            .Select(value => (Bounded?)value.Number).FirstOrDefault();
+    }
+
+    private BoundValue Unmeasured(MetricDefinition metric, Measurement run)
+    {
+        // A healthy run that is merely short must not fail a job. The strict bound is schedule-drift.
+        if (IsExpectation && metric == ScheduleDrift.OffSchedule && run.Halted is null && Symptoms.AreStored(run))
+            return new BoundValue(0) { IsAsObserved = true };
+        return new BoundValue(null, WhyAbsent(metric, run));
+    }
+
+    private static UnknownCause WhyAbsent(MetricDefinition metric, Measurement run)
+    {
+        bool isOfSchedule = metric == ScheduleDrift.OffSchedule || metric == ScheduleDrift.Drift;
+        if (isOfSchedule && ScheduleDrift.IsUnjudged(run)) return UnknownCause.UnjudgedSchedule;
+        if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
+        return Hiding(metric, run) ?? UnknownCause.NotMeasured;
+    }
+
+    /// <summary>What hides a value, other than the end of its run; null for nothing.</summary>
+    private static UnknownCause? Hiding(MetricDefinition metric, Measurement run)
+    {
+        if (run.ForkedSince is not null) return UnknownCause.Fork;
+        if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
+        bool isStall = metric == WindowMetrics.Paused || metric == WindowMetrics.FinalizationStall;
+        return isStall && run.Clock is not null ? UnknownCause.Compression : null;
+    }
+
+    private static bool CountsEvents(MetricDefinition metric) => metric.Unfinished == Unfinished.Nothing
+        && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
+}

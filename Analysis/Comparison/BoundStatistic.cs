@@ -1,0 +1,155 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The statistic that a limit, or an expectation with <c>than</c>, is compared with: the median over runs or
+/// pairs. Failure counts and the metrics of an upgrade's window use the mean, as a median would hide a rare harm.
+/// </summary>
+/// <param name="isAbsolute">Whether each run counts with its absolute value.</param>
+internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbsolute)
+{
+    private readonly SetLimit bound = check.Bound;
+    private readonly MetricDefinition metric = check.Bound.Limit.Metric;
+
+    /// <summary>The estimate from the runs that have a value; null without any.</summary>
+    public Estimate? Measured => field ??= IsMean && bound.IsRelative ? RelativeMean()
+        : metric.IsOfWindow ? OfWindow()
+        : Typical([.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()]);
+
+    /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
+    public bool IsPartial => check.Runs.Any(run => run.Found.IsPartial && !IsCovered(run.Found.Cause));
+
+    /// <summary>Whether the ranges cannot allow for that, since a single run can move a mean anywhere.</summary>
+    public bool OmitsRuns => IsMean && IsPartial;
+
+    /// <summary>The confidence interval, widened by the runs without a value; null with too few seeds.</summary>
+    public (double Low, double High)? Interval =>
+        Widened is { HasInterval: true } estimate ? (estimate.Low, estimate.High) : null;
+
+    /// <summary>What the point estimate may be, whatever the censored and unmeasured values are.</summary>
+    public (double Low, double High)? PointRange
+    {
+        get
+        {
+            if (!IsMean) return (MedianOf(range => range.Low), MedianOf(range => range.High));
+            if (Widened is not { } mean) return null;
+            Bounded value = new(mean.Value, mean.Bound);
+            return mean.Span ?? (value.Low, value.High);
+        }
+    }
+
+    /// <summary>Whether the limit allows no failure, and no run had one. No sample can confirm a mean of zero.
+    /// </summary>
+    /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
+    public bool IsUnbrokenZero
+    {
+        get
+        {
+            if (bound.Limit.Max is not 0 || check.Runs.Any(run => run.Fails)) return false;
+            if (!metric.IsOfWindow) return metric.CountsCases;
+            return Measured?.N >= Median.Fewest && check.Runs.All(run => run.Run?[WindowMetrics.Halted.Name] is 0);
+        }
+    }
+
+    public bool IsUntested => ((SetOfRuns?[])[Own, Reference]).OfType<SetOfRuns>()
+        .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
+
+    private bool IsMean => metric.CountsCases || metric.IsOfWindow;
+
+    private Estimate? Widened
+    {
+        get
+        {
+            if (!IsPartial || metric.IsOfWindow || (IsMean && bound.IsRelative)) return Measured;
+            bool isCount = metric.CountsCases && bound.Than is null;
+            return Typical([.. check.Runs.Select(run =>
+                isCount && run.Found.Value is null ? new Bounded(0, Bound.AtLeast) : run.Found.Range)]);
+        }
+    }
+
+    private SetOfRuns? Own => Array.Find(Sets, one => Same(one.Name, check.Set));
+
+    private SetOfRuns? Reference => Array.Find(Sets, one => Same(one.Name, bound.Than));
+
+    /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
+    private SetOfRuns[] Sets => field ??= Grouped([.. there.Runs
+        .Where(run => metric == WindowMetrics.Downtime || Same(run.Key.Set, check.Set) || Same(run.Key.Set, bound.Than))
+        .Select(bound.Limit.Judged)]);
+
+    /// <summary>The change from the reference in one pair of runs.</summary>
+    /// <param name="isSameRun">Whether both have one trace, so that censoring hides no difference.</param>
+    public static BoundValue Change(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
+    {
+        UnknownCause? cause = ((UnknownCause?[])[own.Cause, reference.Cause]).Min();
+        if (own.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);
+        if (own.IsPartial || reference.IsPartial) return new BoundValue(null, cause);
+        if (isSameRun) (value, other, cause) = (value.Value, other.Value, null);
+        if (!bound.IsRelative) return new BoundValue(value.Less(other), cause);
+
+        Criterion criterion = bound.Limit.Metric.Criterion;
+        (value, other) = (criterion.Compared(value), criterion.Compared(other));
+        Bounded change = value.Less(other);
+        if (other.Value == 0)
+            return change == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
+        // A ratio falls with its denominator only among positive values.
+        bool keepsSide = other.Bound is Bound.None || (value.Value >= 0 && other.Value > 0);
+        return new BoundValue(
+            new Bounded(change.Value / Math.Abs(other.Value), keepsSide ? change.Bound : Bound.InPart), cause);
+    }
+
+    private static SetOfRuns[] Grouped(Measurement[] runs) => runs is [] ? [] : SetOfRuns.Group(runs);
+
+    private static bool Same(string name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+
+    /// <summary>A ratio of sums needs no ratio from each run.</summary>
+    private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
+
+    private double MedianOf(Func<Bounded, double> end) =>
+        Median.Of([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
+
+    private Estimate? OfWindow()
+    {
+        if (Own is null) return null;
+        if (bound.Than is null) return SetFigure.Of(Own, metric).Estimate;
+        return Reference is null ? null : Differences.Of(Own, Reference, 0, metric, null).Typical;
+    }
+
+    /// <summary>The mean difference as a share of the reference's mean, as for a relative margin.</summary>
+    private Estimate? RelativeMean()
+    {
+        if (Own is null || Reference is null || Own.Pairs(Reference, metric.Name) is not [_, ..] pairs) return null;
+        Estimate? change =
+            metric.IsOfWindow ? OfWindow() : Typical([.. pairs.Select(pair => pair.This.Less(pair.Other))]);
+        double whole = pairs.Average(pair => pair.Other.Value);
+        if (change is null || (whole == 0 && (change.Value, change.Bound) is not (0, Bound.None))) return null;
+        if (whole == 0)
+            return change with { Low = double.NegativeInfinity, High = double.PositiveInfinity, IsRange = true };
+        return change with
+        {
+            Value = change.Value / whole,
+            Low = change.Low / whole,
+            High = change.High / whole,
+            Span = change.Span is var (least, most) ? (least / whole, most / whole) : null,
+        };
+    }
+
+    /// <summary>The mean's interval allows for a failure that the sample missed, as a t interval has zero width without
+    /// failures.</summary>
+    private Estimate? Typical(Bounded[] values)
+    {
+        if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];
+        Estimate? usual = Differences.TypicalOf(metric, values);
+        if (!metric.CountsCases || usual is not { HasInterval: true }) return usual;
+        double most = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
+        Estimate wide = BoundedMean.Of([.. values.Select(run => run.Value)],
+            bound.Than is null || isAbsolute ? 0 : -most, most, usual.Unit)!;
+        return usual with
+        {
+            Low = double.IsFinite(usual.Low) ? wide.Low : usual.Low,
+            High = double.IsFinite(usual.High) ? wide.High : usual.High,
+            IsRange = true,
+        };
+    }
+}

@@ -1,0 +1,37 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The Bounds of an answer: a row for each expectation or limit and each of its verdicts.</summary>
+internal static class BoundLines
+{
+    /// <param name="result">The result, with the labels of its arms.</param>
+    public static IEnumerable<LabelledLine> Of(ScenarioResult result) =>
+        from bound in result.Bounds.GroupBy(one => (one.Key, one.Entry))
+        from alike in bound.GroupBy(one => one.Set, StringComparer.Ordinal).Select(Worst)
+            .GroupBy(one => (one.Verdict, one.Cause)).OrderByDescending(same => same.Key.Verdict)
+        select new LabelledLine(Strings.NameOf(alike.Key.Verdict), Line(result, [.. alike]));
+
+    private static BoundResult Worst(IEnumerable<BoundResult> some) => some.MaxBy(one =>
+        (one.Verdict, one.Value is { } value ? one.Check.Bound.Limit.Excess(value) : double.PositiveInfinity))!;
+
+    /// <summary>Several sets share a row, which has the value of the worst.</summary>
+    private static string Line(ScenarioResult result, BoundResult[] alike)
+    {
+        BoundResult worst = Worst(alike);
+        string evidence = BoundText.Evidence(worst), under = Digits.Under(worst.Condition, result);
+        string name = BoundText.Name(worst) + Sets(result, alike);
+        bool areSame = alike.All(one => (BoundText.Evidence(one), one.Condition) == (evidence, worst.Condition));
+        int conditions =
+            result.Bounds.Count(one => (one.Key, one.Entry, one.Set) == (worst.Key, worst.Entry, worst.Set));
+        if (!areSame) return $"{name}; at worst with {SweepLabels.InFull(result, worst.Set)}{under}: {evidence}";
+        return $"{name}{(conditions > 1 ? "; at worst" : "")}{under}: {evidence}";
+    }
+
+    private static string Sets(ScenarioResult result, BoundResult[] alike)
+    {
+        if (result.Sets.Count == 1) return "";
+        if (alike.Length == result.Sets.Count) return " with every set";
+        return $" with {OverrideText.Named(alike.Select(one => SweepLabels.InFull(result, one.Set)))}";
+    }
+}

@@ -1,0 +1,144 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Words the value and verdict of an expectation or limit, for the answer and for a check's reports.</summary>
+internal static class BoundText
+{
+    /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
+    public static string Name(BoundResult bound) => (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound;
+
+    /// <summary>The value behind a verdict. For an unknown one, also why, and how to get the value.</summary>
+    public static string Evidence(BoundResult bound)
+    {
+        string?[] parts = [Value(bound), Reason(bound), bound.Cause is null ? null : Remedy(bound)];
+        return string.Join("; ", parts.OfType<string>());
+    }
+
+    /// <summary>The value that was judged; null if there is none.</summary>
+    public static string? Value(BoundResult bound)
+    {
+        if (bound.Value is not { } value) return null;
+        return bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound);
+    }
+
+    /// <summary>Why a verdict is unknown; null for another verdict.</summary>
+    public static string? Reason(BoundResult bound)
+    {
+        if (bound.Cause is not { } cause) return null;
+        int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Found.Cause == cause);
+        return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {Sample(bound)}"));
+    }
+
+    public static string Reason(UnknownCause cause) => cause switch
+    {
+        UnknownCause.Violation => "an invariant was violated",
+        UnknownCause.Fork => "the chain forked",
+        UnknownCause.NoReference => "the reference set has no run with these seeds",
+        UnknownCause.Untested => "the set, or its reference, is not exposed to what the metric tests",
+        UnknownCause.NotStored => SymptomText.NotStored,
+        UnknownCause.Halt => "a halt hid the value",
+        UnknownCause.UnjudgedSchedule => "too few views after the last change to judge the schedule",
+        UnknownCause.Compression => "time compression may hide stalls",
+        UnknownCause.NotMeasured => "not measured",
+        UnknownCause.ZeroReference => "the reference's value is 0",
+        UnknownCause.Censored => "censored by the end of the run",
+        UnknownCause.NoCase => "no case to count",
+        UnknownCause.FewSeeds => "too few seeds",
+        UnknownCause.WideInterval => "the CI includes the limit",
+        _ => throw new ArgumentOutOfRangeException(nameof(cause)),
+    };
+
+    /// <summary>How to get the value of an unknown bound.</summary>
+    public static string Remedy(BoundResult bound) => bound.Requires is { } need
+        ? $"the metric requires {need}, so add that, or give the bound a 'set' that has it"
+        : Remedy(bound.Cause!.Value);
+
+    public static string Remedy(UnknownCause cause) => cause switch
+    {
+        UnknownCause.Violation or UnknownCause.Fork => "use fewer faulty nodes",
+        UnknownCause.NoReference => "run that set too",
+        UnknownCause.Untested => "bound another metric, or narrow the bound with 'set' or 'in'",
+        UnknownCause.NotStored => "simulate the scenario again",
+        UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
+        UnknownCause.UnjudgedSchedule => "run for at least 100 undisturbed views after that change",
+        UnknownCause.Compression => "write 'time-compression: 1'",
+        UnknownCause.NotMeasured => "lengthen the runs, or see what the metric needs in docs/reference/metrics.md",
+        UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
+        UnknownCause.Censored => "lengthen the runs",
+        UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
+        UnknownCause.FewSeeds => Invariant($"use at least {Median.Fewest} seeds"),
+        UnknownCause.WideInterval => "add seeds",
+        _ => throw new ArgumentOutOfRangeException(nameof(cause)),
+    };
+
+    /// <summary>The decimals that a value needs, so that rounding does not move it to the other side of a bound.
+    /// </summary>
+    /// <param name="scale">The factor from the metric's unit to the printed one.</param>
+    public static int Decimals(Limit limit, double value, int least, double scale = 1)
+    {
+        const int Most = 15;
+        int decimals = least;
+        while (decimals < Most && limit.IsMet(Math.Round(scale * value, decimals) / scale) != limit.IsMet(value))
+            decimals++;
+        return decimals;
+    }
+
+    private static string OfWorstRun(BoundResult bound, Bounded worst)
+    {
+        IReadOnlyList<RunCheck> runs = bound.Check.Runs;
+        Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
+        string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound).Words.Text;
+        int judged = runs.Count(run => run.Found.Value is not null);
+        if (runs.Count > 1)
+        {
+            string among = judged == runs.Count ? Sample(bound) : Strings.Count(judged, "measured run");
+            bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst);
+            text += areAlike ? $" in {among}" : $" in the worst of {among}";
+        }
+
+        if (bound.Verdict is BoundVerdict.Missed && bound.Check.Bound.Limit.SymptomsIn(measured) is [_, ..] symptoms)
+            return $"{text}: {SymptomText.Clauses(symptoms).Text}";
+        int unjudged = runs.Count(run => run.Found.IsAsObserved);
+        return unjudged == 0 ? text : Invariant($"{text}, as observed ({unjudged} too short to judge the schedule)");
+    }
+
+    private static string OfStatistic(BoundResult bound)
+    {
+        IntervalEstimate estimate = IntervalEstimate.OfLimited(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
+        bool isLimit = bound.Key is BoundKey.Limits;
+        Figure figure = Figure.Of(estimate, NotationOf(bound, estimate.Value)) with
+        {
+            IsDifference = bound.Than is not null,
+        };
+        string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {figure.Words.Text}";
+        if (!isLimit) return $"{text} over {Sample(bound)}";
+        return figure.Interval() is { } interval ? $"{text} ({interval.Text})" : text;
+    }
+
+    /// <summary>Three significant digits, in the unit of the bound. A whole count has no decimals.</summary>
+    private static Notation NotationOf(BoundResult bound, double value)
+    {
+        (string unit, double scale) = bound.Check.Bound.Quantity.Unit switch
+        {
+            "share" => (bound is { Than: not null, IsRelative: false } ? " pp" : "%", 100),
+            "s" => (" s", 1),
+            _ => ("", 1),
+        };
+        int decimals = Math.Abs(scale * value) switch
+        {
+            var size when bound.IsOfEveryRun && double.IsInteger(size) => 0,
+            >= 100 => 0,
+            >= 10 => 1,
+            >= 1 or 0 => 2,
+            _ => scale > 1 ? 2 : 3,
+        };
+        return Notation.WithDecimals(Decimals(bound.Check.Bound.Limit, value, decimals, scale), unit, scale);
+    }
+
+    private static string Sample(BoundResult bound) => Strings.Count(bound.Runs, bound.Than is null ? "run" : "pair");
+}

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The scenario key under which a bound is written.</summary>
+internal enum BoundKey : byte
+{
+    Expect,
+    Limits,
+}
+
+/// <summary>One expectation or limit in one set and condition, with its value and verdict. Its public properties are
+/// the fields of <c>bounds</c> in result.json.</summary>
+/// <param name="Entry">The bound's position under its key, from 0.</param>
+internal sealed record BoundResult(BoundKey Key, int Entry)
+{
+    /// <summary>The bound in words, without its sets and conditions.</summary>
+    public string Bound => (Check.Bound with { Set = null, In = [] }).TextOf(inPercent: true);
+
+    public string Metric => Check.Bound.Limit.Metric.Name;
+
+    public double? Min => Check.Bound.Limit.Min;
+
+    public double? Max => Check.Bound.Limit.Max;
+
+    public string? Than => Check.Bound.Than;
+
+    public bool IsRelative => Check.Bound.IsRelative;
+
+    public string Set => Check.Set;
+
+    public string Condition => Check.Condition;
+
+    public BoundVerdict Verdict => Check.Verdict;
+
+    public UnknownCause? Cause => Check.Cause;
+
+    /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
+    public double? Value => Judged?.Value;
+
+    public Bound Censoring => Judged?.Bound ?? Statistics.Bound.None;
+
+    /// <summary>The number of runs or pairs.</summary>
+    public int Runs => Check.Runs.Count;
+
+    internal SetCheck Check { get; init; } = null!;
+
+    /// <summary>What the set lacks to measure the metric at all; null for nothing.</summary>
+    internal string? Requires { get; init; }
+
+    /// <summary>Whether each run must meet the bound, so that the worst one decides.</summary>
+    internal bool IsOfEveryRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
+
+    private Bounded? Judged
+    {
+        get
+        {
+            if (!IsOfEveryRun) return Check.Estimate is { } one ? new Bounded(one.Value, one.Bound) : (Bounded?)null;
+            // An unknown run may be the worst.
+            return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
+        }
+    }
+
+    /// <summary>The same result with other names for its sets.</summary>
+    internal BoundResult Labelled(Func<string, string> label) => this with
+    {
+        Check = Check with { Set = label(Set), Bound = Check.Bound with { Than = Than is null ? null : label(Than) } },
+    };
+}

@@ -1,0 +1,174 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A parsed metric amount: a duration, a percentage or a number in the metric's unit.</summary>
+/// <param name="Text">As written.</param>
+/// <param name="Value">Seconds, a share, or the number.</param>
+/// <param name="IsDuration">Whether it has a time unit.</param>
+/// <param name="IsShare">Whether it has a percent sign.</param>
+public readonly record struct Amount(string Text, double Value, bool IsDuration, bool IsShare)
+{
+    /// <summary>The amount in the metric's unit; for a percentage, the fraction.</summary>
+    /// <exception cref="ScenarioException">The amount is not positive, or is a duration for a metric that is not a
+    /// time.</exception>
+    public double Of(MetricDefinition metric, Place at)
+    {
+        if (IsDuration && metric.Unit is not "s")
+            throw at.Error($"{Text} is a duration, but {metric.Name} has the unit {metric.Unit}; write a number");
+        return Value > 0 ? Value : throw at.Error($"{Text} leaves no tolerance; it must be above 0");
+    }
+}
+
+/// <summary>
+/// Parses a metric's <c>min</c> or <c>max</c>. <see cref="AmountFormat.Bound"/> checks the unit, which depends on the
+/// metric.
+/// </summary>
+internal sealed class BoundShape : Shape<double>
+{
+    private readonly ScalarShape<double> number = Scalars.Real(-1e15, 1e15);
+
+    public override string Expected => number.Expected;
+
+    public override string Allowed => number.Allowed;
+
+    public static bool HasUnit(YamlNode node) =>
+        node is YamlScalar { Text: var text } && Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z");
+
+    public override JsonObject Schema(bool isPartial) => number.Schema(isPartial);
+
+    public override double Read(YamlNode node) => number.Read(node);
+
+    public override string TextOf(double value) => number.TextOf(value);
+
+    public override void Check(YamlNode node)
+    {
+        if (!HasUnit(node)) Read(node);
+    }
+
+    internal override void Examine(YamlNode node, bool isComplete) => Check(node);
+}
+
+/// <summary>Parses metric names and values.</summary>
+public static class AmountFormat
+{
+    private static readonly string Pattern =
+        $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
+
+    public static readonly ScalarShape<string> Metric =
+        Scalars.OneOf("a metric", [.. MetricCatalogue.Known.Select(metric => metric.Name)],
+            [.. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
+                .Where(name => FirstNames.MetricNow(name) is not null)], MeantBy);
+
+    /// <summary>Parses a duration, a number or a percentage.</summary>
+    public static readonly ScalarShape<Amount> WithShare = new("an amount such as 20ms, 0.5 or 1%",
+        text => text.EndsWith('%') ? Share(text) : Plain(text), () => Schema(Pattern));
+
+    /// <summary>Parses a duration or a number, but no percentage.</summary>
+    public static readonly ScalarShape<Amount> InUnit = new("an amount such as 1s or 0.5", Plain,
+        () => Schema($@"{GoDuration.Pattern}|^\d+(\.\d+)?$"));
+
+    /// <summary>Reads a bound in the metric's unit; null if absent.</summary>
+    /// <exception cref="ScenarioException">The value does not fit the metric's unit.</exception>
+    public static double? Bound(Values at, Field<double> field, MetricDefinition metric)
+    {
+        if (at.Node(field) is not { } node) return null;
+        if (node is not YamlScalar { Text: var text } || !BoundShape.HasUnit(node)) return at.Get(field);
+        try
+        {
+            if (!text.EndsWith('%') && metric.Unit is "s")
+                return TypedDuration.Parse(text).Nanoseconds / (double)SimDuration.NanosecondsPerSecond;
+            if (text.EndsWith('%') && Whole(metric) is { } whole)
+                return SignedMillionths(text) / (1e6 / whole);
+        }
+        catch (FormatException e)
+        {
+            throw node.At.Error(e.Message);
+        }
+
+        return Numeral.Plain(text) is null
+            ? throw node.At.Error($"'{text}' is not a number; {metric.Name} has the unit {metric.Unit}")
+            : at.Get(field);
+    }
+
+    /// <summary>The value of 100% in a metric's unit; null if the metric is not a share.</summary>
+    internal static double? Whole(MetricDefinition metric) =>
+        metric.Unit switch { "share" => 1, "per 1000" => 1_000, _ => null };
+
+    /// <summary>Suggests a metric for an everyday word, where edit distance would suggest an unrelated one.</summary>
+    private static string? MeantBy(string word) => word.ToLowerInvariant() switch
+    {
+        "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
+        "throughput" or "tps" => Advice(BlockRate.Rate),
+        "divergence" => Advice(WindowMetrics.Diverged),
+        var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')
+            .Equals(KeyMetricText.Heading(metric.Name), StringComparison.Ordinal)) is { } headed => Advice(headed),
+        // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
+        var text when MetricCatalogue.All.FirstOrDefault(metric =>
+            metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
+                text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal),
+                StringComparer.Ordinal)) is { } same => Advice(same),
+        var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
+            && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
+            && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,
+    };
+
+    private static string Advice(MetricDefinition metric) =>
+        $"write {metric.Name} for the {metric.Called}; 'flowsim schema' lists all metrics";
+
+    private static JsonObject Schema(string pattern) => new()
+    {
+        ["anyOf"] = new JsonArray(
+            new JsonObject { ["type"] = "string", ["pattern"] = pattern },
+            new JsonObject { ["type"] = "number", ["minimum"] = 0 }),
+    };
+
+    private static long SignedMillionths(string text) =>
+        (text[0] is '-' ? -1 : 1) * Quantity.WithUnit(text[0] is '-' or '+' ? text[1..] : text, Quantity.Shares, "1%");
+
+    private static Amount Share(string text) =>
+        new(text, Quantity.WithUnit(text, Quantity.Shares, "1%") / 1e6, false, true);
+
+    private static Amount Plain(string text) => Numeral.Plain(text) is not null
+        ? new Amount(text, Quantity.Scaled(text, 1_000_000) / 1e6, false, false)
+        : new Amount(text, Seconds(text), true, false);
+
+    private static double Seconds(string text)
+    {
+        SimDuration duration = TypedDuration.Parse(text);
+        return duration >= SimDuration.Zero
+            ? duration.Nanoseconds / (double)SimDuration.NanosecondsPerSecond
+            : throw new FormatException($"{text} is negative; it must be above 0");
+    }
+}
+
+/// <summary>The <c>margins</c> section: overrides the default equivalence margin per metric.</summary>
+public static class MarginFormat
+{
+    private static readonly TableShape<(Amount Amount, Place At)> Table = new("margins by metric",
+        new MappedShape<Amount, (Amount, Place)>(AmountFormat.WithShare, (amount, node) => (amount, node.At)),
+        AmountFormat.Metric);
+
+    public static readonly Shape<IReadOnlyDictionary<string, Margin>> Shape =
+        new MappedShape<IReadOnlyList<(YamlScalar Key, (Amount Amount, Place At) Value)>,
+            IReadOnlyDictionary<string, Margin>>(Table, (rows, _) => Build(rows));
+
+    private static Dictionary<string, Margin> Build(
+        IReadOnlyList<(YamlScalar Key, (Amount Amount, Place At) Value)> rows)
+    {
+        Dictionary<string, Margin> margins = new(StringComparer.Ordinal);
+        foreach ((YamlScalar key, (Amount amount, Place at)) in rows)
+        {
+            MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(key));
+            if (!margins.TryAdd(metric.Name, new Margin(amount.Of(metric, at), amount.IsShare)))
+                throw key.At.Error($"{metric.Name} has two margins; keep one");
+        }
+
+        return margins;
+    }
+}

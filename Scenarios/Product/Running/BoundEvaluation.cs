@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
+internal sealed class BoundEvaluation(OnRecord records)
+{
+    /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
+    public IReadOnlyList<BoundResult> All => [.. Shown, .. InOrder(Limits)];
+
+    /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
+    public IReadOnlyList<string> Complaints =>
+        [.. Selected.SelectMany(bound => Expected.Lines(records.Scenario, bound), (_, line) => line.Text)];
+
+    /// <summary>Each expectation, summed over its sets and conditions.</summary>
+    public IEnumerable<ExpectationResult> Tallies
+    {
+        get
+        {
+            ILookup<int, SetCheck> checks = Shown.ToLookup(bound => bound.Entry, bound => bound.Check);
+            return records.Scenario.Expectations.Select((one, i) => new ExpectationResult(one.Metric, one.Set, one.Min,
+                one.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
+            { Than = one.Than, HasConditions = one.HasConditions });
+        }
+    }
+
+    private BoundResult[] Shown => field ??= InOrder(Expectations);
+
+    private BoundResult[] Selected => field ??= InOrder(there => Expectations(there.OfAsked));
+
+    /// <summary>Judges a scenario's expectations in some of its runs.</summary>
+    /// <param name="isMain">Whether these runs are what the command is about, as a condition is if it is run alone.
+    /// </param>
+    /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
+    public static IEnumerable<BoundResult> Expectations(
+        Scenario scenario, RunsThere there, bool isMain, Func<string, RunsThere>? paired = null) =>
+        from entry in scenario.Expectations.Index()
+        where entry.Item.HoldsIn(scenario) || (isMain && !entry.Item.HasConditions)
+        let bound = entry.Item.AsSetLimit
+        let runs = bound.Than is { } than && paired is not null ? paired(than) : there
+        from set in SetsOf(there).Where(bound.AppliesTo)
+        let check = Expected.JudgeOf(scenario).Judge(bound, set, runs)
+        select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
+
+    /// <summary>A problem for each expectation, set and condition that is not met.</summary>
+    public IEnumerable<ResultProblem> Problems()
+    {
+        var failing = Selected.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
+        foreach (BoundResult shown in Shown)
+        {
+            // A few selected pairs can miss a bound that the median of all pairs meets.
+            BoundResult? unmet = shown.Verdict is BoundVerdict.Met ? failing.GetValueOrDefault(KeyOf(shown)) : shown;
+            if (unmet is null) continue;
+            yield return ProblemOf(unmet) with { IsUnselected = !failing.ContainsKey(KeyOf(shown)) };
+        }
+
+        static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
+    }
+
+    private static IEnumerable<string> SetsOf(RunsThere there) => there.Runs.Select(run => run.Key)
+        .Concat(there.Violations).Select(run => run.Set).Distinct(StringComparer.Ordinal);
+
+    private BoundResult[] InOrder(Func<OnRecord, IEnumerable<BoundResult>> judge) =>
+    [
+        .. records.In(records.Scenario.Conditions).Prepend(records).SelectMany(judge, WithRequirement)
+            .OrderBy(bound => bound.Entry),
+    ];
+
+    private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
+    {
+        if (bound.Cause is not UnknownCause.NotMeasured) return bound;
+        Requirement? lacking = there.Runs.Where(one => one.Run.Set.Name.Equals(bound.Set, StringComparison.Ordinal))
+            .Select(one => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, one.Run.Spec)).FirstOrDefault();
+        return bound with { Requires = lacking?.Text };
+    }
+
+    private IEnumerable<BoundResult> Expectations(OnRecord there) =>
+        Expectations(there.Scenario, there.AsRuns(there.Measured), ReferenceEquals(there.Scenario, records.Scenario),
+            than => there.WithReference(than).Paired);
+
+    private IEnumerable<BoundResult> Limits(OnRecord there)
+    {
+        if (records.Scenario.Limits.Count == 0) return [];
+        RunsThere runs = there.Paired;
+        return from entry in records.WrittenLimits.Index()
+               where entry.Item.HoldsIn(runs.Condition)
+               from set in SetsOf(runs).Where(entry.Item.AppliesTo)
+               let check = BoundJudge.OfLimits.Judge(entry.Item, set, runs)
+               select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
+    }
+
+    private ResultProblem ProblemOf(BoundResult bound)
+    {
+        RunKey[] runs = [.. bound.Check.Failing.Select(run => run.Key)];
+        bool isMain = bound.Condition.Equals(records.Scenario.Condition, StringComparison.Ordinal);
+        return new ResultProblem(ProblemKind.ExpectationMissed, runs.Length, bound.Runs)
+        {
+            Set = bound.Set,
+            Condition = isMain ? null : bound.Condition,
+            Status = records.Scenario.Grid is null || records.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok,
+            Example = runs is [var first, ..] ? first : null,
+            Affected = runs,
+            Metric = bound.Metric,
+            Min = bound.Min,
+            Max = bound.Max,
+            Value = bound.Value,
+            Bound = bound,
+            Detail = Path.GetFileName(records.Scenario.Expectations[bound.Entry].At.ToString()),
+        };
+    }
+}
