@@ -146,7 +146,7 @@ public sealed class RepeatedCommandTests(string commit)
     [Test]
     public void JUnit_cases_keep_their_names_and_outcomes()
     {
-        foreach (string name in Files("/check.xml").Where(name => !IsCorrected(name.Split('/')[0])))
+        foreach (string name in Files("check.xml").Where(name => !IsCorrected(name.Split('/')[0])))
             Assert.That(Cases($"results/{name}"), Is.SubsetOf(Cases($"now/{name}")).And.Not.Empty, name);
 
         (string? Class, string? Name, bool Passes)[] Cases(string file) =>
