@@ -45,13 +45,7 @@ internal static class Self
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
         };
-        if (isProfiled)
-        {
-            // Profiles need tiered compilation, which a clone's Release build turns off.
-            start.Environment.TryAdd("DOTNET_TieredCompilation", "1");
-            start.Environment.TryAdd("DOTNET_TieredPGO", "1");
-        }
-
+        if (isProfiled) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
         return Process.Start(start)!;
     }
 }

@@ -8,12 +8,11 @@ public sealed class RuntimeSettingsTests
 {
     // 'dotnet pack' and 'dotnet publish' set the two properties that start with an underscore.
     [Long]
-    [TestCase("Configuration=Debug", "", "")]
-    [TestCase("Configuration=Release", "", "false")]
-    [TestCase("Configuration=Release;_IsPacking=true;PublishAot=false", "true", "")]
-    [TestCase("Configuration=Release;_IsPublishing=true", "true", "")]
-    public void Only_a_release_build_without_precompiled_code_turns_tiered_compilation_off(
-        string properties, string readyToRun, string tiered)
+    [TestCase("Configuration=Debug", "")]
+    [TestCase("Configuration=Release", "")]
+    [TestCase("Configuration=Release;_IsPacking=true;PublishAot=false", "true")]
+    [TestCase("Configuration=Release;_IsPublishing=true", "true")]
+    public void Every_build_is_tiered_and_only_a_tool_is_precompiled(string properties, string readyToRun)
     {
         string[] words =
             ["msbuild", "Scenarios", $"-p:{properties}", "-getProperty:PublishReadyToRun,TieredCompilation"];
@@ -26,6 +25,6 @@ public sealed class RuntimeSettingsTests
         using JsonDocument printed = JsonDocument.Parse(build.StandardOutput.ReadToEnd());
         JsonElement values = printed.RootElement.GetProperty("Properties");
         Assert.That(values.GetProperty("PublishReadyToRun").GetString(), Is.EqualTo(readyToRun));
-        Assert.That(values.GetProperty("TieredCompilation").GetString(), Is.EqualTo(tiered));
+        Assert.That(values.GetProperty("TieredCompilation").GetString(), Is.Empty, "the default is on");
     }
 }
