@@ -45,6 +45,10 @@ internal static class Symptoms
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
     public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
 
+    /// <summary>Whether a run would show a kind of symptom if it had it.</summary>
+    public static bool CanShow(Measurement run, SymptomKind kind) =>
+        AreStored(run) && (kind is not SymptomKind.OffSchedule || ScheduleDrift.IsKnown(run));
+
     /// <summary>The real seconds of a planned pause that is no symptom, but lasts over a minute; null for none.
     /// </summary>
     public static double? PlannedPause(Measurement run) =>

@@ -15,7 +15,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     public static readonly MetricDefinition Longest = new("collection-outage", "s",
         "Longest period of a minute or more in which transactions waited, also for an access node, and their cluster "
         + "finalized no collection, or no block included one; 0 without such a period. Outages of finalization are "
-        + "left out.",
+        + "left out, so a 0 is censored if finalization ends halted.",
         Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
 

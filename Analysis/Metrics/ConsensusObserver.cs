@@ -169,6 +169,7 @@ public sealed class ConsensusObserver : IMeter
         viewTimes.End(at);
         finality.End(window, viewTimes.Newest, at);
         window.Close();
+        drift.End(at);
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)

@@ -32,20 +32,24 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     private ConsensusObserver consensus = null!;
     private CourseRecorder course = null!;
 
-    /// <summary>The error at the start of the run, or at the last change of parameters, and when that was.</summary>
-    private double firstError;
-    private SimTime judgedFrom;
+    /// <summary>The last change of parameters, and the last that enough views followed to judge it. Without such a
+    /// change, each is the start of the run.</summary>
+    private Origin latest, judged;
 
     private SimTime due;
 
-    public void Use(ConsensusObserver views, CourseRecorder heights) =>
-        (consensus, course, firstError) = (views, heights, views.ScheduleError(SimTime.Zero));
+    public void Use(ConsensusObserver views, CourseRecorder heights)
+    {
+        (consensus, course) = (views, heights);
+        latest = judged = new Origin(SimTime.Zero, views.HighestView, views.ScheduleError(SimTime.Zero));
+    }
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
     {
-        if (consensus.ParameterTimes is [.., var changed] && changed > judgedFrom)
-            (judgedFrom, firstError) = (changed, consensus.ScheduleError(at));
+        if (consensus.ParameterTimes is [.., var changed] && changed > latest.At)
+            latest = new Origin(changed, consensus.HighestView, consensus.ScheduleError(at));
+        if (consensus.HighestView >= latest.View + DriftPeriods.JudgedViews) judged = latest;
         if (at < due) return;
         due = at + Interval;
         long[] lags = samples.Count > Period.Nanoseconds / Interval.Nanoseconds + 1 ? samples.Dequeue().Lags
@@ -77,15 +81,17 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     }
 
     /// <inheritdoc cref="Health.ScheduleError"/>
-    public double? ScheduleError(SimTime end)
+    public double? ScheduleError(SimTime end) => ErrorSince(latest, end) ?? ErrorSince(judged, end);
+
+    private double? ErrorSince(Origin origin, SimTime end)
     {
         double error = consensus.ScheduleError(end);
         // An error from the set-up, or from earlier parameters, says nothing about these.
-        double own = error - Math.Clamp(firstError, Math.Min(0, error), Math.Max(0, error));
+        double own = error - Math.Clamp(origin.Error, Math.Min(0, error), Math.Max(0, error));
         return Math.Abs(own) >= LeastErrorSeconds && spec.Upgrade is not { Strategy.Spork: not null }
             && samples.LastOrDefault(one => one.At + Period <= end) is { } before
             && Persists(Math.Abs(error), Math.Abs(before.ScheduleError), end - before.At)
-                ? own / (end - judgedFrom).TotalSeconds
+                ? own / (end - origin.At).TotalSeconds
                 : null;
     }
 
@@ -128,4 +134,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     }
 
     private sealed record Gaps(SimTime At, long[] Lags, double ScheduleError);
+
+    /// <summary>A time from which the schedule error counts, with the view and the error in seconds then.</summary>
+    private readonly record struct Origin(SimTime At, ulong View, double Error);
 }

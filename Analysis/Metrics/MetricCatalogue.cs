@@ -178,7 +178,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         };
         ChangeObserver? change = meters.OfType<ChangeObserver>().SingleOrDefault();
         run = run with { Change = change?.Course(run, consensus.ParameterTimes, end) };
-        return health.Added(run, end, result, meters);
+        return health.Added(run.WithoutUnobservedZeros(), end, result, meters);
     }
 }
 

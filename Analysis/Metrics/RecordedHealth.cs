@@ -42,7 +42,7 @@ internal static class RecordedHealth
         Fallback = FallbackOf(run),
         Stuck = [.. (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).Select(one => one.Node)
             .Distinct(StringComparer.Ordinal)],
-        Drift = run[ScheduleDrift.OffSchedule.Name] > 0 ? run[ScheduleDrift.Drift.Name] ?? 0 : null,
+        Drift = ScheduleDrift.In(run),
     };
 
     /// <summary>The indicators that apply to a run, but that its record lacks.</summary>
@@ -57,7 +57,7 @@ internal static class RecordedHealth
         if (run.Upgrade is not null) yield return Indicator.RealStalls;
         if (run.Divergence is not { Heights: not null }) yield return Indicator.StuckNodes;
         yield return Indicator.NodesBehind;
-        if (run[ScheduleDrift.OffSchedule.Name] is null) yield return Indicator.ScheduleDrift;
+        if (!ScheduleDrift.IsStored(run)) yield return Indicator.ScheduleDrift;
         yield return Indicator.ScheduleError;
     }
 

@@ -37,7 +37,7 @@ internal sealed class DecisionRule
         harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
-            .ThenBy(IsUnranked).ThenBy(RunsWithSymptoms)];
+            .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => !Same(other, set) && !IsUntested(other))]))];
@@ -151,6 +151,9 @@ internal sealed class DecisionRule
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
+    private int MissingEstimates(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
+        .Count(metric => there.Judged.FigureOf(metric, set)?.Estimate is null));
+
     private int RunsWithSymptoms(string set) => worlds.Sum(there => there.Judged.IndexOf(set) is >= 0 and var at
         ? there.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
         : 0);
@@ -237,20 +240,23 @@ internal sealed class DecisionRule
     private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
         .Sum(metric => Behind(there, metric, set)));
 
-    /// <summary>One term of that score. A set that a metric does not rank ties with the worst that it does.</summary>
+    /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
+    /// others.</summary>
     private static double Behind(JudgedThere there, JudgedMetric metric, string set)
     {
-        if (there.Judged.IsUnranked(set, metric))
+        if (Ranked(set) is not { } estimate)
         {
-            return there.Judged.Study.Sets.Where(other => !there.Judged.IsUnranked(other, metric))
+            return there.Judged.Study.Sets.Where(other => Ranked(other) is not null)
                 .Select(other => Behind(there, metric, other)).DefaultIfEmpty().Max();
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (there.Judged.FigureOf(metric, set)?.Estimate is not { } estimate) return 0;
         if (estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
         return (isHigherGood ? -value : value) / margin;
+
+        Estimate? Ranked(string one) =>
+            there.Judged.IsUnranked(one, metric) ? null : there.Judged.FigureOf(metric, one)?.Estimate;
     }
 
     /// <summary>Whether no primary metric ranks a set.</summary>

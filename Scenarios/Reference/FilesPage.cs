@@ -45,8 +45,9 @@ internal static class FilesPage
                 + "of the first. With censored cases it is a "
                 + "lower bound. Cells of a grid that share their runs have the counts only once."],
             ["`symptom-KIND`", "1 if the run has the [symptom](../read-results.md#symptoms), even if a graver one "
-                + "explains it."],
-            ["a metric, such as `finality-p50`", "One for each [metric](metrics.md) that any run measured."],
+                + "explains it. `symptom-off-schedule` is empty if the schedule could not be judged."],
+            ["a metric, such as `finality-p50`", "One for each [metric](metrics.md) that any run measured, and "
+                + "for `off-schedule` and `schedule-drift`."],
         ]);
         Write(EstimatesCsv.File, "One row per set, condition and metric, with the confidence interval that reports "
             + "print. It has the answer's metrics, the share of runs with each symptom, the execution nodes' "

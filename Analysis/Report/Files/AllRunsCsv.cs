@@ -217,7 +217,7 @@ internal static class AllRunsCsv
                select new Column<RunRow>($"symptom-{NameOf(kind)}", "", row => Flag(Has(row, kind)));
 
         bool? Has(RunRow row, SymptomKind kind) =>
-            row.Run is not null && (found[row].Contains(kind) || Symptoms.AreStored(row.Run))
+            row.Run is not null && (found[row].Contains(kind) || Symptoms.CanShow(row.Run, kind))
                 ? found[row].Contains(kind)
                 : null;
     }
@@ -237,6 +237,9 @@ internal static class AllRunsCsv
     {
         HashSet<string> measured =
             [.. rows.Select(row => row.Run).OfType<Measurement>().SelectMany(ValuesOf, (_, value) => value.Name)];
+        // A script that reads these columns must also find them if no run could be judged.
+        if (rows.Any(row => row.Run is { } run && ScheduleDrift.IsStored(run)))
+            measured.UnionWith([ScheduleDrift.OffSchedule.Name, ScheduleDrift.Drift.Name]);
         // Rows are written one by one, so only the current one's values are kept.
         (Measurement? Run, Dictionary<string, double> Values) current = (null, []);
         return MetricCatalogue.Known.Where(metric => measured.Contains(metric.Name))

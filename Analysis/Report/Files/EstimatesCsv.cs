@@ -73,6 +73,18 @@ internal static class EstimatesCsv
         (RateMetrics.Listed.Contains(rate) && RateMetrics.RoleOfShare(rate.Name) is null)
         || result.Divergence?.Arms.Any(arm => PrintedRates.CountOf(arm, rate.Name)?.Events > 0) is true;
 
+    /// <summary>The share of runs with a symptom. Runs that could not show it are censored.</summary>
+    private static RateResult? ShareWith(SymptomKind kind, int affected, IReadOnlyList<Measurement> runs)
+    {
+        int unjudged = runs.Where(run => Symptoms.AreStored(run) && !Symptoms.CanShow(run, kind))
+            .Count(run => Symptoms.InSet(run).All(one => one.Kind != kind));
+        if (unjudged == 0) return EstimateRow.AmongRuns(affected, runs.Count);
+        IEnumerable<int> places = Enumerable.Range(0, runs.Count);
+        var share = Frequency.OfRuns(
+            places.Select(place => place < affected), [.. places.Select(place => place < affected + unjudged)]);
+        return RateResult.Of(share with { Rate = share.Shown });
+    }
+
     private static EstimateRow[] OfMetrics(ScenarioResult result)
     {
         ILookup<string, MetricEstimate> named = result.Estimates.ToLookup(one => one.Metric, StringComparer.Ordinal);
@@ -88,7 +100,7 @@ internal static class EstimatesCsv
                where result.Conditions.Contains(condition, StringComparer.Ordinal)
                    && (affected > 0 || sample.Runs.All(Symptoms.AreStored))
                select EstimateRow.OfShare(sample.Scope.Set!, condition, $"symptom-{Strings.NameOf(kind)}",
-                   EstimateRow.AmongRuns(affected, sample.Runs.Count)),
+                   ShareWith(kind, affected, sample.Runs)),
             .. Rows(Unnamed(ExposureMetrics.All)),
             .. Rows(result.ClientFinality.Where(one => !named.Contains(one.Metric))),
         ];

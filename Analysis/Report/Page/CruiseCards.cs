@@ -22,18 +22,31 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     /// <summary>The schedule under the worst condition.</summary>
     private KeyNumber? Schedule()
     {
-        MetricEstimate? worst = Measured(ScheduleDrift.Drift.Name).MaxBy(one => (
-            RunsOf(one).Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Of(RunsOf(one)) ?? one.Estimate!.Value),
-            Harm.OffSchedule.In(RunsOf(one)).Count(),
-            KeyMetricText.Schedule(result, set, one.Condition).Text is not KeyMetricText.OnTime));
+        MetricEstimate? worst = result.Estimates
+            .Where(one => (one.Metric, one.Set) == (ScheduleDrift.Drift.Name, set))
+            .Where(one => RunsOf(one).Any(ScheduleDrift.IsStored)).MaxBy(Gravity);
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
-        bool isOnTime = text is KeyMetricText.OnTime;
         bool isAlways =
             result.Conditions.All(one => KeyMetricText.Schedule(result, set, one).Text is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
+        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
+
+    private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Gravity(MetricEstimate schedule)
+    {
+        Measurement[] runs = RunsOf(schedule);
+        Tone tone = ToneOf(KeyMetricText.Schedule(result, set, schedule.Condition).Text);
+        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Of(runs) ?? 0), tone is Tone.Bad,
+            tone is Tone.Plain);
+    }
+
+    private static Tone ToneOf(string schedule) => schedule switch
+    {
+        KeyMetricText.OnTime => Tone.Good,
+        KeyMetricText.TooShort => Tone.Plain,
+        _ => Tone.Bad,
+    };
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
     private KeyNumber? Latency(string metric) => Measured(metric) is not [var first, .. var others] ? null

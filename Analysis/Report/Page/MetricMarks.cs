@@ -142,11 +142,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private IntervalEstimate? EstimateOf(string set, string condition)
     {
         if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } own) return null;
-        IntervalEstimate? estimate = LimitedCount(set, condition) ?? (IsAbsolute ? own.Compared : own.Estimate);
-        // As in Results, a chain that halts is never on schedule.
-        bool isCut = Same(metric, ScheduleDrift.Drift.Name)
-            && KeyMetricText.RunsOf(result, set, condition).Any(Harm.EndsHalted);
-        return isCut && estimate is not null ? estimate with { Censoring = Bound.InPart } : estimate;
+        return LimitedCount(set, condition) ?? (IsAbsolute ? own.Compared : own.Estimate);
     }
 
     /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>

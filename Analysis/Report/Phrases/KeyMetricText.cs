@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The wording that the table and the cards of a cruise-control comparison share.</summary>
 internal static class KeyMetricText
 {
-    public const string OnTime = "on time";
+    public const string OnTime = "on time", TooShort = "run too short";
 
     /// <summary>A short name for one of <see cref="CruiseMetrics.All"/>; null for other metrics.</summary>
     public static string? Heading(string metric) => metric switch
@@ -37,8 +37,8 @@ internal static class KeyMetricText
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
             return (drift is null ? "" : Say($"{drift}, ")) + Invariant($"halts in {halted} of {runs.Length}");
         if (drift is not null) return drift;
-        if (runs.Any(run => run[ScheduleDrift.Drift.Name] is null && run[ScheduleDrift.OffSchedule.Name] is not null))
-            return "run too short";
+        if (pooled is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
+            return TooShort;
         if (median is null) return "-";
         if (pooled is not null || median is not { Value: 0, Low: null or 0, High: null or 0 })
             return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");

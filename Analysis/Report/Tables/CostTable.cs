@@ -80,6 +80,7 @@ public static class CostTable
         if (shortlist is null) return study.Sets;
         int sign = study.Metric.Criterion.IsHigherGood switch { null => 0, true => -1, false => 1 };
         return study.Sets.OrderBy(set => StandingOf(shortlist, set) is { IsIn: false } other ? other.IsOut ? 2 : 1 : 0)
+            .ThenBy(set => set.Calm.Estimate is null)
             .ThenBy(set => sign * study.Metric.Criterion.Compared(new Bounded(set.Calm.Estimate?.Value ?? 0)).Value);
     }
 

@@ -171,7 +171,8 @@ public sealed partial record CheckJson(
             + "`scenario and simulator`, or null.")]
         string? Change)
     {
-        [Description("Further runs: unfinished ones and, except in their own rates, violations and forks. `high` "
+        [Description("Further runs: unfinished ones and, except in their own rates, violations and forks. For "
+            + "`off-schedule`, also those whose schedule could not be judged. `high` "
             + "assumes that all of them had the event, and `low` that none did.")]
         public int Unknown { get; init; }
 

@@ -30,6 +30,8 @@ public sealed record HistoryEntry(
 
     private static readonly DurationHistogram Unused = new();
 
+    private static readonly string Unjudged = FigureWord.Of(new Bounded(0, Bound.AtLeast));
+
     /// <summary>The metrics that the history tracks: the primary ones and those with an expectation.</summary>
     internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run) =>
     [
@@ -47,13 +49,18 @@ public sealed record HistoryEntry(
         .Where(one => one.Value is { } known && double.IsFinite(known.Value))
         .ToDictionary(one => one.Name, one => FigureWord.Of(one.Value), StringComparer.Ordinal);
 
-    /// <summary>A run's tracked metrics, with the counts behind its rates.</summary>
-    internal static IReadOnlyDictionary<string, string> ValuesOf(PlannedRun run, Measurement measured) =>
-        ValuesOf(run, metric => measured.Find(metric.Name)).Concat(
+    /// <summary>A run's tracked metrics, with the counts behind its rates and a mark for an unjudged schedule.
+    /// </summary>
+    internal static IReadOnlyDictionary<string, string> ValuesOf(PlannedRun run, Measurement measured)
+    {
+        Dictionary<string, string> values = ValuesOf(run, metric => measured.Find(metric.Name)).Concat(
             from rate in MetricsOf(run)
             where RatioOfSums.HasCase(measured, rate.Name)
             select KeyValuePair.Create(rate.Name + CountWord.Suffix, CountWord.Of(measured.Counts![rate.Name])))
             .ToDictionary(StringComparer.Ordinal);
+        if (!ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = Unjudged;
+        return values;
+    }
 
     /// <summary>The rate over all cases of some runs; null without a case.</summary>
     internal static Bounded? Pooled(IEnumerable<RateCount?> runs)
@@ -223,9 +230,13 @@ public sealed record HistoryEntry(
             + "`outage`, `divergence`, `unapproved-seals`, `missed-expectation` and `early-end`.")]
         IReadOnlyList<string> Events,
         [property: Description("The same metrics in this run. For a divergence rate, `RATE-counts` is "
-            + "`DIVERGED/CASES`, followed by `+CENSORED?` if there are any.")]
+            + "`DIVERGED/CASES`, followed by `+CENSORED?` if there are any. `off-schedule` is `≥0` if the schedule "
+            + "could not be judged.")]
         IReadOnlyDictionary<string, string> Values)
     {
+        internal bool IsScheduleUnjudged =>
+            Unjudged.Equals(Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name), StringComparison.Ordinal);
+
         internal bool Has(RunEvent one) => Events.Contains(one.Name, StringComparer.Ordinal);
     }
 }

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -17,6 +18,8 @@ internal static class RedefinedMetrics
     /// <param name="known">The metrics that the baseline's release had.</param>
     public static bool Has(string metric, RunLine before, RunLine now, HashSet<string> known)
     {
+        if (WasUnobservedZero(metric, before, now)) return true;
+
         // Clients polled at a fixed phase.
         bool isBefore050 = !known.Contains(CollectionWatch.Longest.Name);
         if (isBefore050 && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
@@ -44,5 +47,13 @@ internal static class RedefinedMetrics
 
         bool IsAmong(MetricDefinition[] metrics) =>
             metrics.Any(one => one.Name.Equals(metric, StringComparison.Ordinal));
+    }
+
+    /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>
+    private static bool WasUnobservedZero(string metric, RunLine before, RunLine now)
+    {
+        if (!UnobservedZeros.Concern(metric)) return false;
+        if (!before.Figures.TryGetValue(metric, out Bounded was) || was.Value != 0) return false;
+        return !now.Figures.TryGetValue(metric, out Bounded value) || value is { Value: 0, Bound: not Bound.None };
     }
 }

@@ -65,8 +65,9 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         return telling is [] ? null : telling.Any(value => value.Bound != Bound.None);
     }
 
-    /// <summary>The count in one run; null if the run lacks the metric.</summary>
+    /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
     public SafetyTally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
+        : value is { Value: 0, Bound: not Bound.None } && UnobservedZeros.Concern(Metric.Name) ? null
         : Among is null ? new SafetyTally((int)value.Value, null)
         : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
         : null;

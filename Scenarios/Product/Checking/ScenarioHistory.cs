@@ -141,12 +141,17 @@ internal sealed class ScenarioHistory
             (one.Set ?? set.Set.Name).Equals(set.Set.Name, StringComparison.Ordinal));
         return
             from kind in RunEvent.All
-            let untold = all.Count(run => !run.Has(kind) && (run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork)))
-            let rate = new PooledRate(set.Set.Name, kind, all.Count(run => run.Has(kind)), all.Length - untold)
-            { Unfinished = unfinished, Broken = untold }
+            let without = Array.FindAll(all, run => !run.Has(kind))
+            let untold = without.Count(IsBroken)
+            let unjudged = without.Count(run =>
+                kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !IsBroken(run))
+            let rate = new PooledRate(set.Set.Name, kind, all.Length - without.Length, all.Length - untold - unjudged)
+            { Unfinished = unfinished, Broken = untold, Unjudged = unjudged }
             where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
                 || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
             select rate;
+
+        static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
     }
 }
 
@@ -160,7 +165,10 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     /// <summary>Runs whose outcome a fork or violation left unknown, not counted in <see cref="Runs"/>.</summary>
     public int Broken { get; init; }
 
-    public int Unknown => Unfinished + Broken;
+    /// <summary>Runs that could not show the event, not counted in <see cref="Runs"/>.</summary>
+    public int Unjudged { get; init; }
+
+    public int Unknown => Unfinished + Broken + Unjudged;
 
     /// <summary>The rate with an anytime-valid confidence interval, which holds across all checks at once.</summary>
     public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
@@ -175,6 +183,7 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
             string low = Percent(share.Low, Math.Floor), high = Percent(share.High, Math.Ceiling);
             return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}")
                 + (Unfinished == 0 ? "" : Invariant($", {Unfinished} more did not finish"))
+                + (Unjudged == 0 ? "" : Invariant($", {Unjudged} more could not be judged"))
                 + (Broken == 0 ? "" : Invariant($", {Broken} more forked or violated an invariant")) + ": "
                 + (Count == 0 ? $"below {high} ({level})"
                     : Count == Runs ? $"above {low} ({level})"

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
@@ -91,7 +92,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
         return new RunRecord(id, build, digest, checkpoints, ended.Nanoseconds, (ulong)course[1]!.Value,
-            course[2]!.Value, course[3]!.Value, run)
+            course[2]!.Value, course[3]!.Value, run.WithoutUnobservedZeros())
         {
             IsPacked = true,
             Names = NamesIn(root),

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
@@ -114,7 +115,7 @@ internal sealed class RunJson
             Course = Course,
             Change = ChangeJson.Read(Change),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
-        });
+        }.WithoutUnobservedZeros());
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>
     public static double? Real(double value) => double.IsFinite(value) ? value : null;

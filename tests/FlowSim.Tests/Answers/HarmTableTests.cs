@@ -195,6 +195,10 @@ public sealed class HarmTableTests
                 },
                 "incorrect-seal" => With(run, "unnoticed-wrong-seals", 1),
                 "collection-outage" => With(run, Code, 90),
+                "off-schedule" => With(With(run, Code, 1), "schedule-drift", 0.1) with
+                {
+                    Saturation = new Saturation(new SaturatedViews(10_000_000, 1_000_000), default),
+                },
                 _ => With(run, Code, 1),
             };
         }

@@ -23,6 +23,7 @@ internal static class Kept
 
         // The rows of rollout-impact.csv for further measures and periods follow the released ones.
         if (then[0] is ["scenario", "set", "label", "measure", ..]) now = [.. now.Take(then.Length)];
+        then = WithoutUnjudgedSchedules(then);
         now = WithoutNewExpiries(then, now);
         if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
         for (int line = 0; line < Math.Min(then.Length, now.Length); line++)
@@ -67,6 +68,25 @@ internal static class Kept
     /// </summary>
     public static bool IsRewording(string change) => Regex.IsMatch(
         change, """^\S*\.findings\[\d+\]\.message: "[^"]""", RegexOptions.NonBacktracking);
+
+    /// <summary>Whether a path is of a scenario of 0.8.0 with a 0 for a schedule that was not judged.</summary>
+    public static bool HasUnjudgedSchedule(string path) =>
+        Regex.IsMatch(path, @"(?:nightly.live|studies.halt)\b", RegexOptions.NonBacktracking);
+
+    /// <summary>Whether a heading, row or change names a value of the schedule.</summary>
+    public static bool IsOfSchedule(string text) =>
+        Regex.IsMatch(text, "off-schedule|schedule-drift", RegexOptions.NonBacktracking);
+
+    /// <summary>Before 0.9.0, a run without <c>schedule-drift</c> had a row for <c>off-schedule</c>.</summary>
+    private static string[][] WithoutUnjudgedSchedules(string[][] rows)
+    {
+        (int metric, int seed) = (Array.IndexOf(rows[0], "metric"), Array.IndexOf(rows[0], "seed"));
+        if (metric < 0 || seed < 0) return rows;
+        HashSet<string> judged = [.. rows.Where(row => row[metric] is "schedule-drift").Select(RunOf)];
+        return [.. rows.Where(row => row[metric] is not "off-schedule" || judged.Contains(RunOf(row)))];
+
+        string RunOf(string[] row) => $"{string.Join(',', row[..metric])},{row[seed]}";
+    }
 
     /// <summary>Before 0.8.0, only runs with load steps had <c>tx-expired</c>. This removes it from the others.
     /// </summary>

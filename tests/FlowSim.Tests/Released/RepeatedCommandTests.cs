@@ -101,6 +101,7 @@ public sealed class RepeatedCommandTests(string commit)
     public void Csv_cells_keep_their_positions_and_values() =>
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
             .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms", StringComparison.Ordinal))
+            .Where(change => !Kept.HasUnjudgedSchedule(name) || !Kept.IsOfSchedule(change))
             // A correction: times during a stall were multiplied by the compression factor.
             .Where(change => name is not "compressed/compressed/divergence-cases.csv"
                 || !Regex.IsMatch(change, @", (\w+-at|idle-\w+) \[s\]: '[\d.]+' instead of '[\d.]+'",
@@ -203,7 +204,12 @@ public sealed class RepeatedCommandTests(string commit)
         .Where(row => commit is not "0ba6110b" || name is not "nightly.csv"
             || !row.StartsWith("rates,", StringComparison.Ordinal)
             || !row.Contains(",symptoms,", StringComparison.Ordinal))
+        .Where((row, line) => line == 0 || !IsUnjudgedRow(name, row))
         .Where((row, line) => line == 0 || !(IsCorrected(name) || IsCorrected(row.Split(',', '@')[0]))));
+
+    private static bool IsUnjudgedRow(string name, string row) => Kept.IsOfSchedule(row)
+        && (name is "nightly/live/estimates.csv"
+            || (name is "studies.csv" && row.StartsWith("halt,", StringComparison.Ordinal)));
 
     private string Text(string name) => File.ReadAllText(then.PathOf(name));
 

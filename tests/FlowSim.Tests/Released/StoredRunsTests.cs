@@ -35,8 +35,14 @@ public sealed class StoredRunsTests
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
         Assert.That(files, Is.Not.Empty);
         foreach (byte[] stored in files.Select(File.ReadAllBytes))
-            Assert.That(Kept.JsonChanges(JsonNode.Parse(stored),
-                JsonNode.Parse(RecordText.Write(RecordText.Read(stored, default))), "format", "check"), Is.Empty);
+        {
+            JsonNode released = JsonNode.Parse(stored)!;
+            // A correction: such a run had an exact 0 for its schedule.
+            bool isUnjudged = released["metrics"]!["schedule-drift"] is null || released["haltedSince_ns"] is not null;
+            JsonNode? today = JsonNode.Parse(RecordText.Write(RecordText.Read(stored, default)));
+            Assert.That(Kept.JsonChanges(released, today, "format", "check")
+                .Where(change => !isUnjudged || !Kept.IsOfSchedule(change)), Is.Empty);
+        }
     }
 
     [TestCase("protocol")]

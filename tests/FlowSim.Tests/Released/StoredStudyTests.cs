@@ -322,13 +322,17 @@ public sealed class StoredStudyTests
     private static void AssertSame(string released, string now, string table, params string[] except)
     {
         string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
-            .Except([.. Origin, .. except], StringComparer.Ordinal)];
+            .Except([.. Origin, .. except], StringComparer.Ordinal).Where(IsKept)];
         // A table with a row per metric gains rows with each new metric.
         string[] added = !columns.Contains("metric", StringComparer.Ordinal) ? []
             : [.. Column(now, table, "metric").Except(Column(released, table, "metric"), StringComparer.Ordinal)];
         Assert.That(Column(now, table, columns)
-                .Where(row => !added.Any(metric => row.Contains($",{metric},", StringComparison.Ordinal))),
-            Is.EqualTo(Column(released, table, columns)), Path.Combine(now, table));
+                .Where(row => !added.Any(metric => row.Contains($",{metric},", StringComparison.Ordinal)))
+                .Where(IsKept),
+            Is.EqualTo(Column(released, table, columns).Where(IsKept)), Path.Combine(now, table));
+
+        bool IsKept(string headingOrRow) => !Kept.HasUnjudgedSchedule(released)
+            || !(Kept.IsOfSchedule(headingOrRow) || headingOrRow is "censored");
     }
 
     internal static void Edit(string path, string old, string now) =>

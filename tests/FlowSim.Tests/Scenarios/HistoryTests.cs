@@ -162,6 +162,17 @@ public sealed class HistoryTests : AcceptedNight
             .And.Contain("0 of 1 run halted, 1 more forked or violated an invariant: below 99.4%"));
     }
 
+    [Test]
+    public void A_run_that_is_too_short_is_not_pooled_as_on_schedule()
+    {
+        Edit(Night.Scenario, "warmup-views: 5", "warmup-views: 50");
+        Check("--accept", "shorter", "--night", "2026-12-26");
+        Pool(27, 1);
+        Edit(PathOf(27), "\"events\": []", "\"events\": [\"off-schedule\"]");
+        Assert.That(Check("--night", "2026-12-28", "--new-seeds", "1").Output,
+            Does.Contain("1 of 1 run ran off schedule, 1 more could not be judged"));
+    }
+
     /// <summary>Without events the upper bound is about 1 - (0.05 / sqrt(pi n))^(1/n): 0.771% for 900 runs.</summary>
     [TestCase(0, 900, "0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)")]
     [TestCase(3, 10, "3 of 10 runs halted: 30% (anytime-valid 95% CI 3.2% to 75%)")]

@@ -1,0 +1,166 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>The time between two finalized blocks.</summary>
+/// <param name="Target">The target time of its views, in seconds.</param>
+/// <param name="Actual">The time that they took.</param>
+/// <param name="IsFastest">Whether cruise control could not shorten them.</param>
+/// <param name="IsSlowest">Whether it could not lengthen them.</param>
+internal readonly record struct PacedViews(ulong Views, double Target, double Actual, bool IsFastest, bool IsSlowest);
+
+/// <summary>Judges the schedule over the periods into which changes divide a run.</summary>
+/// <remarks>A drift stands until later views show another one, or that it is over. Only the views since the last change
+/// of parameters can show that a run is on schedule.</remarks>
+internal sealed class DriftPeriods
+{
+    /// <summary>Views that suffice to judge the network after a lasting change.</summary>
+    public const int JudgedViews = 2 * Recovery.HoldViews;
+
+    /// <summary>About the views over which one episode of timeout back-off extends.</summary>
+    private const int BatchViews = Recovery.HoldViews / 2;
+
+    /// <summary>Under the current parameters, the views since the last change of lasting faults that can be judged,
+    /// and since each later one.</summary>
+    private readonly List<Period> periods = [new()];
+
+    /// <summary>The views since the last verdict, across changes too frequent to be judged one by one.</summary>
+    private Period spanning = new();
+
+    /// <summary>The period whose drift stood at the last change of parameters; null for none.</summary>
+    private Period? standing;
+
+    private bool hasNewParameters;
+
+    /// <summary>The drift; 0 if the run is on schedule, and null if its views cannot tell.</summary>
+    public double? Drift => Drifting()?.Drift ?? (IsDecided() ? 0 : null);
+
+    public Saturation Saturation => (Drifting() ?? Current).Saturation;
+
+    private Period Current => periods.MaxBy(period => Math.Abs(period.Drift))!;
+
+    public void ChangeFaults() => periods.Add(new Period());
+
+    public void ChangeParameters()
+    {
+        Period? drifting = Drifting();
+        bool hasVerdict = drifting != standing || Current.IsSettled || Current.Refutes(spanning);
+        // Healthy views would cancel the loss after a later change.
+        bool isHealthy = drifting is null && !spanning.MayBeginToDrift;
+        if (hasVerdict || isHealthy) spanning = new Period();
+        standing = drifting;
+        hasNewParameters = true;
+        periods.Clear();
+        periods.Add(new Period());
+    }
+
+    /// <param name="isCounted">False if the views only pass, and are no evidence.</param>
+    public void Add(in PacedViews views, bool isCounted)
+    {
+        spanning.Add(in views, isCounted);
+        foreach (Period period in periods) period.Add(in views, isCounted);
+        if (periods is [_, { Passed: >= JudgedViews }, ..]) periods.RemoveAt(0);
+    }
+
+    /// <summary>The period whose drift stands now; null for none.</summary>
+    private Period? Drifting()
+    {
+        Period current = Current;
+        if (current.Drift != 0) return current;
+        if (!hasNewParameters) return null;
+        Period? earlier = spanning.Drift != 0 ? spanning : standing;
+        if (earlier is null || current.Refutes(earlier) || spanning.Refutes(earlier)) return null;
+        return earlier;
+    }
+
+    /// <summary>Whether the views suffice to say that there is no drift.</summary>
+    private bool IsDecided()
+    {
+        Period current = Current;
+        if (hasNewParameters) return current.IsSettled;
+        if (current.Counted < BatchViews) return false;
+        return current.Passed >= JudgedViews || !current.IsSlipping;
+    }
+
+    private sealed class Period
+    {
+        private readonly Side late = new(1), early = new(-1);
+
+        public ulong Passed { get; private set; }
+
+        public ulong Counted { get; private set; }
+
+        public double Drift => late.Drift ?? early.Drift ?? 0;
+
+        public Saturation Saturation => new(late.Total, early.Total);
+
+        public bool IsSlipping => late.IsSlipping || early.IsSlipping;
+
+        public bool MayBeginToDrift => late.MayBeginToDrift || early.MayBeginToDrift;
+
+        /// <summary>Whether the controller has held the schedule for long enough. While it catches up at one limit,
+        /// nothing shows whether the other limit lets it stay on schedule.</summary>
+        public bool IsSettled => Counted >= JudgedViews + Math.Max(late.CatchingUp, early.CatchingUp) && !IsSlipping;
+
+        /// <summary>Whether these views show that the drift of an earlier period is over.</summary>
+        public bool Refutes(Period earlier) => earlier.Drift switch
+        {
+            > 0 => IsSettled || late.IsGaining,
+            < 0 => IsSettled || early.IsGaining,
+            _ => false,
+        };
+
+        public void Add(in PacedViews views, bool isCounted)
+        {
+            Passed += views.Views;
+            if (!isCounted) return;
+            Counted += views.Views;
+            late.Add(views.IsFastest, views.Views, views.Target, views.Actual);
+            early.Add(views.IsSlowest, views.Views, views.Target, views.Actual);
+        }
+    }
+
+    /// <summary>The views that began with the controller saturated in one direction.</summary>
+    /// <param name="sign">1 if views cannot be shorter, -1 if they cannot be longer.</param>
+    private sealed class Side(int sign)
+    {
+        private double planned;
+        private double lost;
+        private double largestLoss;
+        private (ulong Views, double Loss) batch;
+        private ulong consecutive;
+
+        /// <summary>The lasting drift; null for none. A single stall is no drift, so the worst batch of views cannot
+        /// decide.</summary>
+        public double? Drift => consecutive >= Recovery.HoldViews && lost - largestLoss > Recovery.BandSeconds
+            ? sign * lost / planned
+            : null;
+
+        /// <summary>Whether the controller is still saturated, and has lost time in that state.</summary>
+        private bool IsLosing => consecutive > 0 && lost > Recovery.BandSeconds;
+
+        /// <summary>Whether the controller has been saturated for a batch of views, and has lost any time.</summary>
+        public bool IsSlipping => IsLosing || (consecutive >= BatchViews && lost > 0);
+
+        /// <summary>Whether the controller is saturated, and has lost any time in that state.</summary>
+        public bool MayBeginToDrift => consecutive > 0 && lost > 0;
+
+        /// <summary>Whether the controller has long been making up time at this limit.</summary>
+        public bool IsGaining => consecutive >= JudgedViews && lost < -Recovery.BandSeconds;
+
+        /// <summary>The most views in a row that were saturated; 0 if they are fewer than a batch.</summary>
+        public ulong CatchingUp { get; private set; }
+
+        public SaturatedViews Total => new((long)Math.Round(1e3 * planned), (long)Math.Round(1e3 * sign * lost));
+
+        public void Add(bool isSaturated, ulong views, double target, double actual)
+        {
+            consecutive = isSaturated ? consecutive + views : 0;
+            if (!isSaturated) return;
+            if (consecutive >= BatchViews) CatchingUp = Math.Max(CatchingUp, consecutive);
+            double loss = sign * (actual - target);
+            batch = batch.Views < BatchViews ? (batch.Views + views, batch.Loss + loss) : (views, loss);
+            (planned, lost, largestLoss) = (planned + target, lost + loss, Math.Max(largestLoss, batch.Loss));
+        }
+    }
+}
