@@ -21,10 +21,23 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// sequential test's and <see cref="Bet"/>. The confidence interval must also be beyond the margin, because the
     /// interval allows for rare runs that the sample missed.
     /// </remarks>
-    public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
-        : IsBeyondMargin
-            ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(Margin ?? 0, Tested!.Mean))))
-            : 1;
+    public double P
+    {
+        get
+        {
+            double margin = Margin ?? 0;
+            if (Confirming is { } confirming) return SequentialTest.POfMost(Sample!, margin, confirming);
+            if (!IsOfWindow) return SequentialTest.P(Sample!, margin);
+            if (!IsBeyondMargin) return 1;
+            return Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(margin, Tested!.Mean))));
+        }
+    }
+
+    /// <summary>
+    /// If censoring leaves only typical runs to judge, the pairs that are certainly beyond the margin, on the side of
+    /// the observed mean; otherwise null. Every other pair counts against the verdict.
+    /// </summary>
+    internal int? Confirming { get; private init; }
 
     /// <summary>Whether the whole confidence interval is beyond the equivalence margin.</summary>
     internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
@@ -38,13 +51,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// <summary>The differences with worst-case values for both sets' censored runs; null without censoring.</summary>
     internal Differences? AtWorst { get; private init; }
 
-    /// <summary>
-    /// Whether halts censored so many values that more seeds cannot give a verdict. False if only one or two pairs of
-    /// runs are censored and others are not, as halts may prove rare.
-    /// </summary>
-    internal bool IsCensoredForGood => Typical is { Span: var (least, most), Unfinished: var censored, N: var pairs }
-        && (censored > 2 || censored == pairs) && least <= Margin && most >= -Margin
-        && (least <= -Margin || most >= Margin);
+    /// <summary>Whether censoring keeps more seeds from deciding a comparison that is open.</summary>
+    internal bool IsCensoredForGood { get; private init; }
 
     /// <summary>The distribution-free e-value for a mean beyond the margin.</summary>
     private double Bet { get; init; }
@@ -78,9 +86,13 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         int empty = rates?.Empty ?? 0;
         Differences plain = new(null, paired, common - pairs.Count - empty, margin, course) { EmptySeeds = empty };
         if (rates is not null) return plain.InWindow(pairs, rates.Least, rates.Most, metric.Unit, rates);
-        return metric.IsOfWindow
-            ? plain.InWindow(pairs, -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit, null)
-            : plain with { Typical = TypicalOf(metric, differences) };
+        if (metric.IsOfWindow)
+            return plain.InWindow(pairs, -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit, null);
+        plain = plain with { Typical = TypicalOf(metric, differences) };
+        if (paired.Bound is Bound.None) return plain;
+        // Typical runs would hide failures and halts, which matter however rare they are.
+        bool needsMean = metric.CountsCases || FavoursHalts(set, baseline, paired, criterion);
+        return plain.Censored(differences, needsMean);
     }
 
     /// <summary>
@@ -105,6 +117,55 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             High = bound is Bound.AtMost ? mean.High : double.PositiveInfinity,
             Unfinished = differences.Count(one => one.Bound is not Bound.None),
         };
+    }
+
+    /// <summary>Whether the set that looks better ends halted in more runs than the other.</summary>
+    private static bool FavoursHalts(SetOfRuns set, SetOfRuns baseline, PairedSample sample, Criterion criterion)
+    {
+        if (criterion.IsHigherGood is not { } isHigherGood) return false;
+        int excess = set.Runs.Count(CensoredValues.EndsHalted) - baseline.Runs.Count(CensoredValues.EndsHalted);
+        return sample.Mean > 0 == isHigherGood ? excess > 0 : excess < 0;
+    }
+
+    /// <summary>Adds what censored pairs leave to judge of a whole-run metric.</summary>
+    /// <param name="needsMean">Whether typical runs may not stand in for an unknown mean.</param>
+    private Differences Censored(Bounded[] differences, bool needsMean)
+    {
+        double margin = Margin ?? 0;
+        // Only equivalence is left to show then, which is a claim about the mean.
+        bool isWithinMargin = Typical!.Low >= -margin && Typical.High <= margin;
+        int censored = differences.Count(one => one.Bound is not Bound.None);
+        bool isForGood = isWithinMargin
+            || DependsOnCensored(censored, MedianOf(one => one.Low), MedianOf(one => one.High));
+        // A mean whose bound is beyond the margin can still prove a rare harm.
+        if (Sample!.HasSign) return this with { IsCensoredForGood = isForGood && Math.Abs(Sample.Mean) <= margin };
+        int? confirming = needsMean ? null : differences.Count(Confirms);
+        return this with
+        {
+            Confirming = confirming,
+            IsCensoredForGood = isForGood || needsMean,
+            // Equal differences share a p-value only if they are censored alike.
+            Course = FormattableString.Invariant($"{Course} {confirming}"),
+        };
+
+        double MedianOf(Func<Bounded, double> end) => Median.Of([.. differences.Select(end)], "")!.Value;
+
+        bool Confirms(Bounded difference) => Sample!.Mean < 0 ? difference.High < -margin : difference.Low > margin;
+    }
+
+    /// <summary>
+    /// Whether the censored values decide if the typical difference is beyond the margin. False if only one or two
+    /// pairs are censored and others are not, as such runs may prove rare.
+    /// </summary>
+    /// <param name="least">The smallest typical difference that the censored values allow.</param>
+    /// <param name="most">The largest.</param>
+    private bool DependsOnCensored(int censored, double least, double most)
+    {
+        if (censored <= 2 && censored < Sample!.N) return false;
+        double margin = Margin ?? 0;
+        bool isBeyond = least > margin || most < -margin;
+        bool isWithin = least > -margin && most < margin;
+        return !isBeyond && !isWithin;
     }
 
     /// <summary>Adds the confidence interval and the e-value of a metric of the observation window.</summary>
@@ -139,6 +200,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             Course = FormattableString.Invariant($"{Course} {least} {most}")
                 + (censored == 0 ? "" : CourseOf([.. lows.Concat(highs).Select(one => new Bounded(one))], 1)),
             IsOfWindow = true,
+            IsCensoredForGood = DependsOnCensored(censored, lows.Average(), highs.Average()),
             Tested = sample,
             Bet = BoundedMean.Evidence(tested, sample.Mean < 0 ? most : least, Math.CopySign(Margin ?? 0, sample.Mean)),
             AtWorst = censored == 0 || !double.IsFinite(most - least) ? null

@@ -60,6 +60,8 @@ public sealed class Family
             : Judgement.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
         if (claim is not Claim.Undecided) return (claim, null);
         if (pairs.IsCensoredForGood) return (Claim.Incomplete, null);
+        if (pairs.Confirming is { } confirming)
+            return (claim, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
         if (!pairs.IsOfWindow) return (claim, SeedsNeeded.Of(pairs.Sample!, margin, evidence));
         return (claim, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
             BoundedMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));

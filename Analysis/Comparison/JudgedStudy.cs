@@ -53,7 +53,10 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     public Bounded? MeanBeside { get; init; }
 
     /// <summary>Whether the verdict describes most runs only: rare outcomes may outweigh it in the mean.</summary>
-    public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0);
+    public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0, IsMeanUnknown);
+
+    /// <summary>Whether censoring leaves the sign of a whole-run metric's mean difference unknown.</summary>
+    internal bool IsMeanUnknown => !IsOfWindow && Sample is { HasSign: false };
 
     internal bool IsOfWindow { get; init; }
 
@@ -261,7 +264,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         .. from metric in Metrics.Take(Decisive)
            from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
            where !set.CannotDiffer
-           where set.Claim is Claim.Undecided || set.IsOfMost
+           where set.Claim is Claim.Undecided || (set.IsOfMost && set.Sample!.N < SequentialTest.FewestForMean)
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
            where !(metric.Metric == WindowMetrics.Halted && Decisive > 1

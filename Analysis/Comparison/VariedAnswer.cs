@@ -25,6 +25,7 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
             there is null || set is { IsUntested: true } ? null : Moved(assumed, there.Runs))
         {
             IsUntested = set is { IsUntested: true },
+            IsMeanUnknown = set is { IsMeanUnknown: true },
             Mean = set is { Unpaired: 0, Sample: { } sample } ? new Bounded(sample.Mean, sample.Bound) : null,
         };
     }
@@ -102,7 +103,10 @@ public sealed record AnswerThere(
         : $"{Assumption}={Instead}";
 
     /// <summary>Whether the verdict describes most runs rather than the mean.</summary>
-    public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0);
+    public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0, IsMeanUnknown);
+
+    /// <inheritdoc cref="Judged.IsMeanUnknown"/>
+    internal bool IsMeanUnknown { get; init; }
 
     /// <summary>
     /// Whether the variant shifts the result significantly: the shift's confidence interval excludes 0. With too few

@@ -36,7 +36,7 @@ internal sealed record CloseLeaders(string First, IReadOnlyList<string> Others, 
     private static bool IsSmall(ScenarioResult result, Contrast gap)
     {
         if (gap.IsEqual) return true;
-        if (gap.IsSignificant || gap.Verdict is Claim.Incomplete) return false;
+        if (gap.IsSignificant || gap.IsOpenAndCensored) return false;
         if (gap.Difference is not { Censoring: Bound.None, Low: { } low, High: { } high }) return false;
         double small = Math.Max(gap.Margin ?? 0, ShareOfGain * Math.Min(Gain(gap.Set), Gain(gap.Reference)));
         return Largest(gap) <= small && Math.Max(-low, high) <= Reach * small;

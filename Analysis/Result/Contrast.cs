@@ -8,8 +8,18 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
 {
-    /// <summary>Whether a difference holds only for most runs, as there are too few pairs to compare means.</summary>
-    public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs);
+    /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on
+    /// means.</summary>
+    public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs, IsMeanUnknown);
+
+    /// <inheritdoc cref="Judged.IsMeanUnknown"/>
+    internal bool IsMeanUnknown { get; init; }
+
+    /// <summary>Whether there is no verdict, and censored or missing values may hide a difference of any size.
+    /// </summary>
+    internal bool IsOpenAndCensored => Verdict is Claim.Incomplete || (Verdict is Claim.Undecided && IsMeanCensored);
+
+    private bool IsMeanCensored { get; init; }
 
     internal bool IsOfWindow { get; init; }
 
@@ -22,7 +32,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// </summary>
     public IntervalEstimate? Difference { get; init; }
 
-    /// <summary>The mean paired difference, on which the test rests.</summary>
+    /// <summary>The mean paired difference, with censored values at their bounds.</summary>
     public double? MeanDifference { get; init; }
 
     /// <summary>Seeds that both sets measured.</summary>
@@ -183,6 +193,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
+            IsMeanUnknown = judged.IsMeanUnknown,
+            IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not Bound.None },
             AreTwins = judged.AreTwins,
             CannotDiffer = judged.CannotDiffer,
             AtWorst = judged.AtWorst,

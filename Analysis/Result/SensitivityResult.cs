@@ -83,6 +83,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
             Shift = IntervalEstimate.Of(there.Moved, metric),
             MeanDifference = IntervalEstimate.Finite(there.Mean?.Value),
             IsUntested = there.IsUntested,
+            IsOfMostRuns = there.IsOfMost && !metric.IsOfWindow,
             Reverses = answer.Assumed.Contradicts(there),
             MayReverse = there.MayContradict(answer.Assumed, answer.Margin),
         };
@@ -115,6 +116,9 @@ public sealed record VariantEffect(
 
     /// <inheritdoc cref="Judged.IsUntested"/>
     internal bool IsUntested { get; init; }
+
+    /// <inheritdoc cref="Contrast.IsOfMostRuns"/>
+    internal bool IsOfMostRuns { get; init; }
 
     internal bool IsDecided => Verdict is not (null or Claim.NotMeasured or Claim.Incomplete or Claim.Undecided);
 }

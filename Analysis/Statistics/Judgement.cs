@@ -16,12 +16,17 @@ public static class Judgement
     /// Whether there are too few pairs for a claim about the mean, so that a difference holds only for most runs. Rare
     /// outcomes may outweigh it.
     /// </summary>
-    public static bool IsOfMost(Claim claim, int pairs) =>
-        pairs < SequentialTest.FewestForMean && claim is (Claim.Better or Claim.Worse or Claim.Differs);
+    public static bool IsOfMost(Claim claim, int pairs) => IsOfMost(claim, pairs, isMeanUnknown: false);
+
+    /// <summary>Whether a difference holds only for most runs, as the pairs are too few or censoring leaves the sign of
+    /// their mean unknown.</summary>
+    internal static bool IsOfMost(Claim claim, int pairs, bool isMeanUnknown) =>
+        (isMeanUnknown || pairs < SequentialTest.FewestForMean)
+        && claim is (Claim.Better or Claim.Worse or Claim.Differs);
 
     /// <summary>The verdict on a complete sample.</summary>
-    /// <remarks>With censored values, a verdict must hold for any true values. The censored sample's mean bounds the
-    /// true mean, so it can establish a difference, but never equivalence.</remarks>
+    /// <remarks>With censored values, a verdict must hold for any true values. The p-value allows for that in a
+    /// difference. Equivalence is a claim about the mean, which a censored sample never establishes.</remarks>
     /// <param name="sample">The differences: set minus baseline.</param>
     /// <param name="typical">The typical difference of a pair. If rare pairs outweigh it, neither set is
     /// better.</param>
@@ -31,12 +36,10 @@ public static class Judgement
     public static Claim Of(
         PairedSample sample, double typical, double adjustedP, double? margin, bool? isHigherGood)
     {
-        if (!sample.HasSign) return Claim.Incomplete;
         if (!sample.HasError) return Claim.Undecided;
         bool isEquivalent = margin is { } width && SequentialTest.IsEquivalent(sample, width);
-        if (sample.Bound != Bound.None && (isEquivalent || !(adjustedP <= Alpha))) return Claim.Incomplete;
-        if (sample is { Mean: 0, HasSpread: false }) return Claim.Identical;
-        if (isEquivalent) return Claim.Equivalent;
+        if (sample is { Mean: 0, HasSpread: false, Bound: Bound.None }) return Claim.Identical;
+        if (isEquivalent) return sample.Bound is Bound.None ? Claim.Equivalent : Claim.Incomplete;
         if (!(adjustedP <= Alpha)) return Claim.Undecided;
         return isHigherGood is not { } higher || typical * sample.Mean < 0 ? Claim.Differs
             : sample.Mean > 0 == higher ? Claim.Better
@@ -131,16 +134,35 @@ public static class SeedsNeeded
         {
             double there = (sample.Mean < 0 ? sample.Below : sample.Above) / (double)sample.N;
             int fewest = 2;
-            while (fewest < SequentialTest.FewestForMean && !SequentialTest.IsMostly(
-                fewest, (int)(there * fewest - OneSided * Math.Sqrt(fewest * there * (1 - there))))) fewest++;
+            while (fewest < SequentialTest.FewestForMean && !SequentialTest.IsMostly(fewest, Likely(fewest, there)))
+                fewest++;
             return Least(sample, off - (margin ?? 0), evidence, fewest, OneSided);
         }
 
+        if (sample.Bound is not Bound.None) return null;
         double acting = (double)SequentialTest.FewestForMean * sample.N / (sample.N - sample.SameRuns);
         return acting <= Most
             ? Least(sample, margin.Value - off, SequentialTest.Equivalence, (int)Math.Ceiling(acting), TwoSided)
             : null;
     }
+
+    /// <summary>The total seeds that <see cref="SequentialTest.POfMost"/> would likely need; null if too many.
+    /// </summary>
+    internal static int? OfMost(PairedSample sample, double? margin, double evidence, int confirming)
+    {
+        if (Of(sample, margin, evidence) is not { } asObserved) return null;
+        for (int n = asObserved; n <= Most; n += 1 + n / 50)
+        {
+            int there = Likely(n, confirming / (double)sample.N);
+            if (2 * there > n && SequentialTest.OfSigns(n, there) >= evidence) return n;
+        }
+
+        return null;
+    }
+
+    /// <summary>The count that n pairs reach with a probability of 80 %, if each counts with this chance.</summary>
+    private static int Likely(int n, double chance) =>
+        (int)(chance * n - OneSided * Math.Sqrt(n * chance * (1 - chance)));
 
     private static int? Least(
         PairedSample sample, double distance, double evidence, int fewest, double badLuck)

@@ -38,6 +38,18 @@ public static class SequentialTest
             ? Math.Min(1, 1 / AgainstMean(sample, End(sample, margin)))
             : 1;
 
+    /// <summary>The anytime-valid p-value for a difference beyond the margin in most runs, where censoring leaves the
+    /// sign of the mean unknown.</summary>
+    /// <remarks>The sign test holds whatever the censored values are, and whichever runs they hit. The values as
+    /// observed must be significant too, so that censoring never makes a verdict easier.</remarks>
+    /// <param name="confirming">The pairs that are certainly beyond the margin, on the observed mean's side.</param>
+    internal static double POfMost(PairedSample sample, double margin, int confirming)
+    {
+        if (2 * confirming <= sample.N) return 1;
+        double asObserved = P(sample with { Bound = Bound.None }, margin);
+        return Math.Clamp(1 / OfSigns(sample.N, confirming), asObserved, 1);
+    }
+
     /// <summary>Whether the differences are significantly within a margin.</summary>
     public static bool IsEquivalent(PairedSample sample, double margin) =>
         sample.N - sample.SameRuns >= FewestForMean && Math.Abs(sample.Mean) < margin
@@ -75,9 +87,16 @@ public static class SequentialTest
     /// <summary>The e-value of n differences, of which <c>there</c> have the same sign.</summary>
     public static double OfSigns(int n, int there)
     {
-        double evidence = Math.ScaleB(1, n) / (n + 1);
-        for (int i = 1; i <= n - there; i++) evidence *= (double)i / (there + i);
-        return evidence;
+        // The exponent is kept apart, as 2^n overflows from 1,024 pairs.
+        (double evidence, int exponent) = (1.0 / (n + 1), n);
+        for (int i = 1; i <= n - there; i++)
+        {
+            evidence *= (double)i / (there + i);
+            int scale = Math.ILogB(evidence);
+            (evidence, exponent) = (Math.ScaleB(evidence, -scale), exponent + scale);
+        }
+
+        return Math.ScaleB(evidence, exponent);
     }
 
     /// <summary>The e-value of n differences with this squared t statistic.</summary>

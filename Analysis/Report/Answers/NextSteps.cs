@@ -16,7 +16,8 @@ internal static class NextSteps
             string compare = Command("compare", result.Scenario, context.Seeds);
             yield return new LabelledLine("decide", Invariant($"{compare} --until-decided {most}"));
         }
-        else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [{ IsOfMostRuns: true }, ..] }
+        else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [var gain, ..] }
+            && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
             && InconclusiveText.OfLeader(result, result.Decision) is null)
         {
             string seeds = Invariant($" --seeds {SequentialTest.FewestForMean}");

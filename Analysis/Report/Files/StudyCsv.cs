@@ -37,12 +37,13 @@ public static class CompareCsv
             row => row.Set?.Difference?.Value),
         new("difference-low", "Lower end of its 90% CI.", row => row.Set?.Difference?.Low),
         new("difference-high", "Upper end.", row => row.Set?.Difference?.High),
-        new("mean-difference", "The mean over the pairs, which the verdict is about.", row => row.Set?.Sample?.Mean),
+        new("mean-difference", "The mean over the pairs, with censored values at their bounds.",
+            row => row.Set?.Sample?.Mean),
         new("margin", "The equivalence margin.", row => row.Set is null ? null : row.Of.Margin),
         new("p-holm", "The p-value of the difference, adjusted for the number of comparisons.",
             row => row.Set?.AdjustedP),
-        new("verdict", "The verdict; `mostly` marks one from fewer than 40 pairs. Sets with networks of different "
-            + "sizes are `unpaired`.",
+        new("verdict", "The verdict; `mostly` marks one on typical runs: from fewer than 40 pairs, or with a censored "
+            + "mean. Sets with networks of different sizes are `unpaired`.",
             row => row.Set is { } set ? CompareTable.Name(set) : null),
         new("seeds-needed", "If undecided: the seeds in all for 80% power.",
             row => row.Set?.SeedsNeeded),

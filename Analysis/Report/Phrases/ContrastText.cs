@@ -43,7 +43,7 @@ internal static class ContrastText
         Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
 
     /// <summary>
-    /// The suffix <c> in typical runs</c> if there are too few pairs to compare means; otherwise empty.
+    /// The suffix <c> in typical runs</c> if the verdict is not about means; otherwise empty.
     /// </summary>
     public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
 
@@ -77,16 +77,26 @@ internal static class ContrastText
     {
         const string Label = "seeds";
         if (seeds == 1) return (Label, "One seed shows what can happen, but not how often.");
+        if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
+        {
+            int against = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
+            return (Label, Invariant($"{against} of {contrast.Pairs} seeds did not confirm the verdict ")
+                + Say($"{UpperBound(against, contrast.Pairs)}. A run that ended before its value was known ")
+                + "counts against it, and leaves no verdict on means.");
+        }
+
         string means = contrast is { IsOfMostRuns: true }
             ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.FewestForMean}.")
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
             return (Label, $"{Digits.Capitalized(Missed.Text(seeds))}.{means}");
-        double bound = Beta.InvCDF(contrary + 1, contrast.Pairs - contrary, Estimate.Confidence);
         return (Label, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
-            + Say($"(95% upper bound: {Digits.Percent(bound)} of runs).{means}"));
+            + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
+
+    private static Prose UpperBound(int some, int pairs) =>
+        $"(95% upper bound: {Digits.Percent(Beta.InvCDF(some + 1, pairs - some, Estimate.Confidence))} of runs)";
 
     /// <summary>The typical paired difference. If that is 0, returns the mean difference.</summary>
     private static double ValueOf(Contrast contrast) =>

@@ -266,14 +266,17 @@ public static class CompareTable
                 : "censored: runs ended first";
         }
 
+        if (judged is { IsOfMost: true, IsMeanUnknown: true }) return $"{ContrastText.Verdict(judged)}; mean censored";
         if (judged.Claim is not Claim.Undecided || judged.CannotDiffer) return ContrastText.Verdict(judged);
         if (judged.Sample is not { HasError: true } sample) return "inconclusive: one seed has no CI";
+        if (judged is { SeedsNeeded: null, IsOfWindow: false } && sample.Bound is not Bound.None)
+            return "inconclusive; mean censored";
         if (judged.SeedsNeeded is not { } all) return "inconclusive: too noisy for its margin";
         string open = "inconclusive" + (Math.Abs(sample.Mean) < metric.Margin ? ", within the margin so far" : "");
         return FormattableString.Invariant($"{open}: needs about {Math.Max(all, sample.N + 1)} seeds");
     }
 
-    /// <summary>A verdict's name in files, prefixed with "mostly" if the seeds are too few to compare means.</summary>
+    /// <summary>A verdict's name in files, prefixed with "mostly" if it is not about means.</summary>
     public static string Name(Judged judged) =>
         judged.IsUnpaired ? ContrastText.Unpaired : Name(judged.Claim, judged.IsOfMost);
 
@@ -329,8 +332,9 @@ public static class CompareTable
         "better, worse, higher or lower in K/N: the mean difference is significantly beyond the margin, and K of N "
             + "pairs differ in that direction; the sequential test keeps the familywise error rate of the "
             + FormattableString.Invariant($"{judged.Claims} tested differences at 5%, also when seeds are added"),
-        FormattableString.Invariant($"with fewer than {SequentialTest.FewestForMean} seeds these verdicts are about ")
-            + "most runs: rare outcomes may outweigh them; CSV files call them 'mostly better' and so on",
+        FormattableString.Invariant($"with fewer than {SequentialTest.FewestForMean} seeds or 'mean censored', ")
+            + "these verdicts are about most runs: rare outcomes may outweigh them; CSV files call them "
+            + "'mostly better' and so on",
         "higher or lower: the metric has no preferred direction, or the set that looks better in a per-view metric "
             + "has more latencies over 10 s; mixed: the typical run and the mean differ in opposite directions",
         "equivalent: the mean difference is within the margin (equivalence test at 5%, "

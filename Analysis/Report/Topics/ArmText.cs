@@ -274,8 +274,11 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether the answer says that more seeds cannot decide.</summary>
     public bool IsBeyondSeeds => Decided is null && IsCensored(result.Decision!);
 
-    /// <summary>Whether halts censor the comparison of the best arms.</summary>
+    /// <summary>Whether censoring prevents the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
+
+    private bool IsCensoredByHalts(Contrast contrast) =>
+        contrast.Verdict is Claim.Incomplete && InconclusiveText.HasHalts(result, contrast);
 
     /// <summary>Whether no seed can separate the sets in the main metric, and none did in another.</summary>
     private bool IsMainMetricFixed => result.Contrasts.Count > 0 && result.Contrasts.All(one =>
@@ -289,8 +292,10 @@ internal sealed class ArmText(ScenarioResult result)
             $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
         var decision when decision.Open.Any(one => InconclusiveText.WithoutCases(one) is not null) =>
             "Give every set such starts, or name another metric under 'decides'.",
-        var decision when IsCensored(decision) =>
+        var decision when decision.Open.Any(IsCensoredByHalts) =>
             "More seeds cannot decide this. Remove the cause of the halts, or rank by them with 'decides: [halted]'.",
+        var decision when IsCensored(decision) =>
+            "More seeds cannot decide this. Lengthen 'duration', or name another metric under 'decides'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
             + "whatever the seed.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),

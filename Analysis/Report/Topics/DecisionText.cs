@@ -198,8 +198,8 @@ internal static class DecisionText
     };
 
     /// <summary>
-    /// A verdict and its evidence. Typical runs miss rare outages, so with too few seeds to
-    /// compare means they call no set better.
+    /// A verdict and its evidence. Typical runs miss rare outages, so without a verdict on
+    /// means they call no set better.
     /// </summary>
     private static Prose Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
@@ -259,8 +259,10 @@ internal static class DecisionText
         if (rivals.Length > 0)
         {
             string start = $"{isBest} within the limits";
+            bool isTypical = result.Seeds < SequentialTest.FewestForMean || result.Contrasts.Any(one =>
+                one.IsOfMostRuns && rivals.Any(rival => Same(rival, one.Set) || Same(rival, one.Reference)));
             string rest = $"{Capped(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
-                + $"{(result.Seeds < SequentialTest.FewestForMean ? "typically " : "")}better but may break one";
+                + $"{(isTypical ? "typically " : "")}better but may break one";
             return $"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}";
         }
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -70,7 +71,7 @@ internal static class InconclusiveText
     {
         if (result.Divergence is not null || decision.Winners is not [var leader, ..]) return null;
         Contrast? open = result.Contrasts.FirstOrDefault(one => Same(one.Set, leader)
-            && one is { Verdict: Claim.Incomplete, Compared.Set.Censoring: not Bound.None }
+            && one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None }
             && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
             && decision.Ranking.Any(rival => rival.IsEligible && Same(rival.Set, one.Reference)));
         return open is null ? null : $"The runs are too short to rank {leader} in {Called(open)}"
@@ -85,13 +86,27 @@ internal static class InconclusiveText
         return contrast.ReferenceValue is null ? contrast.Reference : null;
     }
 
+    /// <summary>Whether a run of either set halted.</summary>
+    public static bool HasHalts(ScenarioResult result, Contrast contrast)
+    {
+        return Halts(contrast.Set) || Halts(contrast.Reference);
+
+        bool Halts(string set) => result.Problems.Any(one => one.IsHalt && Same(one.Set, set))
+            || result.Decision?.Ranking.Any(one => Same(one.Set, set) && one.HarmKinds.Contains(Harm.Halt)) is true
+            || result.Find(WindowMetrics.Halted.Name, set, contrast.Condition)?.Estimate?.Value > 0;
+    }
+
+    /// <summary>Whether the CI of the median change and the observed mean are within the margin.</summary>
+    private static bool IsTypicallyClose(ScenarioResult result, Contrast contrast) =>
+        contrast is { Size: <= 1, Difference: { Statistic: Statistic.Median } median } && contrast.Pairs == result.Seeds
+        && median.Low >= -contrast.Margin && median.High <= contrast.Margin && !HasHalts(result, contrast);
+
     private static string WhyIncomplete(ScenarioResult result, Contrast contrast)
     {
         if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
-        return result.Problems.Any(one => one.IsHalt) || result.Divergence is not null
-            ? "runs halted or ended first"
-            : "runs ended first; lengthen them";
+        if (HasHalts(result, contrast)) return "runs halted or ended first";
+        return result.Divergence is null ? "runs ended first; lengthen them" : "runs ended first";
     }
 
     private static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
@@ -126,8 +141,11 @@ internal static class InconclusiveText
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
         {
-            return $"{censored.Set} and {censored.Reference} cannot be compared in {Called(censored)}"
-                + $"{Digits.Under(censored, result)}, because {WhyIncomplete(result, censored)}";
+            string sets = $"{censored.Set} and {censored.Reference}", why = WhyIncomplete(result, censored);
+            string metric = Called(censored) + Digits.Under(censored, result);
+            if (!IsTypicallyClose(result, censored)) return $"{sets} cannot be compared in {metric}, because {why}";
+            return $"in typical runs so far, {sets} differ by less than the {MarginOf(censored)} margin in {metric}, "
+                + $"but their means cannot be compared, because {why}";
         }
 
         if (result.Seeds < decision.FewestSeeds)

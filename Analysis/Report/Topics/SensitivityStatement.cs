@@ -82,8 +82,8 @@ internal static class SensitivityStatement
             return $"{start}: it ranges from {Range(answer, answer.MostInfluential)}.";
         }
 
-        bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse, Estimate: { } difference }
-            && difference.Runs < SequentialTest.FewestForMean && !MetricCatalogue.Named(answer.Metric).IsOfWindow;
+        bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse }
+            && answer.Variants.Append(answer.Assumed).Any(one => one.IsOfMostRuns);
         string claim =
             $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
         claim += $" in {metric}";

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -14,7 +15,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     /// <summary>
     /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
     /// </summary>
-    public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
+    public static readonly MetricDefinition HaltedAtEnd =
+        WindowMetrics.Halted with { Name = CensoredValues.HaltedAtEnd };
 
     /// <summary>
     /// The measures of harms and divergence, in order of severity. <c>InWindow</c> metrics cover the

@@ -1,0 +1,56 @@
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>A run that ends during an ordinary stall is no halt, and erases no verdict.</summary>
+[Long]
+public sealed class CensoredRunTests
+{
+    /// <summary>With the defaults, seed 111 ends during a stall.</summary>
+    private const string Text = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Does a longer timeout raise the tail with a node offline?
+            profile: mainnet-2026
+            nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+            faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
+            duration: 2m
+            seeds: 105..111
+            decides: [wait-to-finality-p99]
+            sets: [{ name: defaults }, { name: longer, hotstuff-min-timeout: 2s }]
+        """;
+
+    [Test]
+    public void Added_seeds_give_a_verdict_on_typical_runs()
+    {
+        using Tiny tiny = new(Text);
+        string output = tiny.Call("compare", "--until-decided", "20").Output;
+        JsonElement contrast = tiny.Result().All("contrasts").First(one => one.Text("set") is "longer");
+        Assert.That(contrast.Text("verdict"), Is.EqualTo("worse"));
+        Assert.That(contrast.GetProperty("higher").GetInt32(), Is.EqualTo(19));
+        Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain("compare means"));
+    }
+
+    /// <summary>The crash leaves transactions unsealed. With one of the seeds, it also halts sealing.</summary>
+    [TestCase(1, "Lengthen 'duration'")]
+    [TestCase(2, "Remove the cause of the halts")]
+    public void An_upgrade_study_blames_halts_only_if_it_has_some(int seed, string advice)
+    {
+        using Tiny tiny = new(FormattableString.Invariant($$"""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: Does a longer timeout delay seals?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+                seeds: [{{seed}}]
+                faults: [{ crash: { role: collection, count: 1 }, during: 30s.. }]
+                decides: [tx-seal-p99]
+                upgrade-study: { change: { switches: {} }, rollout: { roles: [execution], waves: 2, over: 1m } }
+                sets: [{ name: defaults }, { name: longer, hotstuff-min-timeout: 2s }]
+            """));
+        Assert.That(tiny.Run().Output, Does.Contain(advice));
+    }
+}
