@@ -27,7 +27,7 @@ internal enum UnknownCause : byte
     NotStored,
     Halt,
 
-    /// <summary>The run ended too soon after a change of parameters.</summary>
+    /// <summary>The run has too few undisturbed views since its start, or its last change of parameters.</summary>
     UnjudgedSchedule,
     Compression,
     NotMeasured,

@@ -44,12 +44,25 @@ internal sealed record BoundJudge(bool IsExpectation)
 
         BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
+        if (statistic.HasZeroReference) return AgainstZero(check, there);
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
 
         check = With(check, OfStatistic(check, statistic));
+        if (check.Cause is UnknownCause.Censored && !IsExpectation && statistic.PointRange is var (low, high)
+            && bound.Limit.VerdictOn(low, high) is not BoundVerdict.Unknown)
+            check = check with { Cause = OfInterval(check) };
         // The measured runs alone could look as if they settled it.
         bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
         return misleads ? check : check with { Estimate = estimate };
+    }
+
+    /// <summary>Any percentage of 0 is 0, so no rise is allowed. A rise has no size in percent.</summary>
+    private SetCheck AgainstZero(SetCheck check, RunsThere there)
+    {
+        Limit limit = check.Bound.Limit;
+        limit = limit with { Min = limit.Min > 0 ? double.Epsilon : null, Max = limit.Max > 0 ? 0 : limit.Max };
+        SetCheck absolute = Judge(check.Bound with { Limit = limit, IsRelative = false }, check.Set, there);
+        return check with { Verdict = absolute.Verdict, Cause = absolute.Cause };
     }
 
     private RunCheck[] RunsOf(SetLimit bound, string set, RunsThere there)
@@ -89,18 +102,25 @@ internal sealed record BoundJudge(bool IsExpectation)
         bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);
         if (cause is { } known && !(known is UnknownCause.NoCase && hasCase)) return known;
         if (IsExpectation) return check.Runs.Min(run => run.Found.Cause) ?? UnknownCause.Censored;
-        return check.Runs.Count < Median.Fewest ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
+        return OfInterval(check);
     }
+
+    private static UnknownCause OfInterval(SetCheck check) =>
+        check.Runs.Count < Median.Fewest ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
+
+    private static bool HasUnjudgedSchedule(Measurement run) =>
+        run.Halted is null && ScheduleDrift.IsStored(run) && run[ScheduleDrift.Drift.Name] is null;
 
     private BoundValue ValueOf(SetLimit bound, Measurement? run)
     {
         if (run is null) return new BoundValue(null, UnknownCause.Violation);
         MetricDefinition metric = bound.Limit.Metric;
+        if (bound.Limit.IsMissedBySchedule(run)) return new BoundValue(1);
         if (Read(bound, run) is not { } value) return Unmeasured(metric, run);
         if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
             return new BoundValue(null, UnknownCause.NoCase);
 
-        if (bound.Limit.IsOnSymptoms() && ScheduleDrift.IsUnjudged(run))
+        if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
         {
             return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
                 : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = Bound.AtLeast } };
@@ -126,7 +146,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     private BoundValue Unmeasured(MetricDefinition metric, Measurement run)
     {
         // A healthy run that is merely short must not fail a job. The strict bound is schedule-drift.
-        if (IsExpectation && metric == ScheduleDrift.OffSchedule && run.Halted is null && Symptoms.AreStored(run))
+        if (IsExpectation && metric == ScheduleDrift.OffSchedule && HasUnjudgedSchedule(run))
             return new BoundValue(0) { IsAsObserved = true };
         return new BoundValue(null, WhyAbsent(metric, run));
     }
@@ -134,7 +154,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     private static UnknownCause WhyAbsent(MetricDefinition metric, Measurement run)
     {
         bool isOfSchedule = metric == ScheduleDrift.OffSchedule || metric == ScheduleDrift.Drift;
-        if (isOfSchedule && ScheduleDrift.IsUnjudged(run)) return UnknownCause.UnjudgedSchedule;
+        if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
         return Hiding(metric, run) ?? UnknownCause.NotMeasured;
     }

@@ -53,6 +53,10 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
         }
     }
 
+    /// <summary>Whether the bound is a percentage of a mean that is exactly 0.</summary>
+    public bool HasZeroReference => IsMean && bound.IsRelative && Own is not null && Reference is not null
+        && Own.Pairs(Reference, metric.Name) is [_, ..] pairs && pairs.All(pair => pair.Other == 0);
+
     public bool IsUntested => ((SetOfRuns?[])[Own, Reference]).OfType<SetOfRuns>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 
@@ -123,9 +127,7 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
         Estimate? change =
             metric.IsOfWindow ? OfWindow() : Typical([.. pairs.Select(pair => pair.This.Less(pair.Other))]);
         double whole = pairs.Average(pair => pair.Other.Value);
-        if (change is null || (whole == 0 && (change.Value, change.Bound) is not (0, Bound.None))) return null;
-        if (whole == 0)
-            return change with { Low = double.NegativeInfinity, High = double.PositiveInfinity, IsRange = true };
+        if (change is null || whole == 0) return null;
         return change with
         {
             Value = change.Value / whole,

@@ -38,7 +38,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     {
         string name = Limit.Metric.Name;
         string what = IsRelative ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", true)
-            : Limit.TextOf(name + (Than is null ? "" : $" − that of {Than}"), inPercent);
+            : Limit.TextOf(name + (Than is null ? "" : $" − that of {Than}"),
+                inPercent, isDifference: Than is not null);
         if (Set is not null) what += $" with {Set}";
         return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
     }
@@ -196,7 +197,8 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
     /// <summary>The limit as an inequality.</summary>
     /// <param name="quantity">What is limited.</param>
     /// <param name="inPercent">Whether a share is given in percent.</param>
-    internal string TextOf(string quantity, bool inPercent)
+    /// <param name="isDifference">Whether those are percentage points.</param>
+    internal string TextOf(string quantity, bool inPercent, bool isDifference = false)
     {
         bool isPercent = inPercent && Metric.Unit is "share";
         string unit = isPercent ? "" : $" {Metric.Unit}";
@@ -210,7 +212,7 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
         };
 
         string Number(double? end) => isPercent
-            ? FormattableString.Invariant($"{100 * end:0.######}%")
+            ? FormattableString.Invariant($"{100 * end:0.######}{(isDifference ? " pp" : "%")}")
             : FormattableString.Invariant($"{end}");
     }
 }

@@ -76,6 +76,11 @@ internal static class SymptomMetrics
         };
     }
 
+    /// <summary>Whether a limit caps <c>off-schedule</c>, and a run has that symptom, even without a drift.</summary>
+    public static bool IsMissedBySchedule(this Limit limit, Measurement run) =>
+        limit.Metric == ScheduleDrift.OffSchedule && limit.IsCap()
+        && Symptoms.InSet(run).Any(one => one.Kind is SymptomKind.OffSchedule);
+
     private static bool IsCap(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
 
     private static double? Count(Limit limit, Measurement run)

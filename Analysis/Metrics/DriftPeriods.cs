@@ -86,6 +86,9 @@ internal sealed class DriftPeriods
     {
         private readonly Side late = new(1), early = new(-1);
 
+        /// <summary>Whether these views have shown, at any time, that such a drift was over.</summary>
+        private bool endedLate, endedEarly;
+
         public ulong Passed { get; private set; }
 
         public ulong Counted { get; private set; }
@@ -103,10 +106,10 @@ internal sealed class DriftPeriods
         public bool IsSettled => Counted >= JudgedViews + Math.Max(late.CatchingUp, early.CatchingUp) && !IsSlipping;
 
         /// <summary>Whether these views show that the drift of an earlier period is over.</summary>
-        public bool Refutes(Period earlier) => earlier.Drift switch
+        public bool Refutes(Period earlier) => Drift == 0 && earlier.Drift switch
         {
-            > 0 => IsSettled || late.IsGaining,
-            < 0 => IsSettled || early.IsGaining,
+            > 0 => endedLate,
+            < 0 => endedEarly,
             _ => false,
         };
 
@@ -117,6 +120,8 @@ internal sealed class DriftPeriods
             Counted += views.Views;
             late.Add(views.IsFastest, views.Views, views.Target, views.Actual);
             early.Add(views.IsSlowest, views.Views, views.Target, views.Actual);
+            endedLate |= IsSettled || late.IsGaining;
+            endedEarly |= IsSettled || early.IsGaining;
         }
     }
 

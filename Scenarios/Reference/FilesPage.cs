@@ -136,6 +136,8 @@ internal static class FilesPage
         Fields(typeof(CheckJson.Rate));
         page.Line("Each of `findings`:");
         Fields(typeof(CheckJson.Warned));
+        page.Line("The list `bounds` has each [expectation and limit](../bounds.md) in each set, accepted or not:");
+        Fields(typeof(CheckJson.Judged));
         page.Heading("history/DATE.json");
         page.Line("One night in the [history of checks](../run-nightly.md#try-new-seeds).");
         Fields(typeof(HistoryEntry));

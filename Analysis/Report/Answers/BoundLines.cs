@@ -30,8 +30,10 @@ internal static class BoundLines
 
     private static string Sets(ScenarioResult result, BoundResult[] alike)
     {
-        if (result.Sets.Count == 1) return "";
-        if (alike.Length == result.Sets.Count) return " with every set";
+        // The result's sets omit one whose runs all violated an invariant.
+        int sets = result.Sets.Union(result.Bounds.Select(one => one.Set), StringComparer.Ordinal).Count();
+        if (sets == 1) return "";
+        if (alike.Length == sets) return " with every set";
         return $" with {OverrideText.Named(alike.Select(one => SweepLabels.InFull(result, one.Set)))}";
     }
 }

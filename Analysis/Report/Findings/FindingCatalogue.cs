@@ -113,7 +113,7 @@ public static class FindingCatalogue
             "Operators are [late](../rollouts.md#what-operators-do), and one (the `cause`) has so much "
             + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
             + "operator, and `runs` counts the runs that did."),
-        new("missed-expectation", "An expectation was missed", Warning,
+        new("missed-expectation", "An expectation was not met", Warning,
             ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's [`expect` bounds](../bounds.md), or could not be judged. `value` "
             + "is its worst value, or with `than` its paired change."),

@@ -22,7 +22,9 @@ internal static class BoundText
     /// <summary>The value that was judged; null if there is none.</summary>
     public static string? Value(BoundResult bound)
     {
-        if (bound.Value is not { } value) return null;
+        if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
+            return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
+        if (bound.Value is not { } value || bound is { Than: not null, Censoring: Bound.InPart }) return null;
         return bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound);
     }
 
@@ -42,7 +44,7 @@ internal static class BoundText
         UnknownCause.Untested => "the set, or its reference, is not exposed to what the metric tests",
         UnknownCause.NotStored => SymptomText.NotStored,
         UnknownCause.Halt => "a halt hid the value",
-        UnknownCause.UnjudgedSchedule => "too few views after the last change to judge the schedule",
+        UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
         UnknownCause.Compression => "time compression may hide stalls",
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
@@ -65,9 +67,9 @@ internal static class BoundText
         UnknownCause.Untested => "bound another metric, or narrow the bound with 'set' or 'in'",
         UnknownCause.NotStored => "simulate the scenario again",
         UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
-        UnknownCause.UnjudgedSchedule => "run for at least 100 undisturbed views after that change",
+        UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => "write 'time-compression: 1'",
-        UnknownCause.NotMeasured => "lengthen the runs, or see what the metric needs in docs/reference/metrics.md",
+        UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.Censored => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
@@ -98,13 +100,16 @@ internal static class BoundText
         {
             string among = judged == runs.Count ? Sample(bound) : Strings.Count(judged, "measured run");
             bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst);
-            text += areAlike ? $" in {among}" : $" in the worst of {among}";
+            text += judged == 1 ? " in the one measured run" : areAlike ? $" in each of {among}"
+                : $" in the worst of {among}";
         }
 
         if (bound.Verdict is BoundVerdict.Missed && bound.Check.Bound.Limit.SymptomsIn(measured) is [_, ..] symptoms)
-            return $"{text}: {SymptomText.Clauses(symptoms).Text}";
+            return $"{text} ({SymptomText.Clauses(symptoms).Text})";
         int unjudged = runs.Count(run => run.Found.IsAsObserved);
-        return unjudged == 0 ? text : Invariant($"{text}, as observed ({unjudged} too short to judge the schedule)");
+        if (unjudged == 0) return text;
+        if (worst.Value == 0) text = $"none observed in {Sample(bound)}";
+        return $"{text}; the schedule could not be judged in {Strings.Count(unjudged, "run")}";
     }
 
     private static string OfStatistic(BoundResult bound)
@@ -116,7 +121,12 @@ internal static class BoundText
             IsDifference = bound.Than is not null,
         };
         string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {figure.Words.Text}";
-        if (!isLimit) return $"{text} over {Sample(bound)}";
+        if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {Sample(bound)}");
+        else if (!isLimit) text += $" over {Sample(bound)}";
+        if (!isLimit) return text;
+        // A limit of 0 is met by its runs, whatever the interval.
+        if (bound.Verdict is BoundVerdict.Met && estimate.High > bound.Max)
+            return $"{text}, and none of {Sample(bound)} is above 0";
         return figure.Interval() is { } interval ? $"{text} ({interval.Text})" : text;
     }
 

@@ -44,7 +44,8 @@ internal static class ExpectationText
         : new(Topic.Expectations) { Details = [.. Tally(result)] };
 
     public static bool AreTheQuestion(ScenarioResult result) =>
-        result is { Divergence: null, Limits.Count: 0 } && !LoadText.Leads(result) && Answer(result) is not null;
+        result is { Divergence: null, Map: null, Limits.Count: 0 } && !LoadText.Leads(result)
+        && Answer(result) is not null;
 
     /// <summary>
     /// A sentence on whether the expectations hold; omitted if there are none, or if the report's conclusion already

@@ -80,7 +80,10 @@ internal static class LimitText
 
     /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result) =>
-        result.Bounds.Where(one => one is { Key: BoundKey.Limits, Cause: not null }).MaxBy(one => one.Cause) is { } open
+        // Seeds help only if some set lacks nothing else.
+        result.Bounds.Where(one => one is { Key: BoundKey.Limits, Cause: not null })
+            .GroupBy(one => one.Set, StringComparer.Ordinal).Select(set => set.MinBy(one => one.Cause)!)
+            .MaxBy(one => one.Cause) is { } open
             ? BoundText.Remedy(open)
             : "add seeds, or lengthen the runs";
 
@@ -97,6 +100,7 @@ internal static class LimitText
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
             + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
+                : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
                 : limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? Say($" ({interval})")
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";

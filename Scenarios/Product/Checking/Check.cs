@@ -5,8 +5,6 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;

@@ -101,6 +101,8 @@ public sealed class CheckCommand(
                 History = check.History,
                 HistoryNotes = check.HistoryNotes,
             });
+        if (options.Accept is not null && check.IsUnchanged && check.Bounds.Any(bound => bound.FailsRun))
+            output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
         unsaved = Saved(() =>
         {
             tonight.Keep(options.Night);

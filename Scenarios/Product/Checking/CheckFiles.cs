@@ -97,8 +97,8 @@ public sealed partial record CheckJson(
     [Description("The story of the worst run that fails the check with a harm or a divergence, as lines.")]
     public IReadOnlyList<string> Story { get; init; } = [];
 
-    [Description("The verdict on each [expectation and limit](../bounds.md) in each set, accepted or not.")]
-    public IReadOnlyList<Judged> Bounds { get; init; } = [];
+    [JsonInclude]
+    internal IReadOnlyList<Judged> Bounds { get; init; } = [];
 
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
@@ -122,14 +122,15 @@ public sealed partial record CheckJson(
     };
 
     /// <summary>An expectation or limit in one set.</summary>
-    public sealed record Judged(
+    internal sealed record Judged(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
         [property: Description("`expect` or `limits`.")] string Key,
         [property: Description("The bound's position under that key, from 0.")] int Entry,
         [property: Description("The [metric](metrics.md).")] string Metric,
         [property: Description("`met`, `missed` or `unknown`.")] string Verdict,
-        [property: Description("The value that was judged; null if there is none.")] double? Value,
+        [property: Description("The judged value, as in [result.json](../result-json.md); null for none.")]
+        double? Value,
         [property: Description("The same as a line, with the bound.")] string Message)
     {
         internal static Judged Of(CheckedBound bound) => new(bound.Scenario, bound.Result.Set,

@@ -19,5 +19,7 @@ internal sealed record CheckedBound(string Scenario, BoundResult Result)
     public bool HasViolation =>
         Result.Key is BoundKey.Expect && Result.Check.Runs.Any(run => run.Found.Cause is UnknownCause.Violation);
 
+    public bool FailsRun => Result is { Key: BoundKey.Expect, Verdict: not BoundVerdict.Met };
+
     public bool IsOf(string scenario, string set) => (Scenario, Result.Set) == (scenario, set);
 }

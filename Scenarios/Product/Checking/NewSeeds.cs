@@ -111,18 +111,22 @@ internal sealed class NewSeeds(
 
         void Find(PlannedRun planned, string word, string text)
         {
-            if (IsKnown(planned, word)) return;
-            found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
+            if (!IsKnown(planned, word)) Add(planned, text);
         }
+
+        void Add(PlannedRun planned, string text) =>
+            found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
 
         void FindSymptom(PlannedRun planned, RunRecord record)
         {
+            IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
+            // A miss that the file's seeds have without a symptom excuses no symptom.
+            bool isNew = symptoms.Count > 0 && LinesOf(planned).Any(one => one.Unexpected.Count == 0);
             foreach ((Expectation cap, RunCheck check) in WrongRun.Unmet(planned, record))
             {
-                string word = WrongRun.CodeOf(cap);
-                if (!cap.Limit.IsFailedBySymptom(record.Measurement) || IsKnown(planned, word)) continue;
-                Find(planned, word, Symptoms.Shared(Symptoms.InSet(record.Measurement), 1) is [_, ..] all
-                    ? SymptomText.Clauses(all).Text
+                if (!cap.Limit.IsFailedBySymptom(record.Measurement)) continue;
+                if (!isNew && IsKnown(planned, WrongRun.CodeOf(cap))) continue;
+                Add(planned, symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text
                     : $"{cap.Metric} {Expected.Miss(cap, check)}");
                 return;
             }
@@ -134,8 +138,10 @@ internal sealed class NewSeeds(
     /// <summary>
     /// Whether the run's set has this failure with every seed of the file, so that it is not a new finding.
     /// </summary>
-    private bool IsKnown(PlannedRun planned, string word) => tonight.Runs
-        .Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 })).All(one => one.Is(word));
+    private bool IsKnown(PlannedRun planned, string word) => LinesOf(planned).All(one => one.Is(word));
+
+    private IEnumerable<RunLine> LinesOf(PlannedRun planned) =>
+        tonight.Runs.Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
 }
 
 /// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>

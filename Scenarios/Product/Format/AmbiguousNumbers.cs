@@ -47,6 +47,8 @@ internal static class AmbiguousNumbers
             if (BareNumber(entry.Value) is not var (text, number)) continue;
             string read = $"{entry.Value.At}: '{entry.Key.Text}' of {metric.Name} has no unit and is read as";
             if (isLatency && number >= ImplausibleSeconds) yield return $"{read} {text} s; write {text}s or {text}ms";
+            else if (metric.Unit is "s" && number >= 1 && bounds.Find("than") is not null)
+                yield return $"{read} {text} s; write {text}s, or {text}% of the reference";
             if (metric.Unit is "share" && number >= 2)
                 yield return $"{read} {Percent(number)} %; for {text} % write {Fraction(number)}";
         }

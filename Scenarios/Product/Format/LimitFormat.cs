@@ -153,8 +153,10 @@ public static class LimitFormat
 
         double? min = AmountFormat.Bound(at, Min, metric);
         double? max = AmountFormat.Bound(at, Max, metric);
-        if (min > max) throw at.Error(FormattableString.Invariant($"min {min} is above max {max}"), Min);
+        if (min > max) throw at.Error($"min {Typed(Min)} is above max {Typed(Max)}", Min);
         return new Limit(metric, min, max);
+
+        string? Typed(Field end) => (at.Node(end) as YamlScalar)?.Text;
     }
 
     private static string AmountOf(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";

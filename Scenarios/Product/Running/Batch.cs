@@ -174,7 +174,6 @@ public sealed partial class Batch(
             .. from run in judged
                from one in run.Scenario.Expectations
                where one.Than is not null && one.AsSetLimit.AppliesTo(run.Set.Name)
-               where one.HoldsIn(run.Scenario) || run.Scenario.Name.Equals(options.Selection.Scenario, Ordinal)
                select run.Key with { Set = one.Than! },
         ];
         return keys.Count == 0 ? [] : Plan.Where(run => keys.Contains(run.Key));

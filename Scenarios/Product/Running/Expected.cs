@@ -46,7 +46,8 @@ public static partial class Expected
         if (bound.Verdict is BoundVerdict.Met) return [];
         Expectation expectation = scenario.Expectations[bound.Entry];
         string start = $"{expectation.At}: expectation missed: ";
-        string set = $"set {bound.Set}" + (expectation.HasConditions ? $" under {bound.Condition}" : "");
+        bool isUnder = expectation.HasConditions && bound.Condition is not JudgedThere.Calm;
+        string set = $"set {bound.Set}" + (isUnder ? $" under {bound.Condition}" : "");
         IReadOnlyList<RunCheck> runs = bound.Check.Failing;
         if (bound.Than is not null)
         {

@@ -126,8 +126,15 @@ public sealed partial class TunedScenario
 
     private string ValueOf(Point set, int parameter) => parameters[parameter].Values[set.Levels[parameter]];
 
-    private YamlMapping Extended(IReadOnlyList<(string Name, Point Set)> sets) => written.With("sets",
-        Yaml.List([.. written.Find("sets")!.Each, .. sets.Select(set => SetOf(set.Name, set.Set))]));
+    private YamlMapping Extended(IReadOnlyList<(string Name, Point Set)> sets)
+    {
+        YamlMapping extended = written.With("sets",
+            Yaml.List([.. written.Find("sets")!.Each, .. sets.Select(set => SetOf(set.Name, set.Set))]));
+        if (Scenario.Sets.Count + sets.Count > 1 || Scenario.Expectations.All(one => one.Than is null)) return extended;
+        // Without a proposal, nothing changes from the reference.
+        return extended.With("expect",
+            written.Find("expect")!.Each.OfType<YamlMapping>().Where(one => one.Find("than") is null));
+    }
 
     private ScenarioFile FileOf(YamlMapping scenario) => ScenarioFile.Of(Closure.Unpack(files with
     {

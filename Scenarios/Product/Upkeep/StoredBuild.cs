@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 

@@ -4,7 +4,6 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
-using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Upkeep;
 

@@ -25,6 +25,8 @@ public sealed class BoundJudgeTests
     [TestCase(Latency, 3, "1 1 1 1 1 1 1 1 1 -", "Met")]
     [TestCase(Latency, 3, "4 4 4 4 4 4 4 4 4 -", "Missed")]
     [TestCase(Latency, 3, "1 1 1 1 1 1 1 1 1 !", "Unknown Violation")]
+    [TestCase(Latency, 3, "1 1 1 1 1+", "Unknown WideInterval")]
+    [TestCase(Latency, 3, "1 1 1+ 1+ 1+", "Unknown Censored")]
     [TestCase(Count, 0, "0 0 0 0 0", "Met")]
     [TestCase(Count, 0, "0 0 0 0 0 0 0 0 0 -", "Unknown NotMeasured")]
     [TestCase(Count, 0, "1 1 1 1 1 - - - - -", "Missed")]
@@ -54,7 +56,7 @@ public sealed class BoundJudgeTests
     [TestCase(false, "0 0 0 3 0", "0 0 0 0 3", "Met")]
     [TestCase(true, "0 0 0 2 0", "0 0 0 0 3", "Missed")]
     [TestCase(true, "0 0 0 0 0", "0 0 0 0 0", "Met")]
-    [TestCase(true, "0 0 0 0 0", "0 0 0 0 3", "Unknown ZeroReference")]
+    [TestCase(true, "0 0 0 0 0", "0 0 0 0 3", "Missed")]
     public void A_rare_failure_does_not_hide_in_the_median(bool isRelative, string first, string own, string expected)
     {
         SetLimit bound = Cap(Count, 0.05) with { Than = "a", IsRelative = isRelative };

@@ -68,8 +68,10 @@ public sealed class BoundPropertyTests
     private static Bounded? ValueOf(Measurement? run, string metric) =>
         RateMetrics.Has(metric) && run?.Counts?.GetValueOrDefault(metric).Total is 0 ? null : run?.Find(metric);
 
+    /// <summary>A cap on <c>off-schedule</c> judges whether that symptom was observed.</summary>
     private static bool IsLenient(Measurement? run, string metric) =>
-        metric is "off-schedule" && run is { Halted: null };
+        metric is "off-schedule" && run is not null
+        && (run.Halted is null || Symptoms.Of(run).Any(one => one.Kind is SymptomKind.OffSchedule));
 
     /// <summary>Judges a bound that every exact value meets, in one run and in a set of its copies.</summary>
     private static void AssertDirectly(MetricDefinition metric, RunKey key, Measurement? run)
@@ -80,7 +82,7 @@ public sealed class BoundPropertyTests
         if (isExact && run!.Halted is null) Assert.That(expected.Verdict, Is.EqualTo(BoundVerdict.Met), metric.Name);
         if (isExact) return;
         Assert.That(expected.Verdict is BoundVerdict.Met, Is.EqualTo(IsLenient(run, metric.Name)), metric.Name);
-        if (ValueOf(run, metric.Name) is not null) return;
+        if (ValueOf(run, metric.Name) is not null || (run?.Halted is not null && IsLenient(run, metric.Name))) return;
 
         RunKey[] copies = [.. from set in (string[])["a", "b"]
                               from seed in Enumerable.Range(1, 5)

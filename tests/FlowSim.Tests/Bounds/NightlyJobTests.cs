@@ -33,10 +33,11 @@ public sealed class NightlyJobTests
         Assert.That(job.CheckedBounds().Fields("verdict"), Is.EqualTo(new[] { "missed" }));
     }
 
-    [Test]
-    public void A_cap_on_halts_judges_new_seeds()
+    [TestCase("halted, max: 0")]
+    [TestCase("sealing-lost, max: 1s")]
+    public void A_cap_on_a_symptom_judges_new_seeds_even_if_a_harmless_miss_is_accepted(string cap)
     {
-        using Tiny job = Job.Of(Job.Roles, "seeds: [1]", "expect: [ { metric: halted, max: 0 } ]",
+        using Tiny job = Job.Of(Job.Roles, "seeds: [1]", $"expect: [ {{ metric: {cap} }} ]",
             "upgrade-study: { strategies: [hcu], change: { chunks-affected: 3% }, verifiers: by-operator, "
             + "rollout: { roles: execution-and-verification, over: 1m }, "
             + "verifier-restarts: { before: 0s, after: 1m } }");
@@ -68,6 +69,45 @@ public sealed class NightlyJobTests
             + "{ metric: schedule-drift, within: 1% } ]");
         job.Run();
         Assert.That(job.Bounds().Fields("verdict", "cause"), Is.EqualTo(expected.Split(',')));
+    }
+
+    [Test]
+    public void A_fault_that_hides_a_drift_confirms_no_limit_on_symptoms()
+    {
+        using Tiny job = Job.Of(Job.Committee.Replace("4", "7", StringComparison.Ordinal), "seeds: [1]", "duration: 2m",
+            "faults: [ { slow-link: { extra: 1ms }, during: 20s..105s } ]",
+            "parameters: { cruise-ctl-max-view-duration: 700ms }", "limits: [ { metric: symptoms, max: 0 } ]");
+        job.Run();
+        Assert.That(job.Bounds().Fields("verdict", "cause"), Is.EqualTo(new[] { "unknown unjudged-schedule" }));
+    }
+
+    [Test]
+    public void A_cap_on_off_schedule_counts_the_symptom_without_a_drift()
+    {
+        using Tiny job = Job.Of(Job.Committee, "seeds: [1]", "duration: 100s", "may-halt: true",
+            "faults: [ { crash: { count: 2 }, during: 15s.. } ]", "expect: [ { metric: off-schedule, max: 0 } ]");
+        Assert.That(job.Run().Output, Does.Contain("[off-schedule]"));
+        Assert.That(job.Bounds().Fields("verdict", "value"), Is.EqualTo(new[] { "missed 1" }));
+    }
+
+    [Test]
+    public void A_cured_drift_does_not_return_in_a_longer_run([Values("290s", "360s", "420s")] string duration)
+    {
+        using Tiny job = Job.Of(Job.Committee.Replace("4", "7", StringComparison.Ordinal), "seeds: [1]",
+            $"duration: {duration}", "parameters: { cruise-ctl-max-view-duration: 700ms }",
+            "set-config: [ { at: 180s, values: { cruise-ctl-max-view-duration: 910ms } } ]",
+            "expect: [ { metric: symptoms, max: 0 } ]");
+        Assert.That(job.Run().Code, Is.Zero);
+    }
+
+    [Test]
+    public void A_search_without_a_proposal_has_no_change_to_judge()
+    {
+        using Tiny job = Job.Of(Job.Committee, "seeds: 1..8", "duration: 1m", "sets: [ { name: a } ]",
+            "expect: [ { metric: block-rate, min: -5%, than: a } ]",
+            "tune: { runs: 700, ranges: { hotstuff-min-timeout: 1045ms..2s } }");
+        var file = ScenarioFile.Load(job.Scenario);
+        Assert.That(Plan.Of(new TunedScenario(file, file.Scenarios[0]).WithProposals([])), Has.Count.EqualTo(8));
     }
 
     [Test]

@@ -256,7 +256,7 @@ public sealed class StoredStudyTests
         store.Publish(new Violation(run.Id, run.Key, "invariant violated: agreement", "0", "flowsim run"));
         JsonNode result = Scenario(OfThisBuild(tiny));
         Assert.That(result["problems"]!.AsArray().Select(one => $"{one!["kind"]} {one["set"]}"),
-            Is.EqualTo(["protocol-violation slow"]));
+            Is.EqualTo(["protocol-violation slow", "expectation-missed slow"]));
         Assert.That(result["notStored"]!.AsArray().Select(gap => gap!.ToString()), Is.EqualTo(["violation-cause"]));
     }
 

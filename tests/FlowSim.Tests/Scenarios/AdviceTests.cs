@@ -82,7 +82,8 @@ public sealed class AdviceTests
     [TestCase("strategy: when-ready", "", "write 'strategies'")]
     [TestCase("", "sweep: { backup-age: '30s, 90s' }", "'30s, 90s'; write [30s, 90s]")]
     [TestCase("", "sweep: { chunks-affected: '0,5%' }", "write [0.5%] or [0, 5%]")]
-    [TestCase("", "limits: [ { metric: finality-p50, within: 5% } ]", "has the unit s; write a duration")]
+    [TestCase("", "limits: [ { metric: finality-p50, within: 5% } ]",
+        "has the unit s; write a duration, or name a set to compare with under 'than'")]
     public void An_error_says_what_to_write(string study, string key, string end) =>
         Assert.That(Error(study, key), Does.EndWith(end));
 

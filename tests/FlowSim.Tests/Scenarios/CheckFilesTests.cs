@@ -26,7 +26,8 @@ public sealed class CheckFilesTests
         Assert.That(suites.Descendants("testcase").Select(test => $"{test.Attribute("classname")!.Value} "
             + test.Attribute("name")!.Value), Is.EqualTo(new[] { "tiny base", "tiny slow" }));
         Assert.That(suites.Descendants("failure").Concat(suites.Descendants("error")), Is.Empty);
-        Assert.That(Text("check.md"), Is.EqualTo("### s.yaml: unchanged: 4 runs match s.baseline\n"));
+        Assert.That(Text("check.md"), Does.Match(
+            "^### s.yaml: unchanged: 4 runs match s.baseline\n\nBounds:\n\n- tiny, set slow: met: .*\n$"));
         Assert.That(Json("unchanged").GetBoolean(), Is.True);
         Assert.That(Page, Does.Match(@"<p id=""news"">Check of \d{4}-\d\d-\d\d: unchanged: 4 runs match ")
             .And.Not.Contain("<ul id=\"changes\""));

@@ -31,7 +31,8 @@ public sealed class MistakeTests
     [TestCase("metric: mean-view-time, set: one, max: 1 }", "metric: lost-views, max: 2s }",
         "s.yaml:25:36: '2s' is not a number; lost-views has the unit per 1000")]
     [TestCase("metric: mean-view-time, set: one, max: 1 }", "metric: mean-view-time, max: 25% }",
-        "s.yaml:25:40: '25%' is not a number; mean-view-time has the unit s")]
+        "s.yaml:25:40: 25% is a percentage, but mean-view-time has the unit s; write a duration, "
+        + "or name a set to compare with under 'than'")]
     [TestCase("warmup-views: 10", "limits: { metric: mean-view-time, within: fast }",
         "s.yaml:17:47: 'fast' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
     [TestCase("warmup-views: 10", "faults: [ { role: consensus, during: 1s.. } ]",
@@ -189,7 +190,7 @@ public sealed class MistakeTests
     [TestCase("set: one, max", "set: oen, max",
         "s.yaml:25:40: there is no set 'oen'; allowed: one, two (did you mean 'one'?)")]
     [TestCase("max: 1 }", "max: 1, min: 2 }", "s.yaml:25:58: min 2 is above max 1")]
-    [TestCase(", max: 1 }", " }", "s.yaml:25:9: an expectation needs min, max or both")]
+    [TestCase(", max: 1 }", " }", "s.yaml:25:9: an expectation needs either 'within', or min, max or both")]
     [TestCase("format: 2", "format: 3", "s.yaml:1:9: this file has format 3, but this version of FlowSim reads formats "
         + "1 to 2; update FlowSim, and leave the file as it is")]
     [TestCase("format: 2\n", "", "s.yaml:1:1: the file lacks the key 'format'; write for instance 'format: 2'")]

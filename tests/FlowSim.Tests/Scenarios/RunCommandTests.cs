@@ -180,7 +180,8 @@ public sealed class RunCommandTests
             + "\n    faults: [ { loss: 1%, during: 5s..6s } ]\n");
         (int code, _, string error) = tiny.Run("--seed", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(error, Does.EndWith("recovery-time of set slow, seed 1 is not measured; expected 0.5 to 1.5\n"));
+        Assert.That(error, Does.EndWith("recovery-time of set slow, seed 1 is not measured; expected 0.5 to 1.5; "
+            + "to judge it, lengthen the runs, until they include what the metric measures\n"));
     }
 
     [Test]

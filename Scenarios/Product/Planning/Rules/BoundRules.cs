@@ -19,7 +19,9 @@ internal static class BoundRules
         ["collection-load", "execution-load", "sealing-load", BlockShares.Min.Name, ScheduleDrift.Drift.Name];
 
     /// <summary>Warns of each limit, expectation, map outcome and scoreboard condition that cannot fail.</summary>
-    public static IEnumerable<Note> CannotFail(PlannedRun[] sets)
+    public static IEnumerable<Note> CannotFail(PlannedRun[] sets) => Unpaired(sets[0].Scenario).Concat(TooWide(sets));
+
+    private static IEnumerable<Note> TooWide(PlannedRun[] sets)
     {
         Scenario scenario = sets[0].Scenario;
         IEnumerable<(string What, Place At, Limit Limit, bool IsOfDifference)> bounds =
@@ -40,6 +42,13 @@ internal static class BoundRules
                select new Note(Invariant($"cannot fail {bound.At.Line}"),
                    Invariant($"the {bound.What} in line {bound.At.Line} cannot fail, as {why}"));
     }
+
+    /// <summary>Warns of each limit whose reference is the only set.</summary>
+    private static IEnumerable<Note> Unpaired(Scenario scenario) =>
+        from limit in scenario is { World: null, Tune: null, Sets.Count: 1 } ? scenario.Limits : []
+        where limit.Than is not null
+        select new Note(Invariant($"cannot fail {limit.At.Line}"),
+            Invariant($"the limit in line {limit.At.Line} cannot fail, as 'than' names the only set; add another"));
 
     /// <summary>The least and the greatest value that a metric can have; infinite where there is no bound.</summary>
     public static (double Least, double Most) RangeOf(MetricDefinition metric, IReadOnlyList<NodeSpec> nodes)
