@@ -135,10 +135,13 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         // Only equivalence is left to show then, which is a claim about the mean.
         bool isWithinMargin = Typical!.Low >= -margin && Typical.High <= margin;
         int censored = differences.Count(one => one.Bound is not Bound.None);
-        bool isForGood = isWithinMargin
+        // Censoring in half of the pairs calls for longer runs, and not for more of them.
+        bool isCommon = 2 * censored >= differences.Length;
+        bool isForGood = isCommon || isWithinMargin
             || DependsOnCensored(censored, MedianOf(one => one.Low), MedianOf(one => one.High));
         // A mean whose bound is beyond the margin can still prove a rare harm.
-        if (Sample!.HasSign) return this with { IsCensoredForGood = isForGood && Math.Abs(Sample.Mean) <= margin };
+        if (Sample!.HasSign)
+            return this with { IsCensoredForGood = isCommon || (isForGood && Math.Abs(Sample.Mean) <= margin) };
         int? confirming = needsMean ? null : differences.Count(Confirms);
         return this with
         {

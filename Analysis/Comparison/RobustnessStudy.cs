@@ -80,7 +80,7 @@ public sealed record RunsThere(string Condition, IReadOnlyList<Measurement> Runs
     internal IEnumerable<(RunKey Key, Measurement? Run)> Of(string set) =>
         Runs.Select(run => (run.Key, Run: (Measurement?)run))
             .Concat(Violations.Select(key => (Key: key, Run: (Measurement?)null)))
-            .Where(one => one.Key.Set.Equals(set, StringComparison.Ordinal));
+            .Where(one => string.Equals(one.Key.Set, set, StringComparison.Ordinal));
 }
 
 /// <summary>The impact of each condition on each set, in one metric.</summary>

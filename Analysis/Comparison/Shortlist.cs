@@ -50,7 +50,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
 
     /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
     internal bool AppliesTo(string set) =>
-        set.Equals(Set ?? set, StringComparison.Ordinal) && !set.Equals(Than, StringComparison.Ordinal);
+        Set?.Equals(set, StringComparison.Ordinal) is not false
+        && Than?.Equals(set, StringComparison.Ordinal) is not true;
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>

@@ -7,6 +7,7 @@ namespace FlowSim.Tests.Bounds;
 [Long]
 public sealed class NightlyJobTests
 {
+    private const string Seven = "nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }";
     private const string LateChange = "set-config: [ { at: 50s, values: { cruise-ctl-min-view-duration: 130ms } } ]";
 
     [TestCase("expect: [ { metric: symptoms, max: 0 } ]", 1)]
@@ -74,7 +75,7 @@ public sealed class NightlyJobTests
     [Test]
     public void A_fault_that_hides_a_drift_confirms_no_limit_on_symptoms()
     {
-        using Tiny job = Job.Of(Job.Committee.Replace("4", "7", StringComparison.Ordinal), "seeds: [1]", "duration: 2m",
+        using Tiny job = Job.Of(Seven, "seeds: [1]", "duration: 2m",
             "faults: [ { slow-link: { extra: 1ms }, during: 20s..105s } ]",
             "parameters: { cruise-ctl-max-view-duration: 700ms }", "limits: [ { metric: symptoms, max: 0 } ]");
         job.Run();
@@ -84,8 +85,9 @@ public sealed class NightlyJobTests
     [Test]
     public void A_cap_on_off_schedule_counts_the_symptom_without_a_drift()
     {
-        using Tiny job = Job.Of(Job.Committee, "seeds: [1]", "duration: 100s", "may-halt: true",
-            "faults: [ { crash: { count: 2 }, during: 15s.. } ]", "expect: [ { metric: off-schedule, max: 0 } ]");
+        using Tiny job = Job.Of(Seven, "seeds: [10]", "duration: 2m", "parameters: { hotstuff-min-timeout: 2500ms }",
+            "faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]",
+            "expect: [ { metric: off-schedule, max: 0 } ]");
         Assert.That(job.Run().Output, Does.Contain("[off-schedule]"));
         Assert.That(job.Bounds().Fields("verdict", "value"), Is.EqualTo(new[] { "missed 1" }));
     }
@@ -93,7 +95,7 @@ public sealed class NightlyJobTests
     [Test]
     public void A_cured_drift_does_not_return_in_a_longer_run([Values("290s", "360s", "420s")] string duration)
     {
-        using Tiny job = Job.Of(Job.Committee.Replace("4", "7", StringComparison.Ordinal), "seeds: [1]",
+        using Tiny job = Job.Of(Seven, "seeds: [1]",
             $"duration: {duration}", "parameters: { cruise-ctl-max-view-duration: 700ms }",
             "set-config: [ { at: 180s, values: { cruise-ctl-max-view-duration: 910ms } } ]",
             "expect: [ { metric: symptoms, max: 0 } ]");

@@ -127,7 +127,9 @@ public sealed class RateMetricTests
         }
 
         JsonElement result = tiny.Result();
-        Assert.That(result.All("expectations").Select(one => one.GetProperty("missed").GetInt32()), Is.All.Zero);
+        // No node joins, so that rate is unknown.
+        Assert.That(result.All("expectations").Select(one => one.GetProperty("missed").GetInt32()),
+            Is.EqualTo([0, 6]));
         Assert.That(result.All("limits").Select(one => one.Text("set")), Has.Some.StartsWith("rolling"));
         JsonElement pooled = result.GetProperty("divergenceRates").All("arms")[0].All("roles")
             .Single(role => role.Text("role") is "execution").GetProperty("perRejoin");

@@ -102,9 +102,6 @@ public sealed class RepeatedCommandTests(string commit)
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
             .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms", StringComparison.Ordinal))
             .Where(change => !Kept.HasUnjudgedSchedule(name) || !Kept.IsOfSchedule(change))
-            // A correction: more seeds can decide a difference whose censored values are beyond the margin.
-            .Where(change => (commit, name) is not ("b8afbf61", "nightly.csv")
-                || !change.EndsWith("'undecided' instead of 'incomplete'", StringComparison.Ordinal))
             // A correction: times during a stall were multiplied by the compression factor.
             .Where(change => name is not "compressed/compressed/divergence-cases.csv"
                 || !Regex.IsMatch(change, @", (\w+-at|idle-\w+) \[s\]: '[\d.]+' instead of '[\d.]+'",

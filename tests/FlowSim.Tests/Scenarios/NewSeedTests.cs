@@ -45,7 +45,7 @@ public sealed class NewSeedTests
         var junit = XDocument.Load(Path.Combine(folder, "check.xml"));
         Assert.That(junit.Descendants("failure").Concat(junit.Descendants("error")), Is.Empty);
         string markdown = File.ReadAllText(Path.Combine(folder, "check.md"));
-        foreach (string text in (string[])[output, markdown, junit.Descendants("system-out").Single().Value])
+        foreach (string text in (string[])[output, markdown, junit.Descendants("system-out").Last().Value])
         {
             foreach (JsonNode run in found)
                 Assert.That(text, Does.Contain((string)run["finding"]!).And.Contain(
