@@ -141,7 +141,11 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             || DependsOnCensored(censored, MedianOf(one => one.Low), MedianOf(one => one.High));
         // A mean whose bound is beyond the margin can still prove a rare harm.
         if (Sample!.HasSign)
-            return this with { IsCensoredForGood = isCommon || (isForGood && Math.Abs(Sample.Mean) <= margin) };
+        {
+            bool mayProveHarm = !isCommon && Math.Abs(Sample.Mean) > margin;
+            return this with { IsCensoredForGood = isForGood && Sample.HasError && !mayProveHarm };
+        }
+
         int? confirming = needsMean ? null : differences.Count(Confirms);
         return this with
         {
