@@ -341,14 +341,14 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         [.. WrongRun.Words(run, record, unmet)],
         record.Measurement.Values.Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
             value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
-    {
-        Planned = run,
-        Counts = record.Measurement.Counts,
-        EndsHalted = RunStalls.Of(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
-        Unexpected = unmet.Any(one => one.Limit.IsFailedBySymptom(record.Measurement))
+        {
+            Planned = run,
+            Counts = record.Measurement.Counts,
+            EndsHalted = RunStalls.Of(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
+            Unexpected = unmet.Any(one => one.Limit.IsFailedBySymptom(record.Measurement))
             ? Symptoms.InSet(record.Measurement)
             : [],
-    };
+        };
 
     /// <summary>
     /// Creates the baseline entry of a run that violated an invariant because more nodes were faulty than the protocol

@@ -30,9 +30,9 @@ internal static class ReportFiles
 
     public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
         Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result])
-            {
-                SelectedStatus = outcome.Result.SelectedStatus,
-            })));
+        {
+            SelectedStatus = outcome.Result.SelectedStatus,
+        })));
 
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {

@@ -50,7 +50,8 @@ public sealed class PrintedFigureTests
             Arms = [new StudyArm("halt", "today", "hcu")],
             Limits = [new LimitResult("other", "calm", "halted", limit.Text, LimitState.Broken) { Source = limit }],
         };
-        Assert.That(new ArmLabels(result).Labelled().Limits[0].InPercent, Is.EqualTo("halted − that of today ≤ 10%"));
+        Assert.That(new ArmLabels(result).Labelled().Limits[0].InPercent,
+            Is.EqualTo("halted − that of today ≤ 10 pp"));
     }
 
     [Test, Long]
