@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The <c>brief</c> command.</summary>
 internal static class BriefVerb
 {
-    public static Command Of(TextWriter output, TextWriter error, int? columns)
+    public static Command Of(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
         Argument<string> nodes = new("NODES")
         {
@@ -53,6 +53,11 @@ internal static class BriefVerb
         {
             Description = "With hcu: the upgrade height on the real chain. Only shown in the runbook; the simulation "
                 + "uses its own heights.",
+        };
+        Option<string?> protocol = new("--protocol-version")
+        {
+            Description = "With protocol-version: the version that governance activates, as this build did on a test "
+                + "network (default: a blank). Only shown in the runbook.",
         };
         Option<string?> affected = new("--chunks-affected")
         {
@@ -98,8 +103,8 @@ internal static class BriefVerb
         };
         Option<string?> snapshot = new("--snapshot")
         {
-            Description = "A file from 'flow snapshot save', instead of --epoch-ends; also detects epoch fallback "
-                + "mode (EFM). Requires --at.",
+            Description = "A file from 'flow snapshot save', instead of --epoch-ends. Also supplies the protocol "
+                + "version and the version boundaries, and detects epoch fallback mode (EFM). Requires --at.",
         };
         Option<string> profile = new("--profile")
         {
@@ -118,8 +123,8 @@ internal static class BriefVerb
             procedures and prescribes the best. Cached runs are reused.
             """)
         {
-            nodes, to, from, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt,
-            placement, affected, replay, procedure, loading, bugShare, emergency, seeds, making.Results,
+            nodes, to, from, strategy, window, at, height, protocol, announced, call, epochEnds, snapshot, profile,
+            rtt, placement, affected, replay, procedure, loading, bugShare, emergency, seeds, making.Results,
             making.Workers,
         };
         verb.SetAction(parsed =>
@@ -164,8 +169,13 @@ internal static class BriefVerb
             {
                 Epoch = EpochOf(
                     order, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
+                Versions = parsed.GetValue(snapshot) is { } saved ? SnapshotReader.Versions(saved) : null,
             };
-            RunOptions options = making.Of(parsed, list, new Selection(null, null, null));
+            if (parsed.GetValue(protocol) is { } next) order = order with { ProtocolVersion = VersionOf(order, next) };
+            RunOptions options = making.Of(parsed, list, new Selection(null, null, null)) with
+            {
+                ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
+            };
             order = order.InNetwork(
                 parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null,
                 PlacementOf(parsed.GetValue(placement), regions)) with
@@ -173,7 +183,6 @@ internal static class BriefVerb
                 Announced = parsed.GetValue(announced),
                 Contact = parsed.GetValue(call),
             };
-            foreach (string note in order.Epoch?.Notes ?? []) output.Write($"note: {note}\n");
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
             return new BriefCommand(order, options, output, error, columns).Run(command, interruption.Token);
@@ -205,6 +214,17 @@ internal static class BriefVerb
         return all.FirstOrDefault(one => Nearest.IsSame(one.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
                 + Nearest.Allowed(name, [.. all.Select(one => one.Name)]));
+    }
+
+    private static long VersionOf(BriefOrder order, string text)
+    {
+        if (order.Playbook is not ByProtocolVersion)
+            throw new ScenarioException("--protocol-version requires --strategy protocol-version");
+        long version = CommandLine.Number("--protocol-version", text, 1, int.MaxValue, 0);
+        if (order.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
+        throw new ScenarioException(FormattableString.Invariant(
+            $"--protocol-version: the snapshot has version {current}, so nodes would ignore {version}, which does not ")
+            + "follow it directly; if the release adds no protocol version, use --strategy rolling");
     }
 
     private static string ProfileOf(string name)

@@ -33,8 +33,8 @@ public sealed class CommandLine
         this.error = error;
         this.columns = columns;
         root.Subcommands.Add(NewVerb.Of(output));
-        root.Subcommands.Add(BriefVerb.Of(output, error, columns));
-        root.Subcommands.Add(RecoverVerb.Of(output, error, columns));
+        root.Subcommands.Add(BriefVerb.Of(output, error, columns, progress));
+        root.Subcommands.Add(RecoverVerb.Of(output, error, columns, progress));
         root.Subcommands.Add(RunVerb());
         root.Subcommands.Add(CompareVerb.Of(output, error, columns));
         root.Subcommands.Add(ShardsVerb.Of(output, error));
@@ -79,7 +79,7 @@ public sealed class CommandLine
     public static int Run(IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns = null) =>
         Run(args, output, error, columns, null);
 
-    /// <summary>Runs one command line, with a separate destination for the progress of <c>run</c>.</summary>
+    /// <summary>Runs one command line, with a separate destination for progress.</summary>
     public static int Run(
         IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns, ProgressOutput? progress) =>
         Run(args, output, error, columns, progress, null);

@@ -12,7 +12,7 @@ internal static class RecoverVerb
 {
     private const long MostViews = 1_000_000_000_000;
 
-    public static Command Of(TextWriter output, TextWriter error, int? columns)
+    public static Command Of(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
         Option<string?> snapshot = new("--snapshot")
         {
@@ -95,7 +95,10 @@ internal static class RecoverVerb
                 AfterStaking = (ulong?)Whole(after, 1),
                 Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3),
             }.ToOrder();
-            RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null));
+            RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null)) with
+            {
+                ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
+            };
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
             return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);

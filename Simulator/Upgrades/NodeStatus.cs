@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 /// loads its state.</param>
 /// <param name="lagsInCluster">Whether a node has yet to catch up with one of its clusters.</param>
 internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain,
-    Func<int, Height?> executedBy, Func<int, bool> lagsInCluster)
+    Func<int, Height?> executedBy, Func<int, bool> lagsInCluster, Func<int, bool>? hasCaughtUp)
 {
     /// <summary>How many blocks a node may lag. Healthy nodes differ by this much while a block spreads.</summary>
     private const ulong Tolerance = 2;
@@ -16,9 +16,7 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
 
     /// <summary>Whether a node works, has finalized and executed what the network has, and can vote in its clusters.
     /// </summary>
-    public bool HasCaughtUp(int node) => IsWorking(node) && IsNear(chain.FinalOf(node), chain.Final)
-        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)))
-        && !lagsInCluster(node);
+    public bool HasCaughtUp(int node) => IsWorking(node) && (hasCaughtUp?.Invoke(node) ?? IsLevel(node));
 
     /// <summary>Checks on the rolled-back nodes, and returns whether one is still loading its state.</summary>
     public bool CheckReloading()
@@ -26,6 +24,10 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
         restarts.RolledBack.RemoveWhere(IsWorking);
         return restarts.RolledBack.Any(node => restarts.IsUp(node) && chain.HasRoot(node));
     }
+
+    private bool IsLevel(int node) => IsNear(chain.FinalOf(node), chain.Final)
+        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)))
+        && !lagsInCluster(node);
 
     private static bool IsNear(Height own, Height network) => own.Value + Tolerance >= network.Value;
 

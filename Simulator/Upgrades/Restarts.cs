@@ -182,9 +182,13 @@ internal sealed record OperatorContext(
     /// <summary>Whether a node has yet to catch up with one of its clusters.</summary>
     public Func<int, bool> LagsInCluster { get; init; } = _ => false;
 
+    /// <summary>A test's own judgement of whether a working node has caught up; null for the usual one.</summary>
+    public Func<int, bool>? HasCaughtUp { private get; init; }
+
     public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
 
-    public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, LagsInCluster);
+    public NodeStatus Status =>
+        field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, LagsInCluster, HasCaughtUp);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
 

@@ -14,6 +14,21 @@ public sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> P
 
     /// <summary>Labelled sentences that follow the lead: what every reader should expect.</summary>
     internal IReadOnlyList<(string Name, string Text)> Summary { get; init; } = [];
+
+    /// <summary>The number of the first step in the part with the given index.</summary>
+    internal int FirstStepOf(int part) => 1 + Parts.Take(part).Sum(earlier => earlier.Steps.Count);
+}
+
+/// <summary>A step of a checklist.</summary>
+/// <param name="Command">A shell command without a user's text; null for a decision or an action without one.</param>
+/// <param name="Expected">What the step yields if all is well.</param>
+/// <param name="Otherwise">What to do if it does not.</param>
+internal sealed record SheetStep(
+    string Name, string Who, string Action, string? Command, string Expected, string Otherwise)
+{
+    /// <summary>The step as one paragraph.</summary>
+    public string Text =>
+        $"{Action}{(Command is null ? "" : $" Run '{Command}'.")} Expect: {Expected} Otherwise: {Otherwise}";
 }
 
 /// <summary>A question with its answer.</summary>
@@ -23,9 +38,8 @@ public sealed record SheetPart(string Question, string Answer)
     /// <summary>Bullet points, each with a bold lead-in.</summary>
     public IReadOnlyList<(string Name, string Text)> Points { get; init; } = [];
 
-    /// <summary>The shell command that follows a point, by the point's name. It has no user's text.</summary>
-    internal IReadOnlyDictionary<string, string> Commands { get; init; } =
-        System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
+    /// <summary>A checklist. Its steps are numbered through the whole sheet.</summary>
+    internal IReadOnlyList<SheetStep> Steps { get; init; } = [];
 
     /// <summary>Table rows, header first; empty for no table.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Table { get; init; } = [];
@@ -58,24 +72,32 @@ public static class SheetHtml
                 $"<div><dt>{Text(fact.Name)}</dt><dd>{Text(fact.Text)}</dd></div>\n")),
             "links" => string.Concat(sheet.Parts.Select((part, i) =>
                 Invariant($"<a href=\"#part-{i + 1}\">{Text(part.Question)}</a>\n"))),
-            "parts" => string.Concat(sheet.Parts.Select(Part)),
+            "parts" => string.Concat(sheet.Parts.Select((part, i) => Part(part, i, sheet.FirstStepOf(i)))),
             "small" => string.Concat(sheet.Small.Select(line => $"<li>{Text(line)}</li>\n")),
             _ => throw new InvalidOperationException($"{place} has no text"),
         });
 
-    private static string Part(SheetPart part, int i) => $"""
+    private static string Part(SheetPart part, int i, int firstStep) => $"""
         <section id="{Invariant($"part-{i + 1}")}"{(part.IsOnNewSheet ? " class=\"next\"" : "")}>
         <h2>{Text(part.Question)}{(part.IsSimulated ? " <small>simulated</small>" : "")}</h2>
         {(part.Answer.Length == 0 ? "" : $"<p>{Text(part.Answer)}</p>")}
         {(part.Table.Count == 0 ? "" : Table(part))}
-        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(one => Point(part, one)))}</ul>")}
+        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(Point))}</ul>")}
+        {(part.Steps.Count == 0 ? "" : Steps(part.Steps, firstStep))}
         </section>
 
         """;
 
-    private static string Point(SheetPart part, (string Name, string Text) point) =>
-        $"<li><b>{Text(point.Name)}.</b> {Text(point.Text)}"
-        + (part.Commands.TryGetValue(point.Name, out string? line) ? $"<pre>{Text(line)}</pre></li>" : "</li>");
+    private static string Point((string Name, string Text) point) =>
+        $"<li><b>{Text(point.Name)}.</b> {Text(point.Text)}</li>";
+
+    private static string Steps(IEnumerable<SheetStep> steps, int first) =>
+        Invariant($"<ol start=\"{first}\">{string.Concat(steps.Select(Step))}</ol>");
+
+    private static string Step(SheetStep step) =>
+        $"<li><b>{Text(step.Name)}</b> ({Text(step.Who)}). {Text(step.Action)}"
+        + (step.Command is { } command ? $"<pre>{Text(command)}</pre>" : "")
+        + $"<div><i>Expect:</i> {Text(step.Expected)}</div><div><i>Otherwise:</i> {Text(step.Otherwise)}</div></li>";
 
     private static string Table(SheetPart part) =>
         $"<table><thead>{string.Concat(part.Table.Take(part.Heads).Select(row => Row(row, "th scope=\"col\"", "th")))}"
@@ -99,7 +121,7 @@ public static class SheetText
         if (sheet.Summary.Count + sheet.Facts.Count > 0) text.Write("\n");
         foreach ((string name, string fact) in sheet.Summary.Concat(sheet.Facts))
             text.Write($"- **{Line(name)}:** {Line(fact)}\n");
-        foreach (SheetPart part in sheet.Parts)
+        foreach ((int index, SheetPart part) in sheet.Parts.Index())
         {
             string question = Line(part.Question) + (part.IsSimulated ? " (simulated)" : "");
             text.Write($"\n{$"**{question}** {Line(part.Answer)}".TrimEnd()}\n");
@@ -111,15 +133,32 @@ public static class SheetText
             }
 
             if (part.Points.Count > 0) text.Write("\n");
-            foreach ((string name, string point) in part.Points)
-            {
-                text.Write($"- **{Line(name)}.** {Line(point)}\n");
-                if (part.Commands.TryGetValue(name, out string? command)) text.Write($"  `{command}`\n");
-            }
+            foreach ((string name, string point) in part.Points) text.Write($"- **{Line(name)}.** {Line(point)}\n");
+            if (part.Steps.Count > 0) text.Write("\n");
+            foreach ((int i, SheetStep step) in part.Steps.Index()) Write(text, step, sheet.FirstStepOf(index) + i);
         }
 
         text.Write("\n");
         foreach (string line in sheet.Small) text.Write($"- {Line(line)}\n");
+    }
+
+    /// <summary>Writes the lead and the summary as plain text, which is wrapped only in a terminal.</summary>
+    internal static void WriteOpening(TextWriter text, Sheet sheet, int? columns)
+    {
+        int width = columns is null ? int.MaxValue : StatementWriter.WidthFor(columns);
+        StatementWriter.WriteLine(text, sheet.Lead, Tone.Plain, width, "");
+        text.Write("\n");
+        foreach ((string name, string line) in sheet.Summary)
+            StatementWriter.WriteLine(text, $"{name}: {line}", Tone.Plain, width, "  ");
+        if (sheet.Summary.Count > 0) text.Write("\n");
+    }
+
+    private static void Write(TextWriter text, SheetStep step, int number)
+    {
+        text.Write(FormattableString.Invariant(
+            $"{number}. **{Line(step.Name)}** ({Line(step.Who)}). {Line(step.Action)}\n"));
+        if (step.Command is { } command) text.Write($"    - `{command}`\n");
+        text.Write($"    - Expect: {Line(step.Expected)}\n    - Otherwise: {Line(step.Otherwise)}\n");
     }
 
     private static string Line(string text) => Quote.Markdown(text);

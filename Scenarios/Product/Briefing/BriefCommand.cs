@@ -13,7 +13,8 @@ namespace FlowSim.Scenarios.Briefing;
 /// <remarks>The command writes an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
 /// <param name="order">The upgrade.</param>
 /// <param name="options">The run options; their file is the node list.</param>
-/// <param name="output">Receives progress and conclusions.</param>
+/// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.
+/// </param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class BriefCommand(
     BriefOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
@@ -24,6 +25,7 @@ public sealed class BriefCommand(
     private const string DraftPage = "brief-draft";
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
+    private readonly TextWriter progress = options.ProgressOutput?.Writer ?? output;
     private readonly BriefOrder asked = order.Checked();
 
     /// <summary>Simulates the uncached runs and writes the runbook.</summary>
@@ -37,24 +39,25 @@ public sealed class BriefCommand(
         string file = Path.Combine(options.Out, name);
         // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string[] scripts = [.. ScriptsOf(order)];
-        foreach (string script in scripts) folder.Attach(file, script, InputFile.BuiltIn("Briefing", script).Bytes);
-        if (order.Plan.Steps.Count == 0)
+        foreach (string script in NodeScripts.CalledBy(order).Append(NodeScripts.Compare))
+            folder.Attach(file, script, Encoding.UTF8.GetBytes(NodeScripts.TextOf(script)));
+        if (new BriefSheet(order, []) is { NeedsNoRuns: true } settled)
         {
-            Sheet done = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Done();
-            output.Write($"{done.Title}\n\n{LateNodes.MaySet} {new LateNodes(order, order.Clusters).Verdict}\n"
-                + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, Page)}\n");
+            folder.Remove(file, DraftPage);
+            folder.Remove(file, EvidenceSheet.Page);
+            Publish(order, settled.Make(), folder, file, Page);
             return ExitCode.Ok;
         }
 
         bool compares = order is { Playbook: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        WriteFirst(order with { IsTimingOpen = compares }, file, folder, unfinished);
-        WriteStudy(order, file, command);
+        Sheet draft = new BriefSheet(order with { IsTimingOpen = compares }, []).Make();
+        progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, unfinished)}\n");
+        string? study = WriteStudy(order, file, command);
         Made? compared = null;
         if (order.Playbook is ByHeight)
         {
-            output.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
+            progress.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
             order = order with
             {
                 Comparison = new ProcedureStudy(order).Run(scenarios =>
@@ -62,7 +65,7 @@ public sealed class BriefCommand(
                         is { Code: ExitCode.Ok } ? compared.Scenarios : null),
             };
             if (order.Comparison is null) return compared!.Code;
-            output.Write($"Simulating the chosen procedure, {order.Comparison.Best.Name}, with all nodes.\n");
+            progress.Write($"Simulating the chosen procedure, {order.Comparison.Best.Name}, with all nodes.\n");
         }
 
         IReadOnlyList<Rehearsal> rehearsals = order.Playbook.Rehearsals(order.Rehearsed);
@@ -74,84 +77,61 @@ public sealed class BriefCommand(
             [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
-            output.Write("\nSimulating the runbook's recovery steps.\n");
+            progress.Write("Simulating the runbook's recovery steps.\n");
             made = Rehearse(order, file, command, [.. all, .. trials], isContinued: true, cancel);
             if (made.Folder is null) return made.Code;
         }
 
-        BriefSheet runbook = new(order, outcomes, made.Outcomes);
-        Sheet sheet = runbook.Make();
-        output.Write(runbook.Warning.Length > 0 ? $"\n{runbook.Warning.TrimEnd()}\n\n" : "\n");
-        if (compares) output.Write($"{string.Join('\n', Duties.Lines(order))}\n\n");
-        foreach (SheetPart part in sheet.Parts.Where(part => part.IsSimulated
-            || part.Question.Equals(BriefSheet.MayHalt, StringComparison.Ordinal)))
-            output.Write($"{part.Question} {part.Answer}\n");
-        if (runbook.UnderBugs is { Length: > 0 } bugs) output.Write($"{bugs}\n");
-        // After a comparison, the reason for the choice has said this.
-        if (order.Drains && !compares) output.Write($"{Headlines.Bug}: {Headlines.DrainTrade}\n");
+        string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
+        if (page is Page) made.Folder.Remove(file, DraftPage);
+        progress.Write("\n");
+        Publish(order, new BriefSheet(order, outcomes).Make(), made.Folder, file, page);
+        if (page is Page)
+        {
+            Sheet evidence = new EvidenceSheet(order, outcomes, made.Outcomes).Make();
+            output.Write($"Results and assumptions: {made.Folder.Write(file, evidence, EvidenceSheet.Page)}\n");
+        }
+
+        output.Write($"Simulation report: {made.Page}\nScenarios: {file}\n");
+        if (compared is not null)
+            output.Write($"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n");
+        if (study is not null) output.Write($"The execution nodes' plan as a study: {study}\n");
+        return made.Code;
+    }
+
+    /// <summary>Saves the runbook, and prints its verdict and its path.</summary>
+    private void Publish(BriefOrder order, Sheet sheet, ResultsFolder folder, string file, string page)
+    {
+        SheetText.WriteOpening(output, sheet with { Summary = [.. sheet.Summary, .. Remarks(order, sheet)] }, columns);
+        output.Write($"Runbook: {folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
+            + (sheet.Parts.Count == 0 ? "\n" : $"; send {Words.List(NodeScripts.CalledBy(order))} with it\n"));
+    }
+
+    /// <summary>What the runbook's author should know besides its opening.</summary>
+    private static IEnumerable<(string, string)> Remarks(BriefOrder order, Sheet sheet)
+    {
+        foreach (string note in order.Epoch?.Notes ?? []) yield return ("Note", note);
+        if (sheet.Parts.Count == 0) yield break;
+        if (order.Playbook is ByHeight) yield return ("Release", EvidenceSheet.AssumedShare(order));
+        if (order.Plan.InTurns is not null) yield return ("Restarts", EvidenceSheet.AssumedLoading(order));
+        if (order is { Playbook.HasDeadline: true, Plan.Steps.Count: > 0 })
+            yield return ("Activation", $"{LateNodes.MaySet} {new LateNodes(order, order.Clusters).Verdict}");
         string[] blanks = [.. ((string?[])
         [
             order.Announced is null ? "--announced" : null, order.Contact is null ? "--call" : null,
             order is { Plan.Boundary: not null, Height: null } ? "--height" : null,
+            order is { Playbook: ByProtocolVersion, ProtocolVersion: null } ? "--protocol-version" : null,
         ]).OfType<string>()];
-        if (blanks.Length > 0) output.Write($"\nThe runbook has blanks to fill in; use {Words.List(blanks)}.\n");
-        string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
-        if (page is Page) made.Folder.Remove(file, DraftPage);
-        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
-            + (scripts.Length == 0 ? "\n" : $"; send {Words.List(scripts)} with it\n")
-            + $"Simulation report: {made.Page}\nScenarios: {file}\n"
-            + (compared is null ? "" : $"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n"));
-        return made.Code;
+        if (blanks.Length > 0) yield return ("Blanks to fill in", $"Use {Words.List(blanks)}.");
     }
 
-    /// <summary>
-    /// Prints the operators' tasks and writes a preliminary runbook before simulating, in case they are needed
-    /// urgently.
-    /// </summary>
-    private void WriteFirst(BriefOrder order, string file, ResultsFolder folder, string page)
+    /// <summary>Saves a rolling upgrade's plan as a study, and returns its path; null for other plans.</summary>
+    private static string? WriteStudy(BriefOrder order, string file, string command)
     {
-        Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
-        if (RestartText.Warning(order) is { Length: > 0 } warning) output.Write($"{warning.TrimEnd()}\n\n");
-        output.Write($"{sheet.Title}\n\n{order.Playbook.Told(order)}\n"
-            + $"{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
-        if (order.Plan.Boundary is { } boundary)
-        {
-            output.Write($"{BriefSheet.AssumedShare(order)}\n\nGovernance: Set the version boundary to {boundary}, "
-                + "once the execution nodes are prepared as the finished runbook says.\n");
-        }
-
-        foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
-        if (order.Plan.InTurns is { } step)
-        {
-            IEnumerable<string> turns = step.Turns!.Of(step.Nodes)
-                .Select(nodes => string.Join(" with ", nodes.Select(node => $"{node.Name} ({node.Operator})")));
-            output.Write($"\nOrder, with {RollingText.Exact(step.Turns.Length)} per turn: "
-                + $"{string.Join(", ", turns)}.\n{BriefSheet.AssumedLoading(order)}\n");
-        }
-
-        foreach ((string name, string text) in BriefSheet.Reach(order)) output.Write($"{name}: {text}\n");
-        foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
-            StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");
-        output.Write($"\nRunbook: {folder.Write(file, sheet, page)} "
-            + (page is Page ? "(simulation results will be added)" : $"(will replace {Page}.html when finished)")
-            + "\n\n");
-    }
-
-    /// <summary>The scripts that operators need with the runbook.</summary>
-    private static IEnumerable<string> ScriptsOf(BriefOrder order)
-    {
-        if (order.Playbook is ByHeight) yield return PrecautionText.Script;
-        if (order.Playbook is NodeByNode and not AfterHeight || order.Plan.IsDowngrade || order.Plan.RevertsExecutors)
-            yield return RollingText.Script;
-    }
-
-    /// <summary>Saves a rolling upgrade's plan as a study, without running it.</summary>
-    private void WriteStudy(BriefOrder order, string file, string command)
-    {
-        if (NodeByNode.TimesOf(order) is not { } times) return;
+        if (NodeByNode.TimesOf(order) is not { } times) return null;
         string study = $"{file[..^".yaml".Length]}-study.yaml", text = RollingStudy.FileOf(order, times, command);
         NewFile.Replace(study, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
-        output.Write($"The execution nodes' plan as a study, to vary with 'flowsim run': {study}\n\n");
+        return study;
     }
 
     private static bool HasFinishedPage(ResultsFolder folder, string file) =>
@@ -186,7 +166,7 @@ public sealed class BriefCommand(
     {
         NewFile.Replace(own.File, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
         List<ScenarioOutcome> results = [];
-        Batch batch = new(ScenarioFile.Load(own.File), own, output, error, columns)
+        Batch batch = new(ScenarioFile.Load(own.File), own, progress, error, columns)
         {
             // The HTML report is secondary to the runbook, so its path is printed later.
             TellsPage = false,

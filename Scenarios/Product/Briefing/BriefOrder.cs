@@ -24,6 +24,12 @@ public sealed partial record BriefOrder(
     /// <summary>The upgrade height on the real chain; null if it is not known yet.</summary>
     public long? Height { get; init; }
 
+    /// <summary>The protocol version that governance activates on the real chain; null if not given.</summary>
+    internal long? ProtocolVersion { get; init; }
+
+    /// <summary>What the real chain requires of the software; null without a snapshot.</summary>
+    internal SnapshotVersions? Versions { get; init; }
+
     /// <summary>Where the upgrade is announced; null if not given.</summary>
     public string? Announced { get; init; }
 

@@ -144,8 +144,6 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         string height = order.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
         int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
         string old = batches > 0 ? "the old version" : "the current version";
-        string sealing = $"The node runs {order.Inventory.To}, and its sealed height passes {height}";
-        string executing = $"The node runs {order.Inventory.To}, and its executed and sealed heights pass {height}";
         return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
         {
             (StepKind.Revert, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
@@ -154,13 +152,13 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 (i >= batches ? "Now" : i == 0 ? "Now, after the comparison" : "Once the previous batch has caught up")
                     + (order.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
                         : $", at the latest {order.Clock.Text(step.From)}"),
-                role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),
+                NodeScripts.Passed),
             (StepKind.AtHeight, _) when order.Timing.Drains => Chore.Of(step, "Execution nodes",
                 $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
-                $"On the coordinator's signal, after {height}{Expected(step)}", $"{executing}, without a crash"),
+                $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.Passed),
             (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", $"{executing}, without a crash"),
+                order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", NodeScripts.Passed),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
                 role == Role.Verification && order.IsTimingOpen ? Open
@@ -168,7 +166,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                         + (order.Timing.Drains ? $"the block before {height} is sealed"
                             : $"the node finalizes {Trigger(order)}") + Expected(step)
                     : Sentence(order.Clock.Text(step.From, step.Until)),
-                role == Role.Access ? "The node serves new blocks" : sealing),
+                NodeScripts.Passed),
         })];
 
         string Expected(PlanStep step) => order.At is null ? "" : $", expected {order.Clock.Text(step.From)}";
@@ -189,9 +187,6 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : lead == 0 ? "the height"
             : FormattableString.Invariant($"the height minus {lead}");
     }
-
-    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
-        [.. PrecautionText.OfHcu(order, PlanFor(order))];
 
     /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
     public override string CallOff(BriefOrder order)

@@ -17,7 +17,10 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     private static readonly SimDuration Slower = SimDuration.FromMilliseconds(400);
 
     public override IReadOnlyList<string> Assumed =>
-        ["Assumed: the new rules change the result of 1 chunk in 10,000.", .. base.Assumed];
+    [
+        "Assumed: the release supports the current and the new protocol version. The scenarios use their own numbers.",
+        "Assumed: the new rules change the result of 1 chunk in 10,000.", .. base.Assumed,
+    ];
 
     public override bool HasDeadline => true;
 
@@ -25,30 +28,44 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
 
     public override IReadOnlyList<Role> Needed => AllRoles;
 
+    /// <summary>What every verdict depends on, since the simulation gives any release the new version.</summary>
+    public static string Premise(BriefOrder order) => "The last check requires that this build of "
+        + $"{order.Inventory.To} has activated {NewVersion(order)} on a test network. If the build does not support "
+        + "that version, finalization halts at the activation view.";
+
     /// <summary>The section that follows the rollout.</summary>
+    /// <remarks>flow-go's rules are in state/protocol/protocol_state/kvstore/upgrade_statemachine.go.</remarks>
     public static SheetPart Activation(BriefOrder order)
     {
         string when = order.Plan.Steps.Count == 0 ? "" : $", which is planned {order.Clock.Text(order.Plan.End)}";
-        const string Check = "Last check";
+        string version = order.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? BriefSheet.Blank;
+        EpochLengths lengths = order.Epoch?.Lengths ?? order.Lengths;
+        ulong ahead = Math.Max(lengths.ViewsIn((long)Lead.TotalSeconds), lengths.SafetyThreshold * 3 / 2);
         return new SheetPart("When does governance set the view?",
-            $"Only after the last check{when}. If the rollout was stopped, governance sets no view.")
+            $"Only after both parts of the last check{when}. If the rollout was stopped, governance sets no view.")
         {
-            Points =
+            Steps =
             [
-                (Check, "The coordinator confirms that every execution node has had its soak, that all upgraded nodes "
-                    + "have caught up and none has exited, and that sealing is live. Nodes that are outdated or "
-                    + "offline must stay within the table below. This must print MATCH on every execution node."),
-                .. order.Plan.InTurns is null ? RollingText.AboutScript : [],
-                ("Set the view", FormattableString.Invariant($"Choose one at least {ViewAt(order, Lead):N0} views ")
-                    + $"({Words.Time(Lead)}) after the transaction is sent, and name the current protocol version "
-                    + "plus 1. Nodes ignore a view within 1,000 views of the transaction's seal, and log 'invalid "
-                    + "service event detected'. Governance then sends it again. To postpone, it sends a later view, "
-                    + "and that transaction must be sealed before the first view is reached."),
-                ("After that view", "Confirm that consensus_compliance_protocol_state_version has risen, and that your "
-                    + "nodes follow new blocks. Compare every execution node again, because no soak has tested the new "
-                    + "rules."),
+                new("Last check: the build", Who.Coordinator,
+                    $"Run this on a test network that has activated {NewVersion(order)} with this very build, on a "
+                        + "node of each role.", NodeScripts.State,
+                    $"HEALTHY, with version {order.Inventory.To} and protocol version {version}.",
+                    "Governance sets no view. An activation cannot be cancelled."),
+                new("Last check: the nodes", Who.All,
+                    $"Report each node, once every execution node has had its soak. It needs {NodeScripts.AdminFlag}.",
+                    NodeScripts.State,
+                    $"HEALTHY on every execution node and every upgraded node, and none has exited. The nodes that are "
+                        + "outdated, offline or unchecked stay within the next table.", "Governance sets no view."),
+                new("Set the view", Who.Governance, $"Name protocol version {version}, as on the test network, and a "
+                        + FormattableString.Invariant($"view at least {ahead:N0} views ")
+                        + $"({Words.Time(lengths.SecondsOf(ahead))}) ahead. To postpone, send a later view, which "
+                        + "must be sealed before the first is reached.", null,
+                    "It is sealed, and nodes do not log 'invalid service event detected'.",
+                    "Nodes ignored it. If the view was too near, send a later one. Never try another version."),
+                new("Check the activation", Who.All, "Check every node after that view.", NodeScripts.State,
+                    $"HEALTHY, with protocol version {version}.",
+                    $"If only the version is old, tell governance. Or else go to '{StallSteps.Question}'"),
             ],
-            Commands = new Dictionary<string, string>(StringComparer.Ordinal) { [Check] = RollingText.Comparison },
         };
     }
 
@@ -85,9 +102,12 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     }
 
     private protected override string Release(BriefOrder order) =>
-        $"Every node needs {order.Inventory.To} or newer, which supports the old and the new protocol version. After "
-            + "the rollout and a last check, governance sets the activation view of the new version. Today's flow-go "
-            + "supports this except for changes to execution, which do not follow the protocol version.";
+        $"Every node needs {order.Inventory.To} or newer before governance sets the activation view. In today's "
+            + "flow-go, changes to execution do not follow the protocol version.";
+
+    private static string NewVersion(BriefOrder order) => order.ProtocolVersion is { } version
+        ? FormattableString.Invariant($"protocol version {version}")
+        : "the new protocol version";
 
     /// <summary>The rollout, followed by the activation.</summary>
     /// <remarks>A scenario fixes the view in advance, so it is one that a slow rollout would still allow.</remarks>

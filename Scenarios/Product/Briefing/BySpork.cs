@@ -13,9 +13,6 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         "Assumed: half of the operators start their nodes within 5 min after that.",
     ];
 
-    /// <summary>None: a spork stops sealing on purpose, and every node starts with a new database.</summary>
-    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
-
     /// <summary>No node runs during the wait, so it needs no compression.</summary>
     internal override BriefClock ClockFor(BriefOrder order) => BriefClock.RealTime;
 
@@ -42,7 +39,7 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         .. PlanFor(order).Steps.Select(step => Chore.Of(step, "All nodes",
             $"Stop the node. Start it with {step.Version} and the new root snapshot once that is announced.",
             $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
-            "New blocks are finalized")),
+            NodeScripts.Passed)),
     ];
 
     public override string CallOff(BriefOrder order) =>

@@ -10,8 +10,10 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract partial class Cause(string name)
 {
+    private protected const string Disagreement = "a node prints DIVERGED or DISAGREES, or keeps crashing";
+
     /// <summary>The definitions of the recovery steps.</summary>
-    public static IReadOnlyList<(string Name, string Text)> Terms => StepText.Terms;
+    public static IReadOnlyList<(string Name, string Text)> Terms => RepairSteps.Terms;
 
     /// <summary>All causes, most severe first. A run is attributed to the first that matches.</summary>
     public static IReadOnlyList<Cause> All { get; } =
@@ -48,13 +50,13 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
         [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
 
-    public override string Seen(BriefOrder order) => "Sealing has stalled, and execution nodes that ran "
-        + $"{order.Inventory.To} before the height have diverged from the rest, or crash repeatedly.";
+    public override string Seen(BriefOrder order) =>
+        $"Sealing has stalled, an execution node ran {order.Inventory.To} before the height, and {Disagreement}.";
 
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 
     public override string Remedy(BriefOrder order) =>
-        $"Revert these nodes to {order.Plan.Previous} for the blocks before the height.{StepText.Then(Diagnosis)}";
+        $"Revert these nodes to {order.Plan.Previous} for the blocks before the height.{RepairSteps.Then(Diagnosis)}";
 }
 
 /// <summary>A release has a bug: it computes incorrect results for blocks that it should support.</summary>
@@ -70,13 +72,14 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     ];
 
     public override string Seen(BriefOrder order) =>
-        "Execution nodes report different results, although each runs the correct version.";
+        (order.Playbook is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
+            + $", but {Disagreement}. Consensus nodes may exit with 'inconsistent seals for the same block'.";
 
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
     public override string Remedy(BriefOrder order) =>
         $"{order.Suspicion.Faulty} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing goes on: "
-            + $"{StepText.NamesWhileSealing(Diagnosis)}. After a stall: {StepText.Names(Diagnosis)}.";
+            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}.";
 }
 
 /// <summary>All verifiers of a correct chunk run the wrong version for its height, and reject it.</summary>
@@ -99,16 +102,16 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) =>
-        "Execution nodes agree, but verification nodes report a chunk fault, and sealing has stalled. At any log "
-            + "level, their verification_verifier_result_approvals_total has fallen behind "
-            + "verification_verifier_verifiable_chunk_received_total, before or after their restart.";
+        "Sealing has stalled, and execution nodes print AGREES. Verification nodes report a chunk fault, or 'chunks "
+            + "not approved' stays above 0 (a restart resets it).";
 
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 
     public override string Remedy(BriefOrder order) => "Do not roll back the upgrade. A block needs "
         + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it."
-        + (!StepText.OffersEmergency(order) ? StepText.Then(Diagnosis) : $" Steps: {StepText.Emergency}. If that "
-            + $"fails, or no block may go unverified: {StepText.Names(Diagnosis)}.");
+        + (!RepairSteps.OffersEmergency(order) ? RepairSteps.Then(Diagnosis)
+            : $" Steps: {RepairSteps.Emergency}. If that "
+            + $"fails, or no block may go unverified: {RepairSteps.Names(Diagnosis)}.");
 }
 
 /// <summary>Too many nodes have stopped because their version is too old.</summary>
@@ -129,12 +132,12 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 
     public override string Remedy(BriefOrder order) => (order switch
     {
-        { Drains: true } => $"{PrecautionText.UntilSignal(order.Plan)} After the signal, start it with "
+        { Drains: true } => $"{HeightSteps.UntilSignal(order.Plan)} After the signal, start it with "
             + $"{order.Inventory.To}, without that flag. Start access nodes with {order.Inventory.To} at once.",
         { Playbook: ByHeight } => $"Start them with {order.Inventory.To}, and also any that stop later. If the "
             + "coordinator has ordered a drain, execution nodes get it only with the signal.",
         _ => $"Start them with {order.Inventory.To}, and also any that stop later.",
-    }) + StepText.Then(Diagnosis);
+    }) + RepairSteps.Then(Diagnosis);
 }
 
 /// <summary>An execution node ran the wrong version and diverged, while the network stays live.</summary>
@@ -150,8 +153,9 @@ internal sealed class DivergedNode() : Cause("diverged-node")
         Outcome.IsStuck(run) ? [] : [.. Outcome.WrongOf(run).Where(start => start.IsExposed)];
 
     public override string Seen(BriefOrder order) =>
-        "Sealing goes on, but an execution node exits repeatedly because its state differs from the seal.";
+        "Sealing goes on, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
 
-    public override string Remedy(BriefOrder order) => $"Leave all other nodes running.{StepText.Then(Diagnosis)} If "
-        + $"that would stop an execution node that sealing needs: {StepText.NamesWhileSealing(Diagnosis)}.";
+    public override string Remedy(BriefOrder order) =>
+        $"Leave all other nodes running.{RepairSteps.Then(Diagnosis)} If "
+        + $"that would stop an execution node that sealing needs: {RepairSteps.NamesWhileSealing(Diagnosis)}.";
 }

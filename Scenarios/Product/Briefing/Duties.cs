@@ -28,13 +28,6 @@ internal static class Duties
         ];
     }
 
-    /// <summary>The task table as terminal text: a line per step, which names up to three nodes.</summary>
-    public static IEnumerable<string> Lines(BriefOrder order) =>
-        from chore in order.Playbook.Day(order)
-        let nodes = MembersOf(chore, order)
-        select $"{chore.Nodes} ({(nodes.Length <= 3 ? Words.Nodes(nodes) : Words.Count(nodes.Length, "node"))}): "
-            + $"{chore.What} {chore.When}.";
-
     /// <summary>
     /// A task's nodes. Tasks of a user-defined <c>Playbook</c> list none, so they get all outdated nodes of their
     /// roles.

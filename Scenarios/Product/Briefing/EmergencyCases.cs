@@ -23,21 +23,11 @@ internal static class EmergencyCases
         (Early, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
-    /// <summary>The runbook's notes on how its runs seal, and on how to find out whether the network does too.
-    /// </summary>
-    public static string[] Notes(BriefOrder order) =>
-    [
+    /// <summary>How the runs seal, and how to find out whether the network does too.</summary>
+    public static string Note(BriefOrder order) =>
         $"Assumed: {(order.EmergencySealing is true ? "one" : "no")} consensus node runs with "
-            + "--emergency-sealing-active, and all require approvals. If even one node seals without approvals, "
-            + "verifiers can neither halt sealing nor prevent an incorrect seal. Flow's agendas suggest that mainnet "
-            + "has dropped approvals around sporks, and its engineers plan for emergency sealing. But its halt of "
-            + "February 2026 suggests that most nodes required approvals then.",
-        "Before the upgrade, read consensus_compliance_finalized_payload_total with the resource emergency_seal. It "
-            + "counts all seals that lack approvals. If it rises while sealing keeps up, some node requires none. If "
-            + "it rises only when over 100 blocks are unsealed, that suggests emergency sealing. In both cases, tell "
-            + "the coordinator, and compare the execution nodes' results, because continued sealing does not show that "
-            + "they are correct. If it never rises, emergency sealing may still be on, so ask the consensus operators.",
-    ];
+            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
+            + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
 
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
     public static IEnumerable<Rehearsal> Rehearsals(BriefOrder order)

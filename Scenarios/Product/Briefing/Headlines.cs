@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>What opens a runbook, besides the risk: the downtime, and the nodes that are ahead of the plan.</summary>
 internal static class Headlines
 {
-    public const string Risk = "Halt risk", Downtime = "Expected downtime", Bug = "Risk of incorrect seals";
+    public const string Downtime = "Expected downtime", Bug = "Risk of incorrect seals";
 
     /// <summary>What a drain costs if the release has a bug (Library/Studies/bug-plans.yaml). Whatever prescribes a
     /// drain says it.</summary>
@@ -48,7 +48,7 @@ internal static class Headlines
         NodeSpec[] comparing = [.. kept.Where(node => plan.InTurns is not null && node.Role == Role.Execution)];
         (NodeSpec[] Nodes, string Action)[] groups =
         [
-            (reverting, $"return to {plan.Previous} first"), (comparing, "compare at the end of every turn"),
+            (reverting, $"return to {plan.Previous} first"), (comparing, "check at the end of every turn"),
             ([.. kept.Except(comparing)], "nothing to do"),
             ([.. ahead.Except(reverting).Except(kept)], "follow the table all the same"),
         ];

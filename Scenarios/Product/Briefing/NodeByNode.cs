@@ -34,7 +34,7 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         string compatible = Release(order);
         if (plan.InTurns?.Turns!.Plan is not { } rolling)
             return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
-                + $"{RollingText.Script} prints MATCH on it.";
+                + $"{NodeScripts.Passed} on it.";
         return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
             + $"{RollingText.Exact(rolling.Soak)} (the soak). The next node follows only if every node's own result "
             + "then matches the seal.";
@@ -89,11 +89,6 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         return BriefClock.Of(plan.End, interval, new RestartTimes(order));
     }
 
-    /// <remarks>A downgrade cannot wait a day for backups, which might hold a diverged state anyway.</remarks>
-    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
-        [PlanFor(order).IsDowngrade ? PrecautionText.KeepBackups : PrecautionText.BackUpForAdmin,
-            PrecautionText.WatchSealing];
-
     public override IReadOnlyList<Chore> Day(BriefOrder order) =>
         [.. PlanFor(order).Steps.Select(step => Describe(step, order))];
 
@@ -110,9 +105,9 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     public override string InsteadOfFaulty(BriefOrder order)
     {
         string faulty = order.Suspicion.Faulty;
-        return $"Stop the rollout, and compare every execution node with the seal. If only nodes on {faulty} match, it "
-            + $"is too late: roll the others back, and re-execute with {faulty}. Otherwise re-execute with "
-            + $"{order.AfterRepair}.";
+        return $"Stop the rollout. If the nodes that never ran {faulty} print DIVERGED, and only those, its results "
+            + $"are sealed: repair them with {faulty}. In any other case, repair with {order.AfterRepair}. A node of "
+            + "another role that exits needs only that version.";
     }
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
@@ -209,17 +204,13 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         if (step.Turns is not null)
         {
             return Chore.Of(step, "Execution nodes", $"Restart with {step.Version}, each node only in its turn.",
-                period, $"{RollingText.Script} prints MATCH at the end of the turn");
+                period, $"{NodeScripts.Passed} at the end of the turn");
         }
 
         string action = $"Restart with {step.Version} on the coordinator's word.{RestartText.Limits(step)}";
         string nodes = Sentence($"{Words.List([.. step.Roles.Select(NodesFormat.NameOf)])} nodes");
-        if (step.Roles is not [Role.Verification])
-            return Chore.Of(step, nodes, action, period, "The node has caught up");
-
-        return Chore.Of(step, nodes, action,
-            period + (step.AwaitsPrevious ? ", once the last execution node has passed" : ""),
-            "The node's verification_verifier_result_approvals_total rises");
+        if (step.AwaitsPrevious) period += ", once the last execution node has passed";
+        return Chore.Of(step, nodes, action, period, NodeScripts.Passed);
     }
 }
 

@@ -92,10 +92,6 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>The scenarios to simulate: the upgrade as planned, then variants that each change one thing.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
-    /// <summary>What operators must do besides restarting their nodes.</summary>
-    internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
-        [PrecautionText.BackUp, PrecautionText.WatchSealing];
-
     /// <summary>
     /// The playbook to follow, given the nodes' current versions. An HCU returns another playbook if its execution and
     /// verification nodes are already upgraded.

@@ -1,4 +1,3 @@
-using FlowSim.HotStuff;
 using FlowSim.Scenarios.Planning;
 using MathNet.Numerics;
 
@@ -16,7 +15,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     /// <summary>How operators see that the DKG is over. After its last phase, nodes still submit their results, and
     /// wait for the seal.</summary>
-    private const string Committed = "the epoch phase is 'committed' (consensus_compliance_current_epoch_phase is 3)";
+    private const string Committed = $"the epoch phase is 'committed' ({NodeScripts.Check} prints it)";
 
     /// <summary>How long after the last phase that may be. ASSUMPTION: it allows for retries and slow sealing.
     /// </summary>
@@ -31,7 +30,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     public IReadOnlyList<(string Name, string Text)> All =>
     [
         .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. StoppedByMany(), .. StoppedByOne(), .. Hurry(),
-        .. Absent(), .. Keys(),
+        .. Keys(),
     ];
 
     /// <summary>A warning if the restarts are expected to make the DKG fail; otherwise null.</summary>
@@ -189,27 +188,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
         _ => FormattableString.Invariant($"{100 * chance:0} %"),
     };
 
-    private IEnumerable<(string, string)> Absent()
-    {
-        if (order.Playbook is ByHeight)
-        {
-            string[] operators = Operators(Role.Execution);
-            yield return ("Operators on call", FormattableString.Invariant(
-                $"Sealing resumes once 2 of the {inventory.Of(Role.Execution).Count()} execution nodes are back. ")
-                + "A node without automatic restart stays offline until its operator starts it. "
-                + $"Have phone numbers for {Words.List(operators, operators.Length)}. A recovery also needs the "
-                + "operators of verification and consensus nodes.");
-        }
-
-        if (order.Playbook is not ByProtocolVersion) yield break;
-        yield return ("Outdated nodes", "They stop at the activation view, so count them first. Finalization needs "
-            + (rule.AreWeighed(Role.Consensus)
-                ? "more than two thirds of the consensus weight"
-                : FormattableString.Invariant($"{Quorum.ToCertify((ulong)Consensus)} of {Consensus} consensus nodes"))
-            + FormattableString.Invariant($", but can stall for minutes if over {RestartRule.AbsentPercent} % are ")
-            + "outdated or offline. Sealing needs 2 execution nodes.");
-    }
-
     /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
     /// epoch.</summary>
     private IEnumerable<(string, string)> Keys()
@@ -247,7 +225,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
             yield return (name, FormattableString.Invariant(
                 $"It runs from {epoch.KeysFrom:yyyy-MM-dd HH:mm} to {epoch.KeysUntil:HH:mm}, and the epoch ends ")
                 + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (Keyless == 0
-                ? "The plan restarts no consensus node during it, but a repair can: see 'To clear the fork'. "
+                ? "The plan restarts no consensus node during it, but a repair can: see 'Clear the fork'. "
                     + "Check again if the upgrade is rescheduled."
                 : FormattableString.Invariant($"About {Keyless:0} of {Consensus} consensus nodes restart ")
                     + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. Start the "
@@ -266,6 +244,4 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     private IEnumerable<IGrouping<string, NodeSpec>> ByOperator(Role role) =>
         inventory.Of(role).GroupBy(node => node.Operator, StringComparer.Ordinal);
-
-    private string[] Operators(Role role) => [.. ByOperator(role).Select(own => own.Key)];
 }

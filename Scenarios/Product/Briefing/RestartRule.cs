@@ -28,21 +28,6 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
         _ => 2,
     };
 
-    /// <summary>How an operator sees that a node has caught up, which scenarios write as <c>wait-for: caught-up</c>.
-    /// </summary>
-    /// <remarks>The metrics are in flow-go's module/metrics.</remarks>
-    public static string CaughtUp(Role role)
-    {
-        const string Follows = "consensus_compliance_finalized_height is within 2 of the other nodes'";
-        return role switch
-        {
-            Role.Execution => "execution_runtime_last_executed_block_height is within 2 of the other execution nodes'",
-            Role.Collection => $"{Follows}, and its collection_proposal_finalized_height keeps rising in step with the "
-                + "other members of its cluster, which have the same label 'chain'",
-            _ => Follows,
-        };
-    }
-
     public static ulong WeightOf(IEnumerable<NodeSpec> nodes) =>
         nodes.Aggregate(0UL, (sum, node) => sum + (ulong)node.Weight);
 

@@ -15,13 +15,14 @@ internal static class RestartText
     {
         IReadOnlyList<string>[] rows = [.. plan.Steps.SelectMany(step => step.Batches).Select(Row)];
         if (rows.Length == 0) return [];
-        string answer = "The limits hold for the whole network, not for each operator. The coordinator calls each "
-            + "batch, and spreads a role's batches evenly over its period. A batch begins only once the one before has "
-            + "caught up, even if that is late. Nodes that are offline already count against the limit, so bring them "
-            + "back first. If that is impossible, restart one node of that role at a time, and expect stalls.";
+        string answer = "The limits hold for the whole network, and include nodes that are already offline.";
         if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
-        string[] headings = ["Role", "At most", "Batches", "A node has caught up when"];
-        return [new(Question, answer) { Table = [headings, .. rows] }];
+        SheetStep call = new("Call each batch", Who.Coordinator,
+            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'.",
+            null, "Every node of the previous batch is HEALTHY.",
+            "Wait, even if that is late. If a node was offline before the upgrade and cannot return, restart one node "
+                + "of its role at a time, and expect stalls.");
+        return [new(Question, answer) { Table = [["Role", "At most", "Batches"], .. rows], Steps = [call] }];
     }
 
     /// <summary>A step's limits as a sentence, with a leading space; empty if each role is one batch.</summary>
@@ -70,10 +71,7 @@ internal static class RestartText
     }
 
     private static string[] Row(RestartBatches batches) =>
-    [
-        batches.Role.ToString(), Invariant($"{batches.Size}"), Invariant($"{batches.Count}"),
-        $"Its {RestartRule.CaughtUp(batches.Role)}",
-    ];
+        [batches.Role.ToString(), Invariant($"{batches.Size}"), Invariant($"{batches.Count}")];
 
     public static string Nodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
 }

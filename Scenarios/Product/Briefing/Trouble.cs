@@ -44,15 +44,13 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
             rehearsal.Upgrade.With(RunbookFormat.Key,
                 Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"),
-                    ("seal-without-approvals", Cause is RefusingVerifiers && StepText.OffersEmergency(order)))))
+                    ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(order)))))
         : null;
 
-    /// <summary>A table row: symptom, remedy and simulation evidence.</summary>
+    /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
     public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
-    [
-        Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(order, trial)}".Trim(),
-    ];
+        [Cause.Seen(order), $"{Found()} {Tried(order, trial)}".Trim()];
 
     /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
     private static Cause? CauseOf(Measurement run, BriefOrder order)
@@ -94,7 +92,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             || tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] != 0)
         {
             string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
-            return $"With these steps after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
+            return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
                 + Reloading(order, tried) + harm;
         }
 
@@ -102,8 +100,8 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         if (Cause is OutdatedNodes)
             return $"In a longer run, the network resumed once operators had started these nodes.{harm}";
         return Stopped is [var (_, run), ..] && Outcome.IsStuck(run)
-            ? $"In a longer run, the network resumed without these steps.{harm}"
-            : $"No alert led to these steps.{harm}";
+            ? $"In a longer run, the network resumed without the repair.{harm}"
+            : $"No alert led to the repair.{harm}";
     }
 
     private static string Ending(Outcome trial) => trial.Runs[0] switch

@@ -37,11 +37,7 @@ internal static class VersionChecks
                 + "table.");
         }
 
-        if (plan.IsDowngrade)
-            yield return ("Downgrade", $"Confirm that {inventory.To} can open a database written by {plan.Previous}, "
-                + "meets the current version boundary, and supports the current protocol version. The simulation "
-                + "assumes all three.");
-        else if (inventory.LeftBehind.ToArray() is { Length: > 0 } old)
+        if (!plan.IsDowngrade && inventory.LeftBehind.ToArray() is { Length: > 0 } old)
             yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.Usual}. Confirm that "
                 + "their operators receive the announcements.");
 

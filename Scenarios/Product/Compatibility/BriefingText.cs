@@ -79,7 +79,7 @@ public abstract partial class Playbook
 
 public abstract partial class Cause
 {
-    /// <summary>Replaced by <see cref="StepText"/>.</summary>
+    /// <summary>Replaced by <see cref="RepairSteps"/>.</summary>
     protected const string ThenCheck = "Then they re-verify (see below).", ThenClean = "Then clean up (see below).";
 
     /// <summary>Replaced by <c>recovery: runbook</c>.</summary>

@@ -53,6 +53,12 @@ internal static class SnapshotReader
             : throw new FormatException($"{setup.Path} lists no participants");
     });
 
+    /// <summary>Reads a snapshot's protocol version and version boundaries from disk.</summary>
+    /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
+    public static SnapshotVersions Versions(string path) => Parse(
+        InputFile.Read(path, path, problem => new ScenarioException(problem)),
+        root => SnapshotVersions.Of(root, Head(root)));
+
     private static T Parse<T>(InputFile file, Func<SnapshotJson, T> read)
     {
         try

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.HotStuff;
+using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -41,7 +42,7 @@ public sealed class RecoverCommand(
             throw new ScenarioException($"--profile: {order.Profile} disables the block-time controller, which the "
                 + "deadlines depend on; set cruise-ctl-enabled to true");
         Batch batch = new(Written(ShortestViews.Below(order.At.Lengths.ViewTime, config)),
-            options with { File = file }, output, error, columns)
+            options with { File = file }, options.ProgressOutput?.Writer ?? output, error, columns)
         {
             // The simulation report is secondary, so its path is printed last.
             TellsPage = false,
@@ -66,20 +67,16 @@ public sealed class RecoverCommand(
             return code;
         Outlook = new Outlook(order, config, viewSeconds);
         Sheet sheet = new RecoverSheet(order, Outlook).Make();
+        results.Attach(file, NodeScripts.Check, Encoding.UTF8.GetBytes(NodeScripts.TextOf(NodeScripts.Check)));
         results.Write(file, "recover.html", stream => SheetHtml.Write(stream, sheet));
         results.Write(file, "recover.md", stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
             SheetText.Write(text, sheet);
         });
-        output.Write($"\n{sheet.Title}\n\n{sheet.Lead}\n");
-        foreach (SheetPart part in sheet.Parts)
-        {
-            output.Write($"\n{$"{part.Question} {part.Answer}".TrimEnd()}\n");
-            foreach ((string name, string text) in part.Points) output.Write($"  {name}: {text}\n");
-        }
-
-        output.Write($"\nRunbook: {Path.Combine(results.FolderOf(file), "recover.html")} (as Markdown: recover.md)\n"
+        SheetText.WriteOpening(output, sheet, columns);
+        output.Write($"Runbook: {Path.Combine(results.FolderOf(file), "recover.html")} (as Markdown: recover.md); send "
+            + $"{NodeScripts.Check} with it\n"
             + $"Simulation report: {batch.PageFile} (scenario: {file})\n");
         return code;
 

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
@@ -8,6 +9,7 @@ namespace FlowSim.Scenarios.Recovering;
 internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
+    private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
 
     private readonly FallbackState at = order.At;
     private readonly RecoveryEpoch recovery = order.Recovery;
@@ -28,6 +30,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
                 + "view duration. The length of a surge is calculated with the block-time controller alone.",
         ])
     {
+        Summary = [.. Summary()],
         Facts =
         [
             ("Submit by", Short(deadlines.Earliest(at.LastToSubmit))),
@@ -55,6 +58,17 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
                 : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
     }
 
+    private IEnumerable<(string, string)> Summary()
+    {
+        yield return ("Arguments", ArgumentsOf(recovery));
+        yield return ("Block rate surge", Surge().Answer);
+        if (order.Sources.Note is { } note) yield return ("Note", note);
+        if (deadlines.IsTargetReachable) yield break;
+        yield return ("Warning", "With the profile's flags the network cannot hold its target view time of "
+            + FormattableString.Invariant($"{at.Lengths.ViewTime.TotalSeconds * 1000:0} ms. If your nodes have ")
+            + "other cruise-ctl flags, give them in a --profile file: they change all times and rates here.");
+    }
+
     private SheetPart Arguments() => new("What do you submit?",
         $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {Number(recovery.Views)} views with a "
         + $"staking phase of {Number(recovery.StakingViews)} views.")
@@ -66,12 +80,6 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         ],
         Points =
         [
-            ("Arguments", ArgumentsOf(recovery)),
-            ("Generate them", "The transaction also needs members, clusters and keys. Run flow-go's "
-                + $"{CommandOf(recovery)}, and compare its output with the arguments above. Fill in the capitals: "
-                + (order.Counter is null ? $"N is {RecoveryCounter}, " : "")
-                + "FILE and DIR have the configuration and keys of the internal nodes. For an access node without TLS, "
-                + "give --insecure instead of its key."),
             ("Checked", "The views satisfy the contract's isValidPhaseConfiguration, follow the current final view, "
                 + "and leave time for the DKG before the commit deadline. " + MembersChecked()),
         ],
@@ -95,12 +103,12 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
     /// placeholders.
     /// </summary>
     private string CommandOf(RecoveryEpoch epoch) =>
-        $"'util epochs efm-recover-tx-args --recovery-epoch-counter {(order.Counter is null ? "N" : RecoveryCounter)} "
+        $"util epochs efm-recover-tx-args --recovery-epoch-counter {(order.Counter is null ? "N" : RecoveryCounter)} "
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
         + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
         + $"--collection-clusters {(order.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
         + $"--root-chain-id {order.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
-        + "--config FILE --internal-priv-dir DIR'";
+        + "--config FILE --internal-priv-dir DIR";
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
     [
@@ -108,49 +116,69 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", Short(epoch.TargetEnd),
     ];
 
-    private SheetPart Steps()
-    {
-        List<(string, string)> points = [];
-        if (outlook.Held is { } held)
-        {
-            points.Add(("Limit the block rate", "Set cruise-ctl-min-view-duration to "
-                + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes. The admin command set-config "
-                + "does this without a restart, until the next one. The "
-                + FormattableString.Invariant($"rate is then at most {outlook.RateLimit:0.0} blocks/s")
-                + (recovery.AheadOfSchedule(at) != 0 && outlook.RateLimit - held.Fastest >= 0.1
-                    ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated.")
-                    : ".")
-                + (outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
-                    ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network "
-                        + "falls behind schedule."
-                    : "")));
-        }
+    private SheetPart Steps() =>
+        new("What are the steps?", $"{NodeScripts.Untried} It needs a node with {NodeScripts.AdminFlag}.")
+        { Steps = [.. RateLimit(), .. Submission(), .. Afterwards()] };
 
-        points.Add(("Check the counter", $"Read FlowEpoch.currentEpochCounter. If it is {CurrentCounter}, set "
-            + $"{Overwrite} to false. If it is {RecoveryCounter}, the contract is one epoch ahead of the nodes: set it "
-            + "to true. With any other value the transaction fails."));
-        points.Add(("Submit", $"Confirm that the final view is still {Number(at.FinalView)}. Within minutes of the "
-            + "seal, nodes enter the committed phase. The recovery epoch begins with view "
-            + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}."));
+    private static string Limiting(SimDuration shortest) => NodeScripts.Admin("set-config",
+        $$"""{"cruise-ctl-min-view-duration": "{{GoDuration.FormatFlag(shortest)}}"}""");
+
+    private IEnumerable<SheetStep> RateLimit()
+    {
+        if (outlook.Held is not { } held) yield break;
+        string offline = outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
+            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network falls "
+                + "behind schedule."
+            : "";
+        string updated = recovery.AheadOfSchedule(at) != 0 && outlook.RateLimit - held.Fastest >= 0.1
+            ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated")
+            : "";
+        yield return new("Limit the block rate", Who.Consensus,
+            $"Send the admin command set-config to every node, and again after any restart.{offline}",
+            Limiting(outlook.Steps[0]), FormattableString.Invariant(
+                $"The old and the new value. The rate is then at most {outlook.RateLimit:0.0} blocks/s{updated}."),
+            "Tell the coordinator that this node has no limit.");
+    }
+
+    private IEnumerable<SheetStep> Submission()
+    {
+        yield return new("Generate the arguments", Who.Governance,
+            (order.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
+                + "of the internal nodes. For an access node without TLS, give --insecure instead of its key.",
+            CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
+            "Do not submit. Write this runbook again from a new snapshot.");
+        yield return new("Check the counter", Who.Governance, "Read FlowEpoch.currentEpochCounter.", null,
+            $"It is {CurrentCounter}. Set {Overwrite} to false.",
+            $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
+        yield return new("Check the network", Who.Coordinator, "Do so just before the submission.", NodeScripts.State,
+            $"HEALTHY, with epoch phase 'fallback' and final view {Plain(at.FinalView)}.",
+            $"Do not submit. If the final view is higher, go to '{IfMissed}'");
+        yield return new("Submit", Who.Governance, "Send the transaction, and check a node once it is sealed.",
+            NodeScripts.State, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
+                + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}.",
+            $"Go to '{IfRejected}'");
+    }
+
+    private IEnumerable<SheetStep> Afterwards()
+    {
         long ahead = recovery.AheadOfSchedule(at);
         if (ahead != 0)
         {
-            points.Add(("Update the timing config", "Once the phase is committed, and before view "
-                + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}, submit "
-                + $"update_epoch_timing_config.cdc with {TimingOf(recovery)}. Otherwise later epochs get target end "
-                + $"times {Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}. If the config now has "
-                + "another duration, keep that one."));
+            yield return new("Update the timing config", Who.Governance,
+                $"Once the phase is committed, submit update_epoch_timing_config.cdc with {TimingOf(recovery)}. If the "
+                    + "config now has another duration, keep that one.", null,
+                $"It is sealed before view {Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}.",
+                "Submit it again. Without it, later epochs get target end times "
+                    + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}.");
         }
 
-        if (outlook.Held is { Lowered: [var first, ..] })
-        {
-            string begin = ahead == 0 ? "Set" : "After the timing config is updated, set";
-            points.Add(("Lift the limit", $"{begin} cruise-ctl-min-view-duration to {string.Join(", then ", outlook
-                .Steps.Skip(1).Select(GoDuration.FormatFlag))}, each after {Forecast.SettledMinutes} minutes at the "
-                + $"target rate. The first step is due {(order.HasClock ? "around " : "")}{Short(first)}."));
-        }
-
-        return new SheetPart("What are the steps?", "") { Points = points };
+        if (outlook.Held is not { Lowered: [var first, ..] }) yield break;
+        string values = string.Join(", then ", outlook.Steps.Skip(1).Select(GoDuration.FormatFlag));
+        yield return new("Lift the limit", Who.Consensus,
+            $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
+                + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
+                + $"{(order.HasClock ? "around " : "")}{Short(first)}.", Limiting(outlook.Steps[1]),
+            "The block rate stays at its target.", "Send no lower value until it is back there.");
     }
 
     private string TimingOf(RecoveryEpoch epoch) =>
@@ -164,16 +192,18 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         string end = later.TargetEnd == recovery.TargetEnd ? "The target end stays the same, with a shorter epoch."
             : "The original target end is then out of reach, so it moves by "
                 + $"{Words.Time(later.TargetEnd - recovery.TargetEnd)}.";
-        return new SheetPart("What if you miss the deadline?", $"Wait for the next extension. {end}")
+        return new SheetPart(IfMissed, $"Nodes then reject the old startView. {end}")
         {
-            Points =
+            Steps =
             [
-                ("Why", $"At view {Number(at.NextExtension)}, at the earliest {When(at.NextExtension)}, fallback adds "
-                    + $"{Number(at.Lengths.ExtensionViews)} views to the epoch. Nodes then reject the old startView."),
-                ("New deadline", $"Once the final view is {Number(extended.FinalView)}, submit before view "
-                    + $"{Number(extended.LastToSubmit)}, {When(extended.LastToSubmit)}."),
-                ("New arguments", $"{ArgumentsOf(later)} Generate them with {CommandOf(later)}."),
-                ("New timing config", $"Use {TimingOf(later)}."),
+                new("Wait for the extension", Who.Coordinator,
+                    $"It comes at view {Number(at.NextExtension)}, at the earliest {When(at.NextExtension)}.",
+                    NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
+                    "If the final view is higher, write this runbook again from a new snapshot."),
+                new("Generate new arguments", Who.Governance,
+                    $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
+                        + $"{When(extended.LastToSubmit)}. For the timing config, use {TimingOf(later)}.",
+                    CommandOf(later), ArgumentsOf(later), "Do not submit. Write this runbook again."),
             ],
         };
     }
@@ -182,22 +212,19 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
     /// The runbook's section on a rejected recovery. recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch,
     /// depending on the contract's counter.
     /// </summary>
-    private SheetPart Rejected() => new("What if the recovery is rejected?",
-        "The network stays in EFM and you can retry. The contract and the nodes decide separately.")
+    private SheetPart Rejected() => new(IfRejected,
+        "If the transaction failed, the contract is unchanged: fix the cause in its error, and submit again. If it was "
+            + "sealed, take these steps.")
     {
-        Points =
+        Steps =
         [
-            ("The transaction failed", "The contract is unchanged. Fix the cause in the error message and submit "
-                + "again."),
-            ("It was sealed, but nodes stay in EFM", "Nodes rejected the EpochRecover event, for instance because an "
-                + $"extension came first; their logs say why. The contract's counter is now {RecoveryCounter}, so the "
-                + "same transaction would fail."),
-            ("Retry", "Generate all arguments again, with the new arguments above if the final view is no longer "
-                + $"{Number(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set {Overwrite} to "
-                + "true (--unsafe-overwrite-epoch-data). This replaces the rejected epoch in the contract and pays no "
-                + "rewards twice."),
-            ("Do not retry", "If a new snapshot is in the committed phase, the recovery succeeded. Overwriting it "
-                + "would make the contract disagree with the nodes."),
+            new("Confirm the rejection", Who.Coordinator, "The node's log says why it rejected the EpochRecover event.",
+                NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
+                "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
+            new("Retry", Who.Governance, "Generate all arguments again, as for a missed deadline if the final view is "
+                    + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
+                    + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
+                NodeScripts.State, "Epoch phase 'committed'.", "Repeat these two steps."),
         ],
     };
 
@@ -241,7 +268,6 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         if (sources.Given.Count > 0)
             points.Add(("Given as options", string.Join(", ", sources.Given)
                 + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
-        if (sources.Note is { } note) points.Add(("Note", note));
         if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {order.Profile}", Joined(sources.Assumed)));
         if (sources.Conflicts.Count > 0)
             points.Add(("Conflicts with the profile",
@@ -249,10 +275,6 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         points.Add(("Deadlines", "They are rounded down and allow for a network that catches up at "
             + FormattableString.Invariant($"{deadlines.HighestRate:0.0} views/s until it is on schedule. ")
             + "The view is the limit; the time is an early estimate."));
-        if (!deadlines.IsTargetReachable)
-            points.Add(("Warning", "With the profile's flags the network cannot hold its target view time of "
-                + FormattableString.Invariant($"{at.Lengths.ViewTime.TotalSeconds * 1000:0} ms. If your nodes have ")
-                + "other cruise-ctl flags, give them in a --profile file: they change all times and rates here."));
         return new SheetPart("What is this based on?", "") { Points = points };
     }
 

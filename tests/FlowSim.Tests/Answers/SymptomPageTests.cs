@@ -89,7 +89,7 @@ public sealed class SymptomPageTests
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
             Playbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
         Outcome[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
-        Assert.That(new BriefSheet(order, planned, new Dictionary<string, Outcome>(StringComparer.Ordinal)).Warning,
+        Assert.That(new BriefVerdict(order, planned).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
         Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
     }

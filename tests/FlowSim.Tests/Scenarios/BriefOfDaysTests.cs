@@ -80,7 +80,7 @@ public sealed class BriefOfDaysTests
         (int code, string output, string error) = Brief(files, "protocol-version", yesterday);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output,
-            Does.Contain("\nMay governance set the view today? Yes, after the last check. All nodes are upgraded.\n"));
+            Does.StartWith("May governance set the view today? Yes, after the last check. All nodes are upgraded."));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-protocol-version/brief.md")),
             Does.Contain("Yes, after the last check. All nodes are upgraded."));
         Assert.That(Brief(files, "hcu", yesterday).Error, Does.EndWith("all nodes run 0.50.0 already; name another "

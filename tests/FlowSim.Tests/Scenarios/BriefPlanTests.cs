@@ -74,20 +74,17 @@ public sealed class BriefPlanTests
     {
         using Written files = new();
         BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), strategy);
-        Assert.That(order.Playbook.Precautions(order), Has.Member(PrecautionText.WatchSealing));
-        Assert.That(order.Playbook.Precautions(order).Select(step => step.Text),
-            Has.One.Contains("a backup of each execution and verification node"));
+        Assert.That(new BriefSheet(order, []).Make().Step("Back up").Who, Does.Contain("execution and verification"));
+        Assert.That(new BriefSheet(order, []).Make().Step("Watch sealing").Otherwise, Does.Contain("2 min"));
     }
 
     [Test]
     public void A_draft_says_so_first_and_has_the_step_of_governance()
     {
         using Written files = new();
-        Sheet draft = new BriefSheet(OrderOf(files, FleetOf("0.49.0", ""), "hcu"), [],
-            new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        Sheet draft = new BriefSheet(OrderOf(files, FleetOf("0.49.0", ""), "hcu"), []).Make();
         Assert.That(draft.Lead, Does.StartWith("Draft: "));
-        Assert.That(draft.Parts[1].Points.Select(point => point.Text),
-            Has.One.StartsWith("Governance sets the version boundary to 0.50.0 "));
+        Assert.That(draft.Step("Set the boundary").Action, Does.Contain("version boundary to 0.50.0 "));
     }
 
     [Test]
@@ -99,7 +96,7 @@ public sealed class BriefPlanTests
             [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
             new DurationHistogram(), new ViewSeries(1, []));
         Assert.That(Evidence(new OutdatedNodes()), Does.EndWith("once operators had started these nodes."));
-        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to these steps."));
+        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to the repair."));
 
         string Evidence(Cause cause) =>
             new Trouble(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];
@@ -139,9 +136,10 @@ public sealed class BriefPlanTests
         {
             Timing = VerifierTiming.Candidates(order).Single(one => one.Name.Equals(name, StringComparison.Ordinal)),
         };
-        Assert.That(Duties.Lines(order),
-            Has.One.Contains($"by script. Within 10 s after the node finalizes height {block}"));
-        Assert.That(PrecautionText.Commands(order).Values, Has.One.EndsWith($" finalized {block} && RESTART"));
+        Assert.That(Duties.Of(order)[2],
+            Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
+        Assert.That(new BriefSheet(order, []).Make().Step("Start the restart script").Command,
+            Does.EndWith($" finalized {block} && RESTART"));
         Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
@@ -233,7 +231,7 @@ public sealed class BriefPlanTests
         Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.FirstOf(i).Version!.ToString())),
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
 
-        Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        Sheet sheet = new BriefSheet(order, []).Make();
         IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order);
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)

@@ -53,13 +53,13 @@ public sealed class BriefProcedureTests
         using Written files = Fleet("0.49.0");
         BriefOrder order = Order(files.PathOf("nodes.csv"), "at-height");
         Outcome[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
-        Assert.That(new BriefSheet(order, halted, new Dictionary<string, Outcome>(StringComparer.Ordinal)).Warning,
+        Assert.That(new BriefVerdict(order, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
         Trouble trouble = Trouble.Of(order, halted).Single(one => one.Trial(order) is not null);
         Rehearsal trial = trouble.Trial(order)!;
         files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
         Assert.That(trouble.Row(order, new Outcome(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
-            Does.Match("With these steps after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
+            Does.Match("With the repair after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
     }
 
     [Test]
@@ -89,8 +89,8 @@ public sealed class BriefProcedureTests
     [Test]
     public void A_drain_stops_at_the_height_and_waits_for_the_block_before_it()
     {
-        SheetPart first = Draft(Order(Path.Combine(Examples, "nodes.csv"), "drain")).Parts[0];
-        string commands = string.Join('\n', first.Points.Select(point => first.Commands.GetValueOrDefault(point.Name)));
+        Sheet sheet = Draft(Order(Path.Combine(Examples, "nodes.csv"), "drain"));
+        string commands = string.Join('\n', sheet.Steps().Select(step => step.Command));
         Assert.That(commands, Does.Match("""(?s)"height": 1500, "crash": false.*set-log-level"""
             + ".*sealed 1499 && RESTART.*executed 1499 && RESTART"));
     }
@@ -99,12 +99,12 @@ public sealed class BriefProcedureTests
     public void A_drain_is_checked_moved_and_cancelled_by_its_stop()
     {
         Sheet sheet = Draft(Order(Path.Combine(Examples, "nodes.csv"), "drain"));
-        Assert.That(sheet.Parts[0].Points.Select(point => point.Text), Has.One.Match(
-            @"'cannot set stopHeight'.*stop@1500\[manual\].*'Cannot change stop boundary.*1499, and .* with 1500"));
-        SheetPart change = sheet.Parts.Single(part => part.Question is ChangeText.Question);
-        Assert.That(string.Join('\n', change.Points.Select(point => change.Commands.GetValueOrDefault(point.Name))),
-            Does.Match("""(?s)"height": NEW_HEIGHT, "crash": false.*"height": 999999999999, "crash": false"""));
-        Assert.That(sheet.Summary, Is.EqualTo(
+        Assert.That(sheet.Step("Check the boundary").Expected,
+            Does.Match(@"'cannot set stopHeight'.*stop@1500\[manual\].*'Cannot change stop boundary"));
+        Assert.That(sheet.Step("Check the stop").Otherwise, Does.Match("1499, and at once with 1500"));
+        Assert.That(sheet.Step("Move the stop").Text,
+            Does.Match("""cancelled, NEW_HEIGHT is 999999999999.*"height": NEW_HEIGHT, "crash": false"""));
+        Assert.That(sheet.Summary.Skip(1), Is.EqualTo(
         [
             (Headlines.Bug, Headlines.DrainTrade),
             ("Already on 0.50.0", "access-2 (Beta) and verification-5 (Epsilon): nothing to do."),
@@ -131,12 +131,13 @@ public sealed class BriefProcedureTests
     {
         BriefOrder order = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
         IReadOnlyList<SheetPart> parts = Draft(order).Parts;
-        Assert.That((parts[0].Table.Count, parts[1].IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
-        Assert.That(parts[1].Table.Skip(1), Is.EqualTo(Duties.Of(order).Skip(Duties.Heads)));
+        SheetPart own = parts.Single(part => part.Question is "Which nodes are yours?");
+        Assert.That((parts[0].Table.Count, own.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
+        Assert.That(own.Table.Skip(1), Is.EqualTo(Duties.Of(order).Skip(Duties.Heads)));
     }
 
     private static Sheet Draft(BriefOrder order) =>
-        new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        new BriefSheet(order, []).Make();
 
     private static BriefOrder Order(string list, string procedure)
     {

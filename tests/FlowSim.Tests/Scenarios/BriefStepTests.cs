@@ -18,10 +18,10 @@ public sealed class BriefStepTests
     [Test]
     public void A_change_of_plan_first_ends_the_scripts_of_verification_nodes()
     {
-        SheetPart change = Draft(Drain).Parts.Single(part => part.Question is ChangeText.Question);
-        Assert.That(change.Points[0].Text, Does.StartWith("End watch-height.sh")
-            .And.Contain("cancelled, return every node that runs 0.50.0 to 0.49.0, also verification-5 (Epsilon)"));
-        Assert.That(change.Points[^1].Text, Does.Contain("every verification node and every execution node"));
+        SheetPart change = Draft(Drain).Parts.Single(part => part.Question is ChangeSteps.Question);
+        Assert.That(change.Steps[1].Text, Does.StartWith("End watch-height.sh")
+            .And.Contain("upgraded to 0.49.0. If it is cancelled, also return verification-5 (Epsilon)"));
+        Assert.That(change.Steps[^1].Text, Does.Contain("every verification node and every execution node"));
     }
 
     [Test]
@@ -29,14 +29,13 @@ public sealed class BriefStepTests
         new OutdatedNodes().Remedy(Drain),
         Does.Match("^Before the coordinator's signal.* 0.49.0 and --pause-execution. After the signal.* 0.50.0"));
 
-    [TestCase("To finish", "in a drain only on the coordinator's signal: until then.*--pause-execution")]
-    [TestCase("To restore an execution node", "then start 0.50.0, but not before the signal")]
-    [TestCase("Back up", "day before, on the coordinator's word.*--admin-addr.*caught up")]
-    [TestCase("The day before", "one node back up at a time.*Name a consensus operator who stands by")]
-    [TestCase("To clear the fork", "governance's consent.*Restart all consensus nodes")]
-    [TestCase("If old verifiers meet new blocks", "give the signal.*two execution nodes on 0.50.0.*stands by seal")]
+    [TestCase("Finish", "in a drain only on the coordinator's signal: until then.*--pause-execution")]
+    [TestCase("Restore an execution node", "then start 0.50.0, but not before the signal")]
+    [TestCase("Back up", "day before, one node at a time, on the coordinator's word.*HEALTHY")]
+    [TestCase("Decide", "Name a consensus operator who stands by")]
+    [TestCase("Clear the fork", "governance's consent.*Stop every consensus node")]
+    [TestCase("Bypass old verifiers", "Give the signal.*two execution nodes on 0.50.0.*stands by seal")]
     [TestCase("Check the stop", "Unless the upgrade was moved or cancelled[^.]*last check at 13:50")]
-    [TestCase("Tell the operators of EVM gateways", "60 free keys.*longest expected downtime.*plus 5 min")]
     public void A_step_has_its_conditions_in_order(string step, string pattern) =>
         Assert.That(Step(Drain, step), Does.Match(pattern));
 
@@ -44,7 +43,7 @@ public sealed class BriefStepTests
     public void Nobody_stands_by_to_set_a_flag_that_is_set()
     {
         BriefOrder order = Drain with { EmergencySealing = true };
-        Assert.That(Step(order, "The day before") + Step(order, "If old verifiers meet new blocks"),
+        Assert.That(Step(order, "Decide") + Step(order, "Bypass old verifiers"),
             Does.Not.Contain("stands by"));
     }
 
@@ -79,8 +78,7 @@ public sealed class BriefStepTests
     }
 
     private static Sheet Draft(BriefOrder order) =>
-        new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        new BriefSheet(order, []).Make();
 
-    private static string Step(BriefOrder order, string name) => Draft(order).Parts.SelectMany(part => part.Points)
-        .Single(point => point.Name.Equals(name, StringComparison.Ordinal)).Text;
+    private static string Step(BriefOrder order, string name) => Draft(order).Step(name).Text;
 }

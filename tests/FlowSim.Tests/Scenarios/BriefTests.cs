@@ -67,20 +67,19 @@ public sealed class BriefTests
         string chat = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.md"));
         foreach (string text in (string[])[output, page, chat])
             Assert.That(text, Does.Contain("Will the network halt?"));
-        Assert.That(output, Does.StartWith("Warning: even one restart").And.Contain("\n\nUpgrade to 0.50.0\n")
-            .And.Contain("per turn: e1 (a), e3 (c), e2 (a).").And.Contain("blanks to fill in"));
+        Assert.That(output, Does.StartWith("Warning: even one restart").And.Contain("Blanks to fill in"));
         Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            chat.IndexOf("What if finalization or sealing stalls?", StringComparison.Ordinal)));
+            chat.IndexOf(StallSteps.Question, StringComparison.Ordinal)));
         Assert.That(output.IndexOf("Runbook: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
             output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
         Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
             .And.EndWith(" --strategy rolling --window 1m --seeds 1"));
-        Assert.That(page, Does.Not.Match("<script|<img|<link|https?:(?!//localhost:9002</pre>)"),
+        Assert.That(page, Does.Not.Match("<script|<img|<link|https?:(?!//localhost:)"),
             "it needs no network and runs nothing");
 
-        (code, output, error) = Brief(files, options);
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\n0 runs simulated, 4 cached; "));
+        using StringWriter progress = new();
+        Assert.That(Brief(files, progress, options), Is.EqualTo((ExitCode.Ok, output, "")));
+        Assert.That(progress.ToString(), Does.Contain("\n0 runs simulated, 4 cached; "));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")), Is.EqualTo(page));
     }
 
@@ -363,11 +362,13 @@ public sealed class BriefTests
             [.. LowLoad, "--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
         (int code, string output, string error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Not.Contain("Comparing").And.Contain("Will the network halt? It can."));
+        Assert.That(output, Does.Not.Contain("Comparison").And.Contain("Will the network halt? It can."));
         string path = files.PathOf("results/nodes-hcu/brief.md"), page = File.ReadAllText(path);
-        Assert.That(page, Does.Contain("'at-height' was set with").And.Not.Contain("To be determined"));
+        Assert.That(page, Does.Not.Contain("To be determined"));
+        Assert.That(File.ReadAllText(files.PathOf("results/nodes-hcu/brief-evidence.md")),
+            Does.Contain("'at-height' was set with"));
         Assert.That(page[..page.IndexOf("Who does what?", StringComparison.Ordinal)],
-            Does.Match(@"Halt risk:.* halts in about [0-9.]+ % .*critical chunks in 4 runs")
+            Does.Match(@"network halt.* halts in about [0-9.]+ % .*critical chunks in 4 runs")
                 .And.Match("Expected downtime:.* Sealing is delayed for .* per upgrade")
                 .And.Match("have a ledger service.*; for 1[0-9] min if they have the script but no ledger service")
                 .And.Contain("After about 8 min without a seal").And.Not.Contain(Headlines.Bug));
@@ -383,12 +384,15 @@ public sealed class BriefTests
         Assert.That(files.PathOf("results/nodes-hcu/brief-draft.md"), Does.Not.Exist);
     }
 
-    private static (int Code, string Output, string Error) Brief(Written files, params string[] more)
+    private static (int Code, string Output, string Error) Brief(Written files, params string[] more) =>
+        Brief(files, TextWriter.Null, more);
+
+    private static (int Code, string Output, string Error) Brief(Written files, TextWriter progress, string[] more)
     {
         using StringWriter output = new();
         using StringWriter error = new();
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--workers", "1",
-            "--out", files.PathOf("results"), .. more], output, error);
+            "--out", files.PathOf("results"), .. more], output, error, null, new ProgressOutput(progress, false));
         return (code, output.ToString(), error.ToString());
     }
 }

@@ -15,19 +15,19 @@ public sealed class CompareScriptTests
     [TestCase(Same, Same, "0 MATCH: .* height 1005 ")]
     [TestCase(Other, Same, "1 DIFFERS: .* height 993 ")]
     [TestCase(Same, Other, "1 DIFFERS: .* height 1005 ")]
-    [TestCase(Same, null, "2 UNKNOWN: .* no result .* 1005")]
+    [TestCase(Same, null, "2 UNKNOWN: .* no result .* 1065")]
     [TestCase("""[{"ID":"@a"},{"ID":"@c"}]""", Same, "2 UNKNOWN")]
     [TestCase("null", Same, "2 UNKNOWN")]
     public async Task It_compares_the_own_result_with_the_seal(string first, string? later, string expected) =>
         Assert.That(await new Node { First = first, Later = later }.Compare(), Does.Match($"^{expected}"));
 
-    [TestCase(0, 0, 0, "993, but has finalized no block")]
-    [TestCase(6, 0, 0, "993, but sealing lags by 79 blocks")]
-    [TestCase(60, 60, 420, "1053, but its latest block is .* old")]
-    [TestCase(60, 60, -420, "1053, but .* in the future")]
+    [TestCase(0, 0, 0, "has finalized no block")]
+    [TestCase(6, 0, 0, "no block after height 993 was sealed")]
+    [TestCase(60, 60, 420, "latest block is .* old")]
+    [TestCase(60, 60, -420, "in the future")]
     public async Task An_old_seal_is_no_match(int finalizes, int seals, int age, string why) => Assert.That(
         await new Node { Finalizes = finalizes, Seals = seals, Age = age }.Compare(),
-        Does.Match($"^2 UNKNOWN: the node agrees with the seal at height {why}"));
+        Does.Match($"^2 UNKNOWN: .*{why}"));
 
     [Test]
     public async Task Another_role_is_no_match() => Assert.That(
@@ -62,7 +62,7 @@ public sealed class CompareScriptTests
 
         public async Task<string> Compare()
         {
-            (int code, string output) = await MockNode.Run(RollingText.Script, "", Answer);
+            (int code, string output) = await MockNode.Run(NodeScripts.Compare, "", Answer);
             return Invariant($"{code} {output}");
         }
 
@@ -73,7 +73,7 @@ public sealed class CompareScriptTests
         {
             JsonNode request = JsonNode.Parse(body)!, data = request["data"]!;
             long timestamp = DateTimeOffset.UtcNow.AddSeconds(-Age).ToUnixTimeMilliseconds();
-            string? output = ((string?)request["commandName"], (string?)data["block"], (string?)data["seal"]) switch
+            string? output = ((string?)request["commandName"], data["block"]?.ToString(), (string?)data["seal"]) switch
             {
                 ("list-commands", _, _) => Commands,
                 ("read-blocks", "final", _) => Invariant($$"""[{"Timestamp": {{timestamp}}, "View": 7}]"""),

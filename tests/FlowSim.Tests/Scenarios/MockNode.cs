@@ -16,17 +16,24 @@ internal static class MockNode
     /// <param name="answer">The response to a request's body. An empty one hangs, and null ends the script.</param>
     /// <param name="timeout">The value of WATCH_TIMEOUT.</param>
     public static async Task<(int Code, string Output)> Run(
-        string name, string arguments, Func<string, string?> answer, string timeout = "600")
+        string name, string arguments, Func<string, string?> answer, string timeout = "600") =>
+        await Shell(name, $"exec sh {name} $NODE/{string.Join(' ', arguments.Split(' ').Select(word => $"'{word}'"))}",
+            answer, timeout);
+
+    /// <summary>Runs a command line in a folder with the script. $NODE is the server's address.</summary>
+    /// <param name="prelude">Shell functions that replace commands in the script.</param>
+    public static async Task<(int Code, string Output)> Shell(
+        string name, string command, Func<string, string?> answer, string timeout = "600", string prelude = "")
     {
-        using Written files = new Written().With(name, "sleep() { :; }\n" + InputFile.BuiltIn("Briefing", name).Text);
+        using Written files = new Written().With(name, $"sleep() {{ :; }}\n{prelude}\n{NodeScripts.TextOf(name)}");
         using TcpListener endpoint = new(IPAddress.Loopback, 0);
         endpoint.Start();
-        using Process script = Process.Start(new ProcessStartInfo("sh",
-            [files.PathOf(name), .. $"http://{endpoint.LocalEndpoint}/{arguments}".Split(' ')])
+        using Process script = Process.Start(new ProcessStartInfo("sh", ["-c", command])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["WATCH_TIMEOUT"] = timeout },
+            Environment = { ["WATCH_TIMEOUT"] = timeout, ["NODE"] = $"http://{endpoint.LocalEndpoint}" },
+            WorkingDirectory = files.Root,
         })!;
 
         // A thread of its own answers within the script's timeout, even while other tests occupy the thread pool.
@@ -44,7 +51,8 @@ internal static class MockNode
 
     /// <param name="missing">How many more bytes the header announces than the body has.</param>
     public static string Response(string body, int status = 200, int missing = 0) =>
-        FormattableString.Invariant($"HTTP/1.1 {status} X\r\n{LengthHeader} {body.Length + missing}\r\n\r\n{body}");
+        FormattableString.Invariant(
+            $"HTTP/1.1 {status} X\r\n{LengthHeader} {Encoding.UTF8.GetByteCount(body) + missing}\r\n\r\n{body}");
 
     private static bool TryServe(Stream stream, Func<string, string?> answer)
     {

@@ -32,7 +32,8 @@ public sealed class OperatorNamesTests
         ("update_epoch_timing_config.cdc", Timing, 3), ("refCounter", Timing, 3), ("refTimestamp", Timing, 3),
         ("FlowEpoch", Epoch, 43), ("currentEpochCounter", Epoch, 449), ("isValidPhaseConfiguration", Epoch, 1156),
         ("EpochRecover", "model/flow/epoch.go", 270), ("admin command set-config", "cmd/scaffold.go", 2016),
-        ("cruise-ctl-min-view-duration", Consensus, 746),
+        ("cruise-ctl-min-view-duration", Consensus, 746), ("--admin-addr", "cmd/scaffold.go", 196),
+        ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
         ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84),
         ("consensus_compliance_current_epoch_counter", "module/metrics/compliance.go", 40),
         ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
@@ -40,41 +41,50 @@ public sealed class OperatorNamesTests
 
     private static readonly (string Name, string File, int Line)[] OfBrief =
     [
-        ("consensus_compliance_sealed_height", "module/metrics/compliance.go", 95),
+        ("stop_height", "engine/execution/ingestion/stop/stop_control.go", 647),
+        ("old_stop", "engine/execution/ingestion/stop/stop_control.go", 305),
+        ("stopHeight", "engine/execution/ingestion/stop/stop_control.go", 311),
+        ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
+        ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
+        ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
+        ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
+        ("--admin-addr", "cmd/scaffold.go", 196),
+        ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
+        ("set-log-level", "cmd/scaffold.go", 2010), ("stop-at-height", "cmd/execution_builder.go", 198),
+        ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),
+        ("util find-inconsistent-result", "cmd/util/cmd/find-inconsistent-result/cmd.go", 26),
+        ("util find-trie-root", TrieTool, 39), ("--execution-state-dir", TrieTool, 45), ("--root-hash", TrieTool, 49),
+        ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
+        ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
+        ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
+        ("--enable-storehouse", "cmd/execution_config.go", 156),
+    ];
+
+    private static readonly (string Name, string File, int Line)[] OfScripts =
+    [
         ("consensus_compliance_current_epoch_phase", "module/metrics/compliance.go", 47),
         ("consensus_compliance_finalized_payload_total", "module/metrics/compliance.go", 116),
         ("consensus_compliance_finalized_height", "module/metrics/compliance.go", 88),
         ("collection_proposal_finalized_height", "module/metrics/collection.go", 39),
         ("consensus_compliance_protocol_state_version", "module/metrics/compliance.go", 154),
         ("emergency_seal", "module/metrics/labels.go", 73),
-        ("result_id", "engine/execution/ingestion/core.go", 375),
-        ("stop_height", "engine/execution/ingestion/stop/stop_control.go", 647),
-        ("old_stop", "engine/execution/ingestion/stop/stop_control.go", 305),
-        ("stopHeight", "engine/execution/ingestion/stop/stop_control.go", 311),
-        ("evm_gateway_available_signing_keys", "flow-evm-gateway metrics/collector.go", 60),
-        ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
-        ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
-        ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
-        ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
-        ("--admin-addr", "cmd/scaffold.go", 196), ("--metricport", "cmd/scaffold.go", 177),
-        ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
-        ("set-log-level", "cmd/scaffold.go", 2010), ("stop-at-height", "cmd/execution_builder.go", 198),
-        ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),
         ("verification_verifier_verifiable_chunk_received_total", "module/metrics/verification.go", 163),
         ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
-        ("util find-inconsistent-result", "cmd/util/cmd/find-inconsistent-result/cmd.go", 26),
-        ("util find-trie-root", TrieTool, 39), ("--execution-state-dir", TrieTool, 45), ("--root-hash", TrieTool, 49),
-        ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
-        ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),
-        ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
-        ("--enable-storehouse", "cmd/execution_config.go", 156),
         ("SealID", "admin/commands/storage/read_seals.go", 32),
         ("BlockHeight", "admin/commands/storage/read_seals.go", 31),
         ("LastSeal", "admin/commands/storage/read_seals.go", 39),
-        ("--network", "deploy/systemd-docker/flow-execution.service", 28),
         ("BlockID", "model/flow/seal.go", 42), ("ResultID", "model/flow/seal.go", 43),
+        ("consensus_compliance_sealed_height", "module/metrics/compliance.go", 95),
+        ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
         ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
+        ("general_node_info", "module/metrics/node_info.go", 26), ("--metricport", "cmd/scaffold.go", 177),
+        ("get-config", "cmd/scaffold.go", 2014), ("list-configs", "cmd/scaffold.go", 2018),
+        ("read-blocks", "cmd/scaffold.go", 2020), ("list-commands", "admin/README.md", 15),
+        ("ingest-tx-rate-limit", "cmd/collection/main.go", 233), ("profiler-trigger", "cmd/scaffold.go", 1044),
+        ("network-id-provider-blocklist", "cmd/scaffold.go", 1275),
+        ("consensus-required-approvals-for-sealing", Consensus, 245),
+        ("--required-construction-seal-approvals", Consensus, 162),
     ];
 
     private static readonly (string Name, string File, int Line)[] NodeFlags =
@@ -157,13 +167,22 @@ public sealed class OperatorNamesTests
             BriefOrder order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
                 "mainnet-2025", 1);
             if (epoch is null) order = order with { Timing = VerifierTiming.Drain };
-            SheetText.Write(text, new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal))
+            SheetText.Write(text, new BriefSheet(order, [])
                 .Make());
         }
 
         Assert.That(text.ToString(), Does.Contain("Upgraded too early").And.Contain("runs no DKG"));
         Assert.That(text.ToString(), Does.Not.Match("(?<!localhost):9002"), "the admin port must stay local");
         AssertListed(text.ToString(), "brief", OfBrief);
+    }
+
+    [Test]
+    public void The_scripts_name_what_exists()
+    {
+        string text = NodeScripts.TextOf(NodeScripts.Check) + NodeScripts.TextOf(NodeScripts.Watch);
+        Assert.That(Regex.Matches(text, @"\b[a-z]+(_[a-z]+){2,}|(?<=\bask )[a-z-]+").Select(match => match.Value)
+            .Except(OfScripts.Select(one => one.Name), StringComparer.Ordinal), Is.Empty);
+        Assert.That(OfScripts.Where(one => !text.Contains(one.Name, StringComparison.Ordinal)), Is.Empty);
     }
 
     [Test]
@@ -231,7 +250,7 @@ public sealed class OperatorNamesTests
             Assert.That(Unescaped(text), Does.Contain(name), $"{file}:{line} is listed, but not printed");
         foreach ((string tool, string[] flags) in Required)
         {
-            foreach (Match call in Regex.Matches(Unescaped(text), $"{tool}[^']*"))
+            foreach (Match call in Regex.Matches(Unescaped(text), $"{tool}[^'`]*"))
                 Assert.That(call.Value.Split(' '), Is.SupersetOf(flags), call.Value);
         }
     }

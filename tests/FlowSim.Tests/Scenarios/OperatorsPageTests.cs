@@ -42,19 +42,20 @@ public sealed class OperatorsPageTests
             .And.Member("| Eve |  | verification-5 |  |")
             .And.Member("- **If something goes wrong, call:** Grace").And.Member("- **Announced in:** the forum"));
         Assert.That(page, Has.One.Match("Never start 0.50.0 on a backup from before the height.* Start 0.49.0, wait"));
-        Assert.That(page, Has.One.StartsWith("**Will the network halt?")
-            .And.One.StartsWith("- **Halt risk:** If the release changes 10 % of chunks")
+        Assert.That(page, Has.One.Match("Will the network halt.* If the release changes 10 % of chunks")
             .And.Some.Contains("no chunk in 4 runs could have halted sealing")
-            .And.One.Contains("drain (this plan)")
             .And.One.Contains(" sealed 1499 && RESTART"), "the table follows the comparison");
         Assert.That(files.PathOf("results/nodes-hcu/watch-height.sh"), Does.Exist);
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade."));
-        Assert.That(page, Has.One.Match(
+        string[] evidence = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief-evidence.md"));
+        Assert.That(evidence, Has.One.Contains("drain (this plan)").And.One.Match(
             @"If verification-3, 4 and 5 miss this upgrade too((?!\. If ).)* sealed without verification"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in").And.Contain(Headlines.DrainTrade));
-        Assert.That(page, Has.One.Match(@"^\| If 0.50.0 has a bug that all nodes share.*\| 0 of 1 .*\| 1 of 1 \|$")
-            .And.One.Match("Expected downtime.*ledger service, and a script restarts them on an instant signal"));
+        Assert.That(evidence,
+            Has.One.Match(@"^\| If 0.50.0 has a bug that all nodes share.*\| 0 of 1 .*\| 1 of 1 \|$"));
+        Assert.That(page,
+            Has.One.Match("Expected downtime.*ledger service, and a script restarts them on an instant signal"));
     }
 
     /// <summary>What operators see differs with the cause, and so does what they do.</summary>

@@ -16,7 +16,7 @@ public sealed class RecoverRunbookTests
             IsFresh: false, IsWatched: false);
         RecoverCommand command = new(order, options, output, error, null);
         Assert.That(command.Run("flowsim recover", default), Is.EqualTo(ExitCode.Ok), error.ToString());
-        return (command.Outlook!.Deadlines, output.ToString());
+        return (command.Outlook!.Deadlines, File.ReadAllText(files.PathOf("results/recover/recover.md")));
     }
 
     [TestCase(null, false)]
@@ -159,7 +159,7 @@ public sealed class RecoverRunbookTests
         string text = Runbook(files, OrderOf(files, SomeSnapshot.Small with { Ejected = ["1a1"] })).Text;
         Assert.That(text, Does.Contain("Keep recoveryEpochCounter at 201, and set unsafeAllowOverwrite to true")
             .And.Contain("efm-recover-tx-args")
-            .And.Contain("New arguments: recoveryEpochCounter 201, startView 7561600")
+            .And.Contain("Expect: recoveryEpochCounter 201, startView 7561600")
             .And.Contain("members 1 collection, 3 consensus"));
         Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("no quorum"));
     }

@@ -39,8 +39,10 @@ public sealed class RecoverTests
         const double viewMilliseconds = 125 + 6.0 / 7 * (sending + latency + validation + signatures);
         Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture),
             Is.EqualTo(1000 / viewMilliseconds).Within(0.075), "half a printed digit, and 0.5 ms of sampling error");
+        Assert.That(output, Does.Match(@"^Submit the recovery(.*\n){3,6}Runbook: .*\nSimulation report: .*\n$"));
+        output = File.ReadAllText(shared.PathOf("results/recover/recover.md"));
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
-        Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
+        Assert.That(output, Does.Contain("""{"cruise-ctl-min-view-duration": "400ms"}""")
             .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
         string page = File.ReadAllText(shared.PathOf("results/recover/recover.html"));
         Assert.That(page, Does.Contain("Does the block rate surge afterwards?")

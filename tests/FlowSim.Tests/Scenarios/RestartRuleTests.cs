@@ -13,14 +13,13 @@ public sealed class RestartRuleTests
         from minutes in (int[])[10, 30]
         select new TestCaseData(list, strategy, minutes)).Take(Sizes.Of(1, full: 120));
 
+    private static IEnumerable<int> LocalLists => Enumerable.Range(1, Sizes.Of(1, full: 10));
+
     /// <summary>The first list has each role's minimum, and every tenth has three clusters.</summary>
     [TestCaseSource(nameof(Lists)), Long]
     public void A_healthy_list_has_no_stall_and_keeps_the_printed_limits(int list, string strategy, int minutes)
     {
-        Random random = new(list);
-        int[] counts =
-            [.. Least.Zip([8, 4, 1, 4, 2], (least, more) => least + (list == 1 ? 0 : random.Next(more + 1)))];
-        if (list % 10 == 0) counts[1] += 14;
+        int[] counts = CountsOf(list);
         using RunbookFleet fleet = new(strategy, minutes, counts, list);
         bool activates = strategy is not "rolling";
         ulong seed = (ulong)((100 * list) + minutes + (activates ? 1 : 0));
@@ -35,6 +34,18 @@ public sealed class RestartRuleTests
         Assert.That(symptoms, Is.Empty);
     }
 
+    [TestCaseSource(nameof(LocalLists)), Long]
+    public void The_local_test_for_caught_up_causes_no_stall(int list)
+    {
+        int[] counts = CountsOf(list);
+        using RunbookFleet fleet = new("rolling", 10, counts, list);
+        var (outcome, check) = fleet.RunWithLocalCheck(fleet.Scenario() with { Seed = (ulong)list });
+        double longest = RunStalls.Of(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
+        TestContext.Out.WriteLine(FormattableString.Invariant($"{counts.Sum()} nodes: longest stall {longest:0} s"));
+        Assert.That((check.Reports, outcome.Stopped), Is.EqualTo((counts.Sum(), 0)));
+        Assert.That(longest, Is.LessThan(RunStall.Minute));
+    }
+
     /// <summary>25 restarts of 2 min do not fit into the window, and 15% of 94 nodes are 14.</summary>
     [TestCase("rolling"), TestCase("protocol-version")]
     public void A_short_window_is_exceeded_and_no_limit_is_raised(string strategy)
@@ -43,7 +54,7 @@ public sealed class RestartRuleTests
         Assert.That(fleet.PrintedLimits.Select(limit => $"{limit.Key} {limit.Value}"),
             Is.EquivalentTo((string[])["Consensus 14", "Collection 1", "Verification 2", "Access 2"]));
         Assert.That(fleet.Order.Plan.End.TotalSeconds, Is.GreaterThan(25 * 136));
-        Assert.That(fleet.Sheet.Summary[0].Text, Does.Match(@"^The schedule takes 1 h \d+ min, not 10 min\."));
+        Assert.That(fleet.Sheet.Summary[1].Text, Does.Match(@"^The schedule takes 1 h \d+ min, not 10 min\."));
     }
 
     [TestCase(0, "6 consensus nodes, and needs 7"), TestCase(1, "6 collection nodes, and needs 7")]
@@ -82,7 +93,7 @@ public sealed class RestartRuleTests
         string[] Schedule(string strategy)
         {
             using RunbookFleet fleet = new(strategy, minutes, Least);
-            return [.. fleet.Scenario().Rollouts, .. Duties.Lines(fleet.Order)];
+            return [.. fleet.Scenario().Rollouts, .. Duties.Of(fleet.Order)[2].Skip(1)];
         }
     }
 
@@ -155,11 +166,10 @@ public sealed class RestartRuleTests
     public void The_last_day_has_the_contact_and_the_recovery()
     {
         using RunbookFleet fleet = new("protocol-version", 10, Least, edit: Upgraded(""));
-        Sheet sheet = new BriefSheet(fleet.Order with { Contact = "Ada" }, [],
-            new Dictionary<string, Outcome>(StringComparer.Ordinal)).Done();
-        Assert.That(sheet.Parts.SelectMany(part => part.Points).Concat(sheet.Facts).Select(point => point.Text),
-            Has.Member("Ada").And.Member(PrecautionText.AdminPort.Text)
-                .And.Some.Contains("Install the previous version (once the view is set, 0.50.0 or its fix)"));
+        Sheet sheet = new BriefSheet(fleet.Order with { Contact = "Ada" }, []).Make();
+        Assert.That(sheet.Facts.Select(fact => fact.Text), Has.Member("Ada"));
+        Assert.That(sheet.Step("Re-execute").Action,
+            Does.Contain("Use the previous version (once the view is set, 0.50.0 or its fix)"));
     }
 
     [Test]
@@ -198,8 +208,8 @@ public sealed class RestartRuleTests
         RunbookFleet.Absences trace = new(spec);
         Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
-        Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingText.CompareFirst));
-        Assert.That(Duties.Lines(fleet.Order).Last(), Does.Contain("at most 1 access node may be offline"));
+        Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingSteps.CompareFirst));
+        Assert.That(Duties.Of(fleet.Order)[1][^1], Does.Contain("at most 1 access node may be offline"));
     }
 
     [TestCase("cluster-restarts", "caught-up"), TestCase("no-new-software", "rollout"), Long]
@@ -222,6 +232,15 @@ public sealed class RestartRuleTests
         string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "rolling-upgrade.md"));
         string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
         Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.LeastNodes(role)}\b[^|]*\|\n"));
+    }
+
+    private static int[] CountsOf(int list)
+    {
+        Random random = new(list);
+        int[] counts =
+            [.. Least.Zip([8, 4, 1, 4, 2], (least, more) => least + (list == 1 ? 0 : random.Next(more + 1)))];
+        if (list % 10 == 0) counts[1] += 14;
+        return counts;
     }
 
     private static Func<string, string> Upgraded(string names) =>

@@ -107,19 +107,20 @@ public sealed class RollingPlanTests
             .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
         Assert.That(string.Concat(TurnsOf(order).Select(row => row[0])), Is.EqualTo("1233"));
         SheetPart first = Draft(order).Parts[0];
-        Assert.That((first.Question, first.Points[0].Name), Is.EqualTo((RollingText.CompareFirst, "Compare")));
+        Assert.That((first.Question, first.Steps[0].Command),
+            Is.EqualTo((RollingSteps.CompareFirst, NodeScripts.State)));
         Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
         Assert.That(new FaultyVersion().Remedy(order), Does.StartWith("0.51.0 has a bug."));
-        Assert.That(string.Concat(StepText.TermsFor(order).Select(term => term.Text)),
-            Does.Match("rollback-executed-height.*Install 0.50.0.*find-inconsistent-result.*find-trie-root"));
+        Assert.That(string.Concat(RepairSteps.For(order).Select(term => term.Text)),
+            Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root.*Use 0.50.0"));
     }
 
     [Test]
     public void A_downgrade_from_two_versions_distrusts_both()
     {
         using Written files = new();
-        Assert.That(Draft(OrderOf(files, 4, 30, "0.51.0", "0.52.0")).Parts[0].Points.Select(point => point.Name),
-            Has.Member("If a node that never ran 0.51.0 or 0.52.0 differs"));
+        Assert.That(Draft(OrderOf(files, 4, 30, "0.51.0", "0.52.0")).Step("Judge the reports").Otherwise,
+            Does.Contain("If a node that never ran 0.51.0 or 0.52.0 prints DIVERGED"));
     }
 
     [TestCase(2, "e9", 1), TestCase(4, "e3", 1), TestCase(4, "e9", 0)]
@@ -155,7 +156,7 @@ public sealed class RollingPlanTests
     private static SimDuration Minutes(int count) => SimDuration.FromSeconds(60 * count);
 
     private static Sheet Draft(BriefOrder order) =>
-        new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        new BriefSheet(order, []).Make();
 
     private static IEnumerable<IReadOnlyList<string>> TurnsOf(BriefOrder order) =>
         Draft(order).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);

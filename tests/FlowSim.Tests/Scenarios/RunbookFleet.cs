@@ -27,7 +27,7 @@ internal sealed class RunbookFleet : IDisposable
 
     public BriefOrder Order { get; set; }
 
-    public Sheet Sheet => new BriefSheet(Order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+    public Sheet Sheet => new BriefSheet(Order, []).Make();
 
     /// <summary>The runbook's limits on restarts, by role.</summary>
     public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Question)
@@ -44,6 +44,16 @@ internal sealed class RunbookFleet : IDisposable
         PlannedRun run = Planned(scenario);
         (RunObserver metrics, Absences trace) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
         return (new(scenario, [run.Judged(metrics.Measure(Simulation.Run(run.Spec, [metrics, trace])))]), trace);
+    }
+
+    /// <summary>A run in which operators know only what the script tells them about each node.</summary>
+    public (Outcome Outcome, LocalCheck Check) RunWithLocalCheck(Rehearsal scenario)
+    {
+        PlannedRun run = Planned(scenario);
+        (RunObserver metrics, LocalCheck check) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
+        RunResult result =
+            Simulation.Run(run.Spec, [metrics, check], Seams.Default with { HasCaughtUp = check.Passed });
+        return (new(scenario, [run.Judged(metrics.Measure(result))]), check);
     }
 
     public void Dispose() => files.Dispose();

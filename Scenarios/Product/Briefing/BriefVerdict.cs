@@ -1,0 +1,61 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>What opens a runbook, its evidence and the terminal's output.</summary>
+/// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
+internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+{
+    private const string MayHalt = "Will the network halt?";
+
+    private readonly Preparations checks = new(order, order.Clusters);
+
+    public BoundaryConflict? Conflict { get; } = BoundaryConflict.Of(order);
+
+    public string Text => string.Join(' ', Sentences().Select(one => one.Trim()).Where(one => one.Length > 0));
+
+    public HaltRisk? Risk => order.Playbook is not ByHeight ? null
+        : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
+            order.Comparison?.Covers(order.ChunkShare) == true ? order.Comparison : null);
+
+    /// <summary>What opens the runbook if the plan itself halted or had other symptoms; otherwise empty.</summary>
+    public string Warning
+    {
+        get
+        {
+            string advice = order.Playbook is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
+            string halts = Planned.Stuck == 0 ? ""
+                : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
+            if (order.Playbook is NodeByNode && Planned.Stopped > 0)
+                halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
+            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms);
+            return others.Length == 0 ? halts : $"{halts}{others} ";
+        }
+    }
+
+    private Outcome Planned => outcomes[0];
+
+    /// <summary>What the plan's own runs assume.</summary>
+    private string Condition => order.IsRollingDowngrade
+        ? $"if {order.Inventory.To} can run on this chain, and no bug of {order.Plan.Abandoned} has struck or strikes"
+        : FirstAnswer.AsPlanned;
+
+    private string Simulated => Risk?.Text ?? (order.Factor == 1
+        ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal) { Condition = Condition }.Text
+        : new LongAnswer(order, Planned, checks).Text);
+
+    private string[] Sentences()
+    {
+        if (Conflict is { Blocks: true }) return [Conflict.Text];
+        string conflict = Conflict?.Text ?? "", restarts = RestartText.Warning(order), fatal = checks.Fatal ?? "";
+        string premise = order.Playbook is ByProtocolVersion ? ByProtocolVersion.Premise(order) : "";
+        if (order.Plan.Steps.Count == 0)
+            return [conflict, LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise];
+        if (outcomes.Count == 0) return [conflict, restarts, BriefSheet.Draft, fatal, premise];
+        if (Conflict is not null)
+            return [conflict, "The simulation leaves that boundary out.", restarts, Warning, fatal, premise];
+        if (premise is "") return [restarts, Warning, MayHalt, Simulated];
+        return [restarts, Warning, MayHalt, "That depends on the build.", premise,
+            "If it passes that check:", Simulated];
+    }
+}

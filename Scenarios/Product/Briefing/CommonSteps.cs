@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Report.Page;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The steps of every upgrade: the preparation, and what follows each restart.</summary>
+internal static class CommonSteps
+{
+    public const string Checking = "Check the node", Restoring = "Restore the live settings";
+
+    public static SheetPart Preparation(BriefOrder order) => new("How to prepare?", "") { Steps = [.. Before(order)] };
+
+    public static SheetPart AfterRestart(BriefOrder order) => new("What follows every restart?", "")
+    {
+        Steps =
+        [
+            new(Restoring, Who.Owner, "Run the file, if you saved one.", "sh settings.sh", "RESTORED.",
+                "Repeat it once the node has started. If it still fails, call."),
+            new(Checking, Who.Owner, "Report the output to the coordinator.", NodeScripts.State,
+                "HEALTHY, with the version that you started.", order.Playbook switch
+                {
+                    ByHeight => "During the pause at the height, repeat it. At other times, see the next table.",
+                    BySpork => "Repeat it until most nodes have started. Then see the next table.",
+                    _ => "See the next table.",
+                }),
+        ],
+    };
+
+    private static IEnumerable<SheetStep> Before(BriefOrder order)
+    {
+        FleetSchedule plan = order.Plan;
+        if (ReleaseCheck(order) is { } release) yield return release;
+        // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
+        yield return new("Configure the node", Who.All,
+            $"Download {order.Inventory.To}, and turn automatic upgrades off. Add {NodeScripts.AdminFlag} for the next "
+                + "start. Keep 'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
+            "A crash or reboot would start the current version.", "Correct that first.");
+        yield return new("Save the live settings", Who.All,
+            "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
+                + "defaults, so delete the lines that the release or new flags should change.", NodeScripts.Settings,
+            "SAVED.", "A node that runs without --admin-addr has none. For any other node, call.");
+
+        // A spork stops sealing on purpose, and replaces every database.
+        if (order.Playbook is BySpork) yield break;
+        yield return new("Watch sealing", Who.Coordinator, "Repeat this on a running node until the last step.",
+            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
+                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
+
+        // A downgrade cannot wait a day, and might back up a diverged state.
+        if (plan.IsDowngrade) yield break;
+        yield return new("Back up", "execution and verification operators",
+            "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger "
+                + "service, copy their data with the --triedir, and restart them with the same version.",
+            NodeScripts.State, "HEALTHY.", "No other node stops, and the upgrade waits.");
+    }
+
+    /// <summary>What the simulation assumes of a downgrade, and no snapshot has shown; null for an upgrade.</summary>
+    private static SheetStep? ReleaseCheck(BriefOrder order)
+    {
+        if (!order.Plan.IsDowngrade) return null;
+        string protocol = order.Versions?.Protocol is { } known
+            ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
+        string boundary = order.Versions?.Boundaries.Count > 0 ? ""
+            : " It is not below the version boundary, which --snapshot checks.";
+        return new("Check the older version", Who.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
+            $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}.{boundary}", "Do not downgrade.");
+    }
+}

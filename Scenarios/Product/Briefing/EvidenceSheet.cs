@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
+/// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
+/// <param name="trials">The outcomes of all scenarios by name, which for a recovery trial is its cause's.</param>
+internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes,
+    IReadOnlyDictionary<string, Outcome> trials)
+{
+    public const string Page = "brief-evidence";
+
+    public Sheet Make() => new($"{BriefSheet.TitleOf(order)}: the evidence", new BriefVerdict(order, outcomes).Text,
+    [
+        .. new RunSections(order, outcomes).All, Repairs(), .. EmergencyCases.Part(order, trials),
+        .. order is { Comparison: { } compared, Chosen: null } ? [compared.Part] : (SheetPart[])[],
+    ], Assumptions());
+
+    private SheetPart Repairs() => new("Do the runbook's repairs work?", "")
+    {
+        Table =
+        [
+            ["Symptom", "Seen in the simulation"],
+            .. Trouble.Of(order, outcomes).Select(one => one.Row(order, trials.GetValueOrDefault(one.Cause.Name))),
+            [
+                "Anything else",
+                Trouble.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}." : "In no run.",
+            ],
+        ],
+        IsSimulated = true,
+    };
+
+    private string[] Assumptions() =>
+    [
+        $"Simulated with {Build.Name} and the profile {order.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} of "
+            + $"the plan, and {order.FewerSeeds} of each variant. Node list: {Path.GetFileName(order.Inventory.File)}.",
+        .. TimeNotes(),
+        .. order.HasUsualKeys ? (string[])[] :
+        [
+            "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
+                + $"the profile {order.Profile}.",
+        ],
+        .. order.Plan.Nodes(StepKind.Revert).Any() ? (string[])
+        [
+            "Assumed: nodes that were upgraded too early revert "
+                + (order.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
+                + ", and have not diverged by then.",
+        ] : [],
+        .. order.Playbook.Assumed,
+        .. order.Playbook is ByHeight ? (string[])
+        [
+            AssumedShare(order),
+            $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
+                + "more halts.",
+        ] : [],
+        EmergencyCases.Note(order),
+        .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
+            ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
+            : (string[])[],
+        .. order.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
+    ];
+
+    public static string AssumedShare(BriefOrder order) =>
+        order.Replay is { } measured ? $"{measured} Simulated: {order.Change}."
+            : $"Assumed: the release changes the result of {order.Change}. Measure it, and use --replay-log.";
+
+    /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
+    private IEnumerable<string> TimeNotes()
+    {
+        if (order.Factor > 1)
+        {
+            yield return FormattableString.Invariant($"Time is compressed {order.Factor} times, so restarts follow ")
+                + "each other more closely than in reality, and no DKG is simulated.";
+        }
+
+        if (order is { Factor: > 1, Playbook: ByProtocolVersion })
+            yield return "The wait for the activation view is not compressed, so the report dates it too late.";
+        if (order.Playbook is ByHeight)
+        {
+            if (order.IsShort) yield break;
+            yield return $"The plan uses {Words.Time(ByHeight.Period(order))} of the window of "
+                + $"{Words.Time(order.Window)}, because an HCU's restarts belong near the height.";
+            yield break;
+        }
+
+        yield return AssumedLoading(order);
+        if (NodeByNode.TimesOf(order) is not { } times) yield break;
+        yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
+            + $"{order.TransactionRate} transactions per second and one cluster. A block has one chunk per collection, "
+            + "and one more. With half as many chunks, soak twice as long.";
+        if (order.Playbook is ByProtocolVersion) yield break;
+        yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
+    }
+
+    public static string AssumedLoading(BriefOrder order) => order.LoadState is { } time
+        ? $"Assumed: an execution node loads its state for {Words.Time(time)} at each start."
+        : "Assumed: a ledger service keeps each execution node's state. If nodes load it, use --load-state.";
+}

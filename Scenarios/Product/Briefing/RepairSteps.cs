@@ -1,0 +1,143 @@
+using System.Diagnostics.CodeAnalysis;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The steps of a repair. <see cref="Runbook.StepsFor"/> determines each cause's steps and their order, for
+/// simulated operators too.</summary>
+/// <remarks>The tools and their output are in flow-go's cmd/util/cmd. None makes a node verify a chunk again.</remarks>
+internal static class RepairSteps
+{
+    public const string Emergency = "seal without approvals";
+    public const string FindMismatch = "util find-inconsistent-result --datadir PROTOCOL_DIR";
+
+    private const string Backup = "Restore an earlier backup instead of the rest of the rollback.";
+
+    /// <summary>The named steps, as they read without a particular upgrade.</summary>
+    public static IReadOnlyList<(string Name, string Text)> Terms =>
+    [
+        .. from step in Enum.GetValues<RunbookStep>()
+           where NameOf(step) is not null
+           select ($"To {NameOf(step)}", string.Join(' ', Of(step, null).Select(one => one.Text))),
+    ];
+
+    /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
+    public static bool OffersEmergency(BriefOrder order) => order is { Playbook: ByHeight, EmergencySealing: not true };
+
+    /// <summary>The steps that a runbook offers. Those of the usual repair come first, in their order.</summary>
+    public static IEnumerable<SheetStep> For(BriefOrder order) => Runbook.StepsFor(IncidentCause.Unknown)
+        .Union([RunbookStep.RepairInTurn, RunbookStep.EmergencySeal]).Union(Enum.GetValues<RunbookStep>())
+        .Where(step => step != RunbookStep.EmergencySeal || OffersEmergency(order)).SelectMany(step => Of(step, order));
+
+    /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify and finish</c>.</summary>
+    public static string Names(IncidentCause cause) => Names(Runbook.StepsFor(cause));
+
+    /// <summary>Lists by name the steps for a cause that keep a live chain sealing.</summary>
+    public static string NamesWhileSealing(IncidentCause cause) => Names(Runbook.StepsWhileSealing(cause));
+
+    /// <summary>
+    /// A sentence that lists a cause's named recovery steps, with a leading space; empty if there are none.
+    /// </summary>
+    public static string Then(IncidentCause cause) =>
+        Runbook.StepsFor(cause).Any(step => NameOf(step) is not null) ? $" Steps: {Names(cause)}." : "";
+
+    private static string Names(IEnumerable<RunbookStep> steps) =>
+        Words.List([.. steps.Select(NameOf).OfType<string>()]);
+
+    /// <summary>Null for a step that depends on the versions, which the cause's remedy describes.</summary>
+    private static string? NameOf(RunbookStep step) => step switch
+    {
+        RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,
+        RunbookStep.RollBack => "roll back",
+        RunbookStep.Reverify => "re-verify",
+        RunbookStep.ClearForkEvidence => "clear the fork",
+        RunbookStep.Reexecute => "re-execute",
+        RunbookStep.Spork => "spork",
+        RunbookStep.FinishUpgrade => "finish",
+        RunbookStep.EmergencySeal => Emergency,
+        RunbookStep.RepairInTurn => "repair in turn",
+        _ => throw new ArgumentOutOfRangeException(nameof(step)),
+    };
+
+    /// <summary>Whether no height says which version a block needs.</summary>
+    private static bool IsRolling([NotNullWhen(true)] BriefOrder? order) =>
+        order?.Playbook is NodeByNode and not AfterHeight;
+
+    private static string VersionFor(string block, BriefOrder? order) => IsRolling(order)
+        ? $"{order.AfterRepair}, unless the coordinator names another version"
+        : $"the version for {block}";
+
+    private static SheetStep[] Of(RunbookStep step, BriefOrder? order) => step switch
+    {
+        RunbookStep.RollBack => [.. RollBack(order)],
+        RunbookStep.Reverify => [new("Re-verify", Who.Verification,
+            "Start each node with --chunk-workers 10000, from a copy of its --datadir that predates the first unsealed "
+                + $"block. Use {VersionFor("that block", order)}.", NodeScripts.State,
+            "Any answer but UNREACHABLE or UNKNOWN. Do not wait for approvals.", "Call.")],
+        RunbookStep.ClearForkEvidence => [new("Clear the fork", Who.Consensus,
+            "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
+                + "(EFM). Stop every consensus node, run this, start the node, and restore its live settings.",
+            "util remove-execution-fork --datadir PROTOCOL_DIR",
+            "'execution fork removed' or 'no execution fork was found'.", "Call.")],
+        RunbookStep.Reexecute => [new("Re-execute", Who.Execution,
+            "Start each stopped node, after any ledger service has logged 'ledger ready'. Use "
+                + $"{VersionFor("its next block", order)}.", NodeScripts.State,
+            "HEALTHY. Loading the state takes minutes: wait for it before you repeat any step.",
+            "After DIVERGED, copy the state of a node that matches the seal.")],
+        RunbookStep.FinishUpgrade => [new("Finish", Who.All, Finishing(order), NodeScripts.State, "HEALTHY.",
+            StallSteps.GoThere)],
+        RunbookStep.RepairInTurn => [new("Repair in turn", "execution and verification operators",
+            "Roll back and re-execute each diverged node at once, also while you wait for a fix. Restart the others "
+                + "that need another version or a rollback one at a time in each role. Keep two HEALTHY execution "
+                + "nodes running.", NodeScripts.State, "HEALTHY, before the next node stops.",
+            "If sealing stops, take the steps for a stall.")],
+        RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
+            $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two nodes must "
+                + "print AGREES, none DISAGREES, and none may have run the wrong version for an unsealed block. Then "
+                + "restart one node with --emergency-sealing-active.", NodeScripts.State,
+            "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
+                + "Remove the flag after HEALTHY.", "Call, and restart no other consensus node.")],
+        RunbookStep.Spork => [new("Spork", Who.Governance,
+            "Restart the network from the last sealed block, with a new epoch and new keys.", NodeScripts.State,
+            "HEALTHY.", StallSteps.GoThere)],
+        _ => [],
+    };
+
+    private static IEnumerable<SheetStep> RollBack(BriefOrder? order)
+    {
+        string nodes = IsRolling(order)
+            ? $"Stop each node that diverged. In a stall, also stop all that ran {order.Suspicion.Faulty}, unless its "
+                + "results are sealed."
+            : "Stop each node that diverged, or ran a wrong or faulty version for an unsealed block.";
+        yield return new("Roll back: stop", Who.Execution,
+            $"{nodes} Stop its ledger service too, and copy their data. Leave both stopped until 'Re-execute'.", null,
+            "The node's flags do not include --enable-storehouse.", Backup);
+        yield return new("Roll back: find the last good block", Who.Owner,
+            "Take BLOCK_ID from the line 'block LAST_GOOD (id: BLOCK_ID) match'.", FindMismatch,
+            "'first mismatch found at block N': LAST_GOOD is N minus 1. Or 'no mismatch found between heights A and "
+                + "B', even as 'fatal': LAST_GOOD is B.", Backup);
+        yield return new("Roll back: remove the results", Who.Owner,
+            "Do so also without a mismatch, as the tool sees only sealed blocks.",
+            "util rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR",
+            "'executed height rolled back'.",
+            "After 'expect the target height', the node has executed nothing after LAST_GOOD, and needs no rollback. "
+                + "After another error, restore an earlier backup.");
+        yield return new("Roll back: find the state", Who.Owner, "This also reads Pebble.",
+            "util read-badger commits --block-id BLOCK_ID --datadir PROTOCOL_DIR", "'commit:', and then STATE.",
+            Backup);
+        yield return new("Roll back: trim the ledger", Who.Owner,
+            "EMPTY_DIR is an empty folder on the same file system. Afterwards, move all checkpoint files out of "
+                + "TRIE_DIR whose number is at least the printed segment.",
+            "util find-trie-root --execution-state-dir TRIE_DIR --root-hash STATE --trim-as-latest-wal --backup-dir "
+                + "EMPTY_DIR", "'successfully trimmed WAL', and an older checkpoint remains.", Backup);
+    }
+
+    private static string Finishing(BriefOrder? order) => IsRolling(order) || order?.Playbook is BySpork
+        ? "Check every node that was restarted, and every execution node."
+        : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
+            + "re-verifies with it, from the same copy, once the block before the height is sealed. An execution node "
+            + "gets it when it stops at the height, but in a drain only on the coordinator's signal: until then, start "
+            + "it with the old version and --pause-execution.";
+}

@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The execution nodes' steps in a rolling upgrade, and when they leave a version.</summary>
+internal static class RollingSteps
+{
+    public const string CompareFirst = "First, which execution nodes have diverged?";
+
+    private const string CheckAll = "Check every execution node";
+
+    /// <summary>The steps of one turn of an upgrade.</summary>
+    public static IEnumerable<SheetStep> OfUpgrade(BriefOrder order, RollingPlan rolling)
+    {
+        yield return new(CheckAll, Who.Execution,
+            "Do so before the first turn and at the end of every turn, whatever the node's version. Report the output.",
+            NodeScripts.State, "HEALTHY.", "Repeat it after LAGGING. After any other answer, call at once.");
+        yield return new("Call the next turn", Who.Coordinator, "First collect those reports.", null,
+            "Every execution node is HEALTHY, and no upgraded node has exited or stays offline.",
+            $"Stop the restarts of all roles. {StallSteps.GoThere}");
+        yield return new("Restart and soak", Who.Owner,
+            $"Restart with {order.Inventory.To}. Let the node run until the end of its turn, and for at least "
+                + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
+            "HEALTHY by the time in the table.",
+            "If it is only late, all later times move by as much. If it exits or prints DIVERGED, call at once.");
+    }
+
+    /// <summary>The steps of one turn of a downgrade.</summary>
+    public static IEnumerable<SheetStep> OfDowngrade(FleetSchedule plan)
+    {
+        yield return new("Call the next turn", Who.Coordinator,
+            $"Allow no soak: while two execution nodes run {plan.Abandoned}, its bug can halt the network.", null,
+            HasSpare(plan.Inventory) ? "Two other execution nodes are HEALTHY." : "The other node is HEALTHY.",
+            $"Wait for that, also during a rollback. If nodes print STALLED, go to '{StallSteps.Question}'");
+        yield return new("Restart", Who.Owner, $"Restart with {plan.Inventory.To} when your turn is called.",
+            NodeScripts.State, "HEALTHY.",
+            "If the node exits or prints DIVERGED, roll it back and re-execute. If that happens again, call: results "
+                + $"of {plan.Abandoned} may have been sealed.");
+    }
+
+    /// <summary>The section with which a downgrade begins.</summary>
+    public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork) => BeforeLeaving(plan.Inventory.To,
+        isSpork
+            ? new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
+                null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
+                "Take another node.")
+            : Decision(plan.Abandoned, plan.Inventory.To));
+
+    /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
+    public static SheetPart BeforeRevert(FleetSchedule plan) => BeforeLeaving(plan.Previous,
+        Decision(plan.Inventory.To.ToString(), plan.Previous),
+        new("Revert", Who.Execution, $"Restart with {plan.Previous}, as 'Who does what?' says."
+                + (HasSpare(plan.Inventory) ? " Begin a batch only if two other execution nodes are HEALTHY." : ""),
+            NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
+
+    private static SheetPart BeforeLeaving(Upgrades.SemanticVersion target, params SheetStep[] next) =>
+        new(CompareFirst, $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.")
+        {
+            Steps =
+            [
+                new(CheckAll, Who.Execution, "Report the output, whatever the node's version.", NodeScripts.State,
+                    "HEALTHY.",
+                    "If the node lacks --admin-addr or keeps exiting, stop it on the coordinator's word, one working "
+                        + $"node at a time. Report the output of '{RepairSteps.FindMismatch}'. A mismatch counts as "
+                        + $"DIVERGED. Without one, restart with {NodeScripts.AdminFlag}, and check again."),
+                .. next,
+            ],
+        };
+
+    private static SheetStep Decision(string faulty, Upgrades.SemanticVersion target) =>
+        new("Judge the reports", Who.Coordinator, "Change no version until you have all of them.", null,
+            "Every node is HEALTHY.",
+            $"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}' If a node that "
+                + $"never ran {faulty} prints DIVERGED, stop here: results may have been sealed that {target} cannot "
+                + $"reproduce. If only others do, have them roll back and re-execute with {target}, instead of their "
+                + "turn.");
+
+    /// <summary>Whether sealing can do without one execution node.</summary>
+    private static bool HasSpare(Inventory inventory) => inventory.Of(Role.Execution).Count(RestartRule.Covers) > 2;
+}

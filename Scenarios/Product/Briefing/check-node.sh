@@ -1,0 +1,317 @@
+#!/bin/sh
+# Tells the state of one flow-go node, from that node alone. It changes nothing. Needs curl and awk.
+# It follows flow-go's source (commit dd885b28), and was tested against mocks. No real node has run it.
+#
+#   sh check-node.sh state ADMIN METRICS
+#     Watches the node for up to a minute. The first word and the exit code are one of:
+#       HEALTHY      0  It has caught up, and sealing is live. An execution node's result matches a new seal.
+#       DIVERGED     1  Its result for a sealed block is not the sealed one.
+#       UNKNOWN      2  The arguments, an answer or the clock cannot be used.
+#       LAGGING      3  It has not caught up, or sealing has a backlog.
+#       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
+#       STUCK        5  It finalizes no block: it hangs or is cut off, or finalization has halted.
+#       UNREACHABLE  6  A port does not answer.
+#   sh check-node.sh result ADMIN HEIGHT:ID
+#     Compares an execution node's result with another's, as 'state' prints it in a stall: AGREES 0, or DISAGREES 1.
+#   sh check-node.sh settings ADMIN > settings.sh
+#     Prints the commands that restore the node's live settings after a restart.
+#
+# ADMIN is the node's --admin-addr, such as http://localhost:9002. Keep that port local: it has no authentication.
+# METRICS is http://localhost:8080/metrics, unless the node has another --metricport.
+set -u
+export LC_ALL=C
+
+INTERVAL=5 PATIENCE=60 OLDEST=10 # seconds
+SYNC_BATCH=64                    # blocks (module/chainsync/core.go)
+mode=${1-} admin=${2-} page='' unsealed=''
+admin=${admin%/}
+
+finish() { # WORD CODE TEXT
+  case $mode:$1 in
+    settings:*) echo "$1: $3" >&2 ;;
+    compare:HEALTHY) echo "MATCH: $3" ;;
+    compare:DIVERGED) echo "DIFFERS: $3" ;;
+    compare:*) echo "UNKNOWN: $3$unsealed"; exit 2 ;;
+    *) echo "$1: $3$unsealed"; details ;;
+  esac
+  exit "$2"
+}
+
+unknown() { finish UNKNOWN 2 "$1"; }
+
+usage() {
+  [ "$mode" != compare ] || unknown "usage: sh $0 http://localhost:9002"
+  unknown "usage: sh $0 state ADMIN_URL METRICS_URL | result ADMIN_URL HEIGHT:ID | settings ADMIN_URL"
+}
+
+require_url() {
+  case $1 in
+    https://*) unknown "flow-go's TLS needs a client certificate, which this script does not support" ;;
+    http://?*) ;;
+    *) usage ;;
+  esac
+}
+
+# Reading the node
+
+fetch() { curl -q --fail --silent --globoff --noproxy '*' --max-time 60 "$@"; }
+
+# Fails if the node refuses the command (admin/commands). A lost connection is no refusal.
+ask() { # COMMAND DATA
+  answer=$(fetch "$admin/admin/run_command" -H 'Content-Type: application/json' \
+    -d "{\"commandName\": \"$1\", \"data\": $2}")
+  case $? in
+    0) answer=$(printf '%s' "$answer" | tr -d ' \t\r\n') ;;
+    22) return 1 ;;
+    *) finish UNREACHABLE 6 "no answer from $admin; is the node running, with this --admin-addr?" ;;
+  esac
+}
+
+# These two print the value that a key has in a text. They fail unless there is exactly one.
+identifier() { # KEY TEXT
+  found=$(printf '%s' "$2" | grep -o "\"$1\":\"[0-9a-f]\{64\}\"" | cut -d '"' -f 4)
+  [ ${#found} -eq 64 ] && echo "$found"
+}
+
+number() { # KEY TEXT
+  found=$(printf '%s' "$2" | grep -o "\"$1\":[^,}]*" | cut -d : -f 2)
+  case $found in '' | *[!0-9]* | 0?* | ????????????????*) return 1 ;; esac
+  echo "$found"
+}
+
+read_metrics() {
+  page=$(fetch "$metrics") || finish UNREACHABLE 6 "no metrics from $metrics; has the node this --metricport?"
+}
+
+# Prints the sum of a metric's series, and fails if it has none. A node writes 152000000 as 1.52e+08.
+metric() { # NAME [LABEL]
+  printf '%s\n' "$page" | awk -v name="$1" -v label="${2-$1}" '
+    index($0, label) { sub(/[{].*[}]/, ""); if ($1 == name) { series++; sum += $2 } }
+    END { if (!series) exit 1; printf "%.0f\n", sum }'
+}
+
+# Every role has read-results, and an access node answers it with the sealed result.
+read_role() {
+  ask list-commands '{}' || answer=''
+  case $answer in
+    *'"stop-at-height"'*) role=execution ;;
+    *'"ingest-tx-rate-limit"'*) role=collection ;;
+    *'"read-results"'*) role=other ;;
+    *) unknown "$admin is not the admin port of a flow-go node" ;;
+  esac
+  case $mode in compare | result) [ "$role" = execution ] || unknown "$admin is not an execution node" ;; esac
+}
+
+# Sets the finalized height, the latest seal, and the height of the sealed block.
+read_seal() {
+  pattern='"LastSeal":{[^}]*}'
+  ask read-seals '{"block": "final"}' && last=$(printf '%s' "$answer" | grep -o "$pattern") &&
+    seal=$(identifier SealID "$last") && sealed=$(number BlockHeight "$last") &&
+    finalized=$(number BlockHeight "$(printf '%s\n' "$answer" | sed "s/$pattern//")") && return
+  unknown "cannot read the latest seal from $admin"
+}
+
+read_age() {
+  if ! { ask read-blocks '{"block": "final"}' && milliseconds=$(number Timestamp "$answer"); }; then
+    unknown "cannot read the time of the node's latest block"
+  fi
+  age=$(($(date +%s) - milliseconds / 1000))
+  [ "$age" -ge "-$OLDEST" ] || unknown "the node's latest block is $((-age)) s in the future; is this clock right?"
+}
+
+# Fails if the node has not executed the block. A result's ID covers its events and all earlier results.
+read_result() { # HEIGHT or "BLOCK_ID"
+  ask read-results "{\"block\": $1}" || return
+  own=$(identifier ID "$answer") || unknown "cannot read the node's result for block $1"
+}
+
+# A divergence that stops sealing lies after the last seal, so only other nodes' results can reveal it.
+read_unsealed() {
+  low=$((sealed + 1)) high=$finalized
+  if ! read_result "$low"; then
+    unsealed=$(printf '\n  first unsealed result: none, as block %s is not executed' "$low")
+    return
+  fi
+  first=$low:$own
+  while [ "$low" -lt "$high" ]; do
+    middle=$(((low + high + 1) / 2))
+    if read_result "$middle"; then low=$middle; else high=$((middle - 1)); fi
+  done
+  unsealed=$(printf '\n  first unsealed result: %s\n  newest result: %s' "$first" "$low:$own")
+}
+
+show() { # TITLE METRIC [LABEL]
+  value=$(metric "$2" "${3-$2}") && echo "  $1: $value"
+}
+
+details() {
+  [ -n "$page" ] || return
+  printf '%s\n' "$page" | sed -n 's/^general_node_info{key="version",value="\([0-9A-Za-z.+-]*\)"}.*/  version: \1/p'
+  show 'protocol version' consensus_compliance_protocol_state_version
+  case $(metric consensus_compliance_current_epoch_phase) in
+    1) echo '  epoch phase: staking' ;;
+    2) echo '  epoch phase: setup (DKG)' ;;
+    3) echo '  epoch phase: committed' ;;
+    4) echo '  epoch phase: fallback' ;;
+  esac
+  show 'final view' consensus_compliance_current_epoch_final_view
+  show 'seals without approvals' consensus_compliance_finalized_payload_total '"emergency_seal"'
+  received=$(metric verification_verifier_verifiable_chunk_received_total) &&
+    approved=$(metric verification_verifier_result_approvals_total) &&
+    echo "  chunks not approved: $((received - approved))"
+}
+
+# Each role's own work. These set 'behind' to what is missing.
+
+check_execution() {
+  if ! { ask read-seals "{\"seal\": \"$seal\"}" && block=$(identifier BlockID "$answer") &&
+    expected=$(identifier ResultID "$answer"); }; then
+    unknown "cannot read the seal for height $sealed from $admin"
+  fi
+  if ! read_result "\"$block\""; then
+    behind="the node has no result for the sealed height $sealed"
+  elif [ "$own" != "$expected" ]; then
+    finish DIVERGED 1 "block $block at height $sealed has the sealed result $expected, but this node computed $own"
+  fi
+}
+
+# The node tells no time for its cluster's blocks. While it synchronizes, their height stays or jumps.
+check_collection() {
+  read_metrics
+  now=$(metric collection_proposal_finalized_height) || now=0
+  rise=$((now - ${cluster:-$now})) cluster=$now
+  if [ "$rise" -gt 0 ] && [ "$rise" -lt "$SYNC_BATCH" ]; then steady=$((steady + 1)); else steady=0; fi
+  [ "$steady" -ge 2 ] || behind="the height of the node's cluster does not rise steadily"
+}
+
+check_verification() {
+  read_metrics
+  now=$(metric verification_verifier_result_approvals_total) || now=0
+  [ "$now" -gt "$approvals" ] || behind="the node has approved no chunk for $waited s"
+}
+
+look() {
+  behind=''
+  read_seal
+  case $role in
+    execution) check_execution ;;
+    collection) check_collection ;;
+    verification) check_verification ;;
+  esac
+  read_age
+}
+
+# The modes
+
+# A node that hangs would agree with an old seal, so only the seal of a block that is finalized from now on counts.
+watch_node() {
+  waited=0 steady=0 cluster=''
+  look
+  start=$finalized first_sealed=$sealed
+  until [ "$sealed" -gt "$start" ] && [ "$age" -le "$OLDEST" ] && [ -z "$behind" ]; do
+    [ "$waited" -lt "$PATIENCE" ] || explain
+    sleep "$INTERVAL"
+    waited=$((waited + INTERVAL))
+    look
+  done
+  [ "$role" != execution ] || finish HEALTHY 0 "block $block at height $sealed has the result $own"
+  finish HEALTHY 0 "the node has caught up at height $finalized, and sealing is live"
+}
+
+explain() {
+  if [ "$role" = execution ] && [ "$sealed" -le "$start" ]; then read_unsealed; fi
+  [ "$finalized" -gt "$start" ] || finish STUCK 5 "the node has finalized no block after height $start for $waited s"
+  [ "$age" -le "$OLDEST" ] || finish LAGGING 3 "the node's latest block is $age s old, if this clock is right"
+  if [ "$role" = execution ] && [ -n "$behind" ]; then finish LAGGING 3 "$behind"; fi
+  [ "$sealed" -gt "$first_sealed" ] || finish STALLED 4 "no block after height $sealed was sealed for $waited s"
+  finish LAGGING 3 "${behind:-sealing lags by $((finalized - sealed)) blocks}"
+}
+
+tell_state() {
+  read_metrics
+  metric consensus_compliance_finalized_height >/dev/null || unknown "$metrics has no metrics of a flow-go node"
+  if approvals=$(metric verification_verifier_result_approvals_total); then
+    [ "$role" = other ] || unknown "$admin and $metrics belong to different nodes"
+    role=verification
+  fi
+  watch_node
+}
+
+compare_with() { # HEIGHT ID
+  read_result "$1" || finish LAGGING 3 "the node has no result for height $1"
+  [ "$own" = "$2" ] || finish DISAGREES 1 "the node's result is $1:$own"
+  finish AGREES 0 "the node has the same results up to height $1"
+}
+
+# The output will be run, so it takes only numbers, truth values and durations from the node.
+read_setting() { # NAME
+  ask get-config "\"$1\"" || unknown "cannot read the setting $1"
+  value=$(printf '%s\n' "$answer" | sed -n -e 's/µ/u/' -e 's/^{"output":\([-+0-9a-z."]*\)}$/\1/p')
+  [ -n "$value" ] || unknown "cannot read the value of the setting $1"
+}
+
+setter() { printf "restore '{\"%s\": %s}'" "$1" "$2"; }
+
+print_setting() { # NAME
+  limiter=collection-builder-rate-limiter
+  # The first is an action, and the node stores the second on disk.
+  case $1 in profiler-trigger | network-id-provider-blocklist | "$limiter-max-sealing-lag") return ;; esac
+  read_setting "$1"
+  line=$(setter "$1" "$value")
+  case $1:$value in
+    "$limiter-min-sealing-lag":*) # The node refuses a minimum above its maximum.
+      read_setting "$limiter-max-sealing-lag"
+      echo "$(setter "$1" 0); $(setter "$limiter-max-sealing-lag" "$value"); $line"
+      ;;
+    consensus-required-approvals-for-sealing:0)
+      advice="setting $1 to 0 on a running node can halt sealing"
+      advice="$advice; to keep it, start the node with --required-construction-seal-approvals 0"
+      echo "NOT SAVED: $advice" >&2
+      echo "echo 'NOT RESTORED: $advice'"
+      ;;
+    *) echo "$line" ;;
+  esac
+}
+
+print_settings() {
+  case $admin in *[!][0-9A-Za-z.:/_-]*) usage ;; esac
+  ask list-configs '{}' || answer=''
+  names=$(printf '%s' "$answer" | grep -o '"[0-9a-z-]*":{"type"' | cut -d '"' -f 2 | sort)
+  [ -n "$names" ] || unknown "cannot list the settings of $admin"
+  lines=$(for name in $names; do print_setting "$name"; done) || exit
+  cat <<END
+# Restores the live settings of the node at $admin. It stops at the first one that is refused.
+restore() {
+  curl -q --fail --silent --show-error --globoff --noproxy '*' --max-time 60 '$admin/admin/run_command' \\
+    -H 'Content-Type: application/json' -d "{\"commandName\": \"set-config\", \"data\": \$1}" >/dev/null && return
+  echo "FAILED: \$1"
+  exit 1
+}
+$lines
+echo RESTORED
+END
+  finish SAVED 0 "the live settings of $admin"
+}
+
+case $mode:$# in state:3 | result:3 | settings:2 | compare:2) require_url "$admin" ;; *) usage ;; esac
+command -v curl >/dev/null || unknown "$0 needs curl"
+case $mode in
+  state)
+    command -v awk >/dev/null || unknown "$0 needs awk"
+    metrics=$3
+    require_url "$metrics"
+    read_role
+    tell_state
+    ;;
+  result)
+    expr "x$3" : 'x[1-9][0-9]\{0,14\}:[0-9a-f]\{64\}$' >/dev/null || usage
+    read_role
+    compare_with "${3%:*}" "${3#*:}"
+    ;;
+  settings) print_settings ;;
+  compare) # for compare-result.sh
+    OLDEST=30
+    read_role
+    watch_node
+    ;;
+esac

@@ -1,0 +1,98 @@
+using System.Text.Json.Nodes;
+using System.Threading.Tasks;
+using static System.FormattableString;
+using static FlowSim.Tests.Scenarios.ScriptedNode;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>check-node.sh tells the states of a node apart, and saves its live settings.</summary>
+[Platform("Linux,MacOsX")]
+public sealed class CheckScriptTests
+{
+    private const string SaveAndRestore =
+        "settings $NODE > settings.sh && curl -s --noproxy '*' -d restart $NODE && sh settings.sh";
+
+    [Test, Long]
+    public async Task Each_role_has_its_states([Values] Role role)
+    {
+        Assert.That(await new ScriptedNode(role).Check(), Does.Match("^0 HEALTHY: .*\n  version: v0.50.0\n  protocol "
+            + "version: 2\n  epoch phase: committed\n  seals without approvals: 4\n"));
+        Assert.That(await new ScriptedNode(role) { Age = 11 }.Check(), Does.StartWith("3 LAGGING"));
+        Assert.That(await new ScriptedNode(role) { Seals = 0 }.Check(), Does.StartWith("4 STALLED"));
+        Assert.That(await new ScriptedNode(role) { Seals = 0, Finalizes = 0 }.Check(), Does.StartWith("5 STUCK"));
+        Assert.That(await new ScriptedNode(role) { ExitsAt = 0 }.Check(), Does.StartWith("6 UNREACHABLE"));
+        Assert.That(await new ScriptedNode(role) { ExitsAt = 2 }.Check(), Does.StartWith("6 UNREACHABLE"));
+    }
+
+    [TestCase(Role.Collection, 0, "cluster"), TestCase(Role.Collection, 64, "cluster")]
+    [TestCase(Role.Verification, 0, "chunks not approved: 2"), TestCase(Role.Execution, 0, "no result")]
+    public async Task Following_the_chain_is_not_enough(Role role, int works, string said) => Assert.That(
+        await new ScriptedNode(role) { Works = works, LastExecuted = FirstSealed }.Check(),
+        Does.StartWith("3 LAGGING").And.Contain(said));
+
+    [TestCase(6), TestCase(0)]
+    public async Task A_result_that_contradicts_a_seal_has_diverged(int seals) => Assert.That(
+        await new ScriptedNode(Role.Execution) { DivergesAt = FirstSealed, Seals = seals }.Check(),
+        Does.StartWith("1 DIVERGED"));
+
+    /// <summary>An execution fork also halts finalization, and can lie after the first unsealed block.</summary>
+    [TestCase(6, 1), TestCase(0, 4), Long]
+    public async Task A_stall_does_not_hide_a_diverged_node(int finalizes, int unsealed)
+    {
+        const long First = FirstSealed + 1, Last = FirstSealed + 5;
+        ScriptedNode correct = Stalled(long.MaxValue), diverged = Stalled(FirstSealed + unsealed);
+        string newest = Invariant($"{Last}:{IdOf(Last)}");
+        string results = Invariant($"first unsealed result: {First}:{IdOf(First)}\n  newest result: {newest}\n");
+        Assert.That(await correct.Check(), Does.Contain(results));
+        Assert.That(await diverged.Check(), Does.Contain(IdOf(2 * Last)).And.Not.Contain("HEALTHY"));
+        Assert.That(await correct.Check($"result $NODE {newest}"), Does.StartWith("0 AGREES"));
+        Assert.That(await diverged.Check($"result $NODE {newest}"), Does.StartWith("1 DISAGREES"));
+        Assert.That(await correct.Check("$NODE", NodeScripts.Compare),
+            Does.StartWith("2 UNKNOWN").And.Contain(results));
+
+        ScriptedNode Stalled(long from) =>
+            new(Role.Execution) { Seals = 0, Finalizes = finalizes, DivergesAt = from, LastExecuted = Last };
+    }
+
+    [TestCase(""), TestCase("state $NODE"), TestCase("result $NODE RESULT"), TestCase("result $NODE 5:ab")]
+    public async Task A_wrong_call_is_no_answer(string arguments) =>
+        Assert.That(await new ScriptedNode(Role.Execution).Check(arguments), Does.StartWith("2 UNKNOWN: usage"));
+
+    /// <summary>Either order of the two limits would be refused in one of these cases.</summary>
+    [TestCase(10, 20), TestCase(700, 900)]
+    public async Task Live_settings_survive_a_restart(int least, int most)
+    {
+        ScriptedNode node = new(Role.Collection)
+        {
+            Settings =
+            {
+                [$"{Limiter}-min-sealing-lag"] = least, [$"{Limiter}-max-sealing-lag"] = most,
+                [$"{Limiter}-min-collection-size"] = 1, ["profiler-enabled"] = true,
+            },
+            Defaults = new() { [$"{Limiter}-min-sealing-lag"] = 300, [$"{Limiter}-max-sealing-lag"] = 600 },
+        };
+        JsonNode before = node.Settings.DeepClone();
+        Assert.That(await node.Check(SaveAndRestore), Is.EqualTo("0 RESTORED\n"));
+        Assert.That((JsonNode.DeepEquals(node.Defaults, before), node.EarlyWrites), Is.EqualTo((true, 0)));
+    }
+
+    [Test]
+    public async Task What_would_do_harm_is_not_restored()
+    {
+        ScriptedNode node = new(Role.Consensus)
+        {
+            Settings =
+            {
+                ["consensus-required-approvals-for-sealing"] = 0, ["profiler-trigger"] = "10s",
+                ["network-id-provider-blocklist"] = new JsonArray(), ["cruise-ctl-min-view-duration"] = "1.5µs",
+            },
+        };
+        Assert.That(await node.Check(SaveAndRestore), Does.Contain("--required-construction-seal-approvals 0"));
+        Assert.That(node.Defaults.ToJsonString(), Is.EqualTo("""{"cruise-ctl-min-view-duration":"1.5us"}"""));
+    }
+
+    [Test]
+    public async Task A_value_never_becomes_a_command() => Assert.That(
+        await new ScriptedNode(Role.Access) { Settings = { ["a"] = 1, ["b"] = "';true'" } }.Check("settings $NODE"),
+        Is.EqualTo("2 "));
+}

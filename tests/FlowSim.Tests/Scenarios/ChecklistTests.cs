@@ -1,0 +1,64 @@
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Upgrades;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>Every runbook is a checklist whose steps lead somewhere.</summary>
+public sealed class ChecklistTests
+{
+    [TestCase("hcu", "0.49.0", true), TestCase("hcu", "0.49.0", false), TestCase("protocol-version", "0.49.0", false)]
+    [TestCase("rolling", "0.49.0", false), TestCase("rolling", "0.51.0", false), TestCase("spork", "0.51.0", false)]
+    public void Steps_are_complete_and_keep_the_live_settings(string strategy, string version, bool drains)
+    {
+        using RunbookFleet fleet = FleetOn(strategy, version);
+        if (drains) fleet.Order = fleet.Order with { Chosen = VerifierTiming.Drain };
+        Sheet sheet = fleet.Sheet;
+        SheetStep[] steps = [.. sheet.Steps()];
+        Assert.That(steps.SelectMany(step => (string[])[step.Who, step.Action, step.Expected, step.Otherwise]),
+            Has.None.Empty);
+        Assert.That(steps.Select(step => step.Command).Where(one => one is NodeScripts.Settings or "sh settings.sh"),
+            Is.EqualTo([NodeScripts.Settings, "sh settings.sh"]));
+        Assert.That(steps.Where(step => step.Expected.StartsWith("HEALTHY", StringComparison.Ordinal))
+            .Select(step => step.Command), Has.All.EqualTo(NodeScripts.State));
+        string[] places = [.. steps.Select(step => step.Name), .. sheet.Parts.Select(part => part.Question)];
+        Assert.That(places, Is.Unique);
+        Assert.That(steps.SelectMany(step => Regex.Matches(step.Text, "(?<=([Gg]o to|Order|have|until) ')[^']+"))
+            .Select(match => match.Value).Except(places, StringComparer.Ordinal), Is.Empty);
+        Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("no real node has run it"));
+    }
+
+    [Test]
+    public void A_downgrade_in_a_stall_leads_to_a_rollback()
+    {
+        using RunbookFleet fleet = FleetOn("rolling", "0.51.0");
+        Sheet sheet = fleet.Sheet;
+        Assert.That(sheet.Step("Judge the reports").Otherwise,
+            Does.StartWith($"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}'"));
+        Assert.That(sheet.Parts.SelectMany(part => part.Table)
+                .Single(row => row[0].Contains("DISAGREES", StringComparison.Ordinal))[1],
+            Does.EndWith("After a stall: roll back, re-verify, clear the fork, re-execute and finish."));
+        Assert.That(sheet.Step("Roll back: stop").Action, Does.Contain("In a stall, also stop all that ran 0.51.0"));
+    }
+
+    /// <summary>Two of three nodes diverge at the first block that then stays unsealed.</summary>
+    [TestCase(false), TestCase(true), Long]
+    public void Those_steps_end_the_stall_and_reinstalling_does_not(bool followsRunbook)
+    {
+        const string Two = "of: { nodes: [execution-001, execution-002] }";
+        RunbookWorld world = new(RunbookWorld.Script("duration: 6m",
+            "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }",
+            "upgrade: { images: [ { name: old, version: 0.49.0 }, { name: faulty, version: 0.50.0, bugs: [ { name: "
+                + $"bug, chance: 1, from-height: 30, below-height: 31 }} ] }} ], initial: [ {{ image: faulty, {Two} }} "
+                + $"], rollouts: [ {{ image: old, {Two}, from: 2m, window: 1m, max-offline: 34% }} ], operators: "
+                + "{ downtime: 10s, swap-delay: 10s }, "
+                + $"{(followsRunbook ? RunbookWorld.Quick : "recovery: none")} }}"));
+        Assert.That(Outcome.IsStuck(world.Measured), Is.EqualTo(!followsRunbook));
+        if (!followsRunbook) return;
+        Assert.That(world.Causes, Is.EqualTo([new FaultyVersion().Diagnosis]));
+        Assert.That(Harm.IncorrectSeal.IsIn(world.Measured), Is.False);
+        world.AssertRecovered();
+    }
+
+    private static RunbookFleet FleetOn(string strategy, string version) =>
+        new(strategy, 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version, StringComparison.Ordinal));
+}

@@ -1,0 +1,125 @@
+using System.Text.Json.Nodes;
+using System.Threading.Tasks;
+using static System.FormattableString;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>A mock of a node's admin commands and metrics. Its chain advances each time that its latest seal is read.
+/// </summary>
+internal sealed class ScriptedNode(Role role)
+{
+    public const long FirstSealed = 140_000_000;
+    public const string Limiter = "collection-builder-rate-limiter";
+
+    private const long Now = 1_800_000_000;
+
+    private int polls;
+
+    public int Finalizes { get; init; } = 6;
+
+    public int Seals { get; init; } = 6;
+
+    /// <summary>The cluster's blocks or the node's approvals, per poll.</summary>
+    public int Works { get; init; } = 20;
+
+    /// <summary>The age of the latest block, in seconds.</summary>
+    public int Age { get; init; } = 3;
+
+    public long DivergesAt { get; init; } = long.MaxValue;
+
+    public long LastExecuted { get; init; } = long.MaxValue;
+
+    /// <summary>From which poll on the node closes each connection without an answer.</summary>
+    public int ExitsAt { get; init; } = int.MaxValue;
+
+    public JsonObject Settings { get; private set; } = [];
+
+    /// <summary>The settings after the command <c>restart</c>, which only this mock has.</summary>
+    public JsonObject Defaults { get; init; } = [];
+
+    /// <summary>How many settings were sent before any restart.</summary>
+    public int EarlyWrites { get; private set; }
+
+    private long Finalized => FirstSealed + 7 + (polls * Finalizes);
+
+    private long Sealed => FirstSealed + (polls * Seals);
+
+    /// <summary>The ID of the correct result, which is also that of its block and seal.</summary>
+    public static string IdOf(long height) => Invariant($"{height:D64}");
+
+    /// <summary>The exit code and output of check-node.sh, and of any commands that follow its arguments.</summary>
+    public async Task<string> Check(string arguments = "state $NODE $NODE/metrics", string script = NodeScripts.Check)
+    {
+        (int code, string output) = await MockNode.Shell(script, $"sh {script} {arguments}", Answer,
+            prelude: Invariant($"date() {{ echo {Now}; }}"));
+        return Invariant($"{code} {output}");
+    }
+
+    private string Answer(string body)
+    {
+        if (polls >= ExitsAt) return "\n";
+        if (body is "") return MockNode.Response(Metrics());
+        if (body is "restart")
+        {
+            Settings = Defaults;
+            return MockNode.Response("");
+        }
+
+        JsonNode request = JsonNode.Parse(body)!;
+        return Output((string)request["commandName"]!, request["data"]!) is { } output
+            ? MockNode.Response($$"""{"output": {{output}}}""")
+            : MockNode.Response("{}", status: 500);
+    }
+
+    private string? Output(string command, JsonNode data) => command switch
+    {
+        "list-commands" when role == Role.Execution => """["read-results", "stop-at-height"]""",
+        "list-commands" when role == Role.Collection => """["read-results", "ingest-tx-rate-limit"]""",
+        "list-commands" => """["read-results"]""",
+        "read-blocks" => Invariant($$"""[{"Timestamp": {{1000 * (Now - Age)}}}]"""),
+        "read-seals" when data["seal"] is { } seal => $$"""{"BlockID": "{{seal}}", "ResultID": "{{seal}}"}""",
+        "read-seals" => NextSeal(),
+        "read-results" => ResultOf(long.Parse(data["block"]!.ToString(), null)),
+        "list-configs" => $"{{{string.Join(',', Settings.Select(one => $"\"{one.Key}\": {{\"type\": \"x\"}}"))}}}",
+        "get-config" => System.Text.RegularExpressions.Regex.Unescape(Settings[(string)data!]!.ToJsonString()),
+        "set-config" => Set(data.AsObject().Single()),
+        _ => throw new InvalidOperationException($"the script sent {command}"),
+    };
+
+    private string NextSeal()
+    {
+        polls++;
+        return Invariant($$"""
+            [{"BlockHeight": {{Finalized}}, "LastSeal": {"BlockHeight": {{Sealed}}, "SealID": "{{IdOf(Sealed)}}"} }]
+            """);
+    }
+
+    private string? ResultOf(long height) => height > Math.Min(Finalized, LastExecuted) ? null
+        : $$"""[{"ID": "{{IdOf(height < DivergesAt ? height : 2 * height)}}"}]""";
+
+    private string? Set(KeyValuePair<string, JsonNode?> setting)
+    {
+        if (Settings != Defaults) EarlyWrites++;
+        Settings[setting.Key] = setting.Value!.DeepClone();
+        return (int?)Settings[$"{Limiter}-min-sealing-lag"] > (int?)Settings[$"{Limiter}-max-sealing-lag"]
+            ? null : "{}";
+    }
+
+    private string Metrics() => Invariant($$"""
+        # TYPE consensus_compliance_finalized_height gauge
+        consensus_compliance_finalized_height {{Finalized:0.########e+00}}
+        consensus_compliance_protocol_state_version 2
+        consensus_compliance_current_epoch_phase 3
+        consensus_compliance_finalized_payload_total{resource="emergency_seal"} 4
+        consensus_compliance_finalized_payload_total{resource="seal"} 900
+        general_node_info{key="version",value="v0.50.0"} 0
+
+        """) + role switch
+    {
+        Role.Collection => "collection_proposal_finalized_height{chain=\"old\"} 2.4e+06\n"
+            + Invariant($"collection_proposal_finalized_height{{chain=\"new\"}} {polls * Works}\n"),
+        Role.Verification => Invariant($"verification_verifier_result_approvals_total {polls * Works}\n")
+            + Invariant($"verification_verifier_verifiable_chunk_received_total {(polls * Works) + 2}\n"),
+        _ => "",
+    };
+}
