@@ -24,6 +24,7 @@ internal sealed record BoundaryConflict(string Text, bool Blocks)
             SemanticVersion? executing = upgraded.Concat(hasPassed ? reverted : []).Min();
             SemanticVersion lowest = executing ?? inventory.To;
             if (lowest.CompareTo(least) >= 0) continue;
+            if (inventory.To.CompareTo(least) < 0) lowest = inventory.To;
             string fact = Invariant($"{lowest} is below the version boundary {least} of height {height}.");
             if (lowest.WithoutBuild().CompareTo(least) >= 0) fact += " flow-go reads a build suffix as a pre-release.";
             if (order.Playbook is BySpork)

@@ -100,16 +100,16 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private List<SheetPart> Parts()
     {
         List<SheetPart> parts = [];
-        if (plan.IsDowngrade) parts.Add(RollingSteps.BeforeDowngrade(plan, order.Playbook is BySpork));
+        if (plan.IsDowngrade) parts.Add(RollingSteps.BeforeDowngrade(order));
         else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(plan));
         SheetPart[] duties = DutyTables();
         parts.Add(duties[0]);
         if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
-        parts.Add(CommonSteps.Preparation(order));
+        parts.AddRange([CommonSteps.Preparation(order), CommonSteps.AfterRestart(order), NodeScripts.Answers]);
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(order, plan, turns));
         HeightSteps? height = order.Playbook is ByHeight ? new(order) : null;
         parts.AddRange(height is null ? RestartText.Part(plan) : [height.Upgrade]);
-        parts.AddRange([CommonSteps.AfterRestart(order), NodeScripts.Answers, .. duties[1..], .. Activation()]);
+        parts.AddRange([.. duties[1..], .. Activation()]);
         parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(order, outcomes)]);
         return parts;
     }

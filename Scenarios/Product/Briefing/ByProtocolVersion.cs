@@ -54,7 +54,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                 new("Last check: the nodes", Who.All,
                     $"Report each node, once every execution node has had its soak. It needs {NodeScripts.AdminFlag}.",
                     NodeScripts.State,
-                    $"HEALTHY on every execution node and every upgraded node, and none has exited. The nodes that are "
+                    "HEALTHY on every execution node and every upgraded node, and none has exited. The nodes that are "
                         + "outdated, offline or unchecked stay within the next table.", "Governance sets no view."),
                 new("Set the view", Who.Governance, $"Name protocol version {version}, as on the test network, and a "
                         + FormattableString.Invariant($"view at least {ahead:N0} views ")
@@ -64,7 +64,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                     "Nodes ignored it. If the view was too near, send a later one. Never try another version."),
                 new("Check the activation", Who.All, "Check every node after that view.", NodeScripts.State,
                     $"HEALTHY, with protocol version {version}.",
-                    $"If only the version is old, tell governance. Or else go to '{StallSteps.Question}'"),
+                    $"If only the version is old, tell governance. For anything else, go to '{StallSteps.Question}'"),
             ],
         };
     }

@@ -10,8 +10,6 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract partial class Cause(string name)
 {
-    private protected const string Disagreement = "a node prints DIVERGED or DISAGREES, or keeps crashing";
-
     /// <summary>The definitions of the recovery steps.</summary>
     public static IReadOnlyList<(string Name, string Text)> Terms => RepairSteps.Terms;
 
@@ -51,7 +49,7 @@ internal sealed class EarlyExecution() : Cause("early-execution")
         [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
 
     public override string Seen(BriefOrder order) =>
-        $"Sealing has stalled, an execution node ran {order.Inventory.To} before the height, and {Disagreement}.";
+        $"Sealing has stalled, and execution nodes ran {order.Inventory.To} before the height.";
 
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 
@@ -73,7 +71,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
 
     public override string Seen(BriefOrder order) =>
         (order.Playbook is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
-            + $", but {Disagreement}. Consensus nodes may exit with 'inconsistent seals for the same block'.";
+            + ", but a node prints DIVERGED or DISAGREES, or keeps crashing. Consensus nodes may exit with "
+            + "'inconsistent seals for the same block'.";
 
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
@@ -102,8 +101,8 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) =>
-        "Sealing has stalled, and execution nodes print AGREES. Verification nodes report a chunk fault, or 'chunks "
-            + "not approved' stays above 0 (a restart resets it).";
+        "Sealing has stalled, no execution node upgraded early, and their results agree. Verification nodes report a "
+            + "chunk fault, or 'chunks not approved' stays above 0 (a restart resets it).";
 
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 

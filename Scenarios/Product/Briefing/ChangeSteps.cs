@@ -25,13 +25,13 @@ internal static class ChangeSteps
             null, "All of that is sealed. For a move, the coordinator sends a new runbook.", "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
             $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "
-                + $"Return nodes that you upgraded to {plan.Previous}."
+                + $"If you have already upgraded a node, return it to {plan.Previous}."
                 + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : ""),
             null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
         if (order.Timing.Drains)
         {
-            yield return new("Move the stop", Who.Execution, "Send this without a restart. If the upgrade is "
-                    + Invariant($"cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
+            yield return new("Move the stop", Who.Execution, "Send this only on the coordinator's word, and without a "
+                    + Invariant($"restart. If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
                 NodeScripts.StopAt("NEW_HEIGHT"), "'ok'.",
                 "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with NEW_HEIGHT. After "
                     + $"'already stopped' or 'stopping commenced', restart with {plan.Previous}, without "

@@ -5,16 +5,17 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The steps of every upgrade: the preparation, and what follows each restart.</summary>
 internal static class CommonSteps
 {
-    public const string Checking = "Check the node", Restoring = "Restore the live settings";
+    public const string Checking = "Check the node";
 
     public static SheetPart Preparation(BriefOrder order) => new("How to prepare?", "") { Steps = [.. Before(order)] };
 
-    public static SheetPart AfterRestart(BriefOrder order) => new("What follows every restart?", "")
+    public static SheetPart AfterRestart(BriefOrder order) => new("What follows every restart?",
+        "Take these two steps whenever another step restarts a node.")
     {
         Steps =
         [
-            new(Restoring, Who.Owner, "Run the file, if you saved one.", "sh settings.sh", "RESTORED.",
-                "Repeat it once the node has started. If it still fails, call."),
+            new("Restore the live settings", Who.Owner, "Run the file, if you saved one.", "sh settings.sh",
+                "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
             new(Checking, Who.Owner, "Report the output to the coordinator.", NodeScripts.State,
                 "HEALTHY, with the version that you started.", order.Playbook switch
                 {
@@ -28,11 +29,10 @@ internal static class CommonSteps
     private static IEnumerable<SheetStep> Before(BriefOrder order)
     {
         FleetSchedule plan = order.Plan;
-        if (ReleaseCheck(order) is { } release) yield return release;
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
         yield return new("Configure the node", Who.All,
-            $"Download {order.Inventory.To}, and turn automatic upgrades off. Add {NodeScripts.AdminFlag} for the next "
-                + "start. Keep 'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
+            $"Download {order.Inventory.To}, and turn automatic upgrades off. Add {NodeScripts.AdminFlag} to all later "
+                + "starts. Keep 'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
             "A crash or reboot would start the current version.", "Correct that first.");
         yield return new("Save the live settings", Who.All,
             "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
@@ -51,17 +51,5 @@ internal static class CommonSteps
             "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger "
                 + "service, copy their data with the --triedir, and restart them with the same version.",
             NodeScripts.State, "HEALTHY.", "No other node stops, and the upgrade waits.");
-    }
-
-    /// <summary>What the simulation assumes of a downgrade, and no snapshot has shown; null for an upgrade.</summary>
-    private static SheetStep? ReleaseCheck(BriefOrder order)
-    {
-        if (!order.Plan.IsDowngrade) return null;
-        string protocol = order.Versions?.Protocol is { } known
-            ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
-        string boundary = order.Versions?.Boundaries.Count > 0 ? ""
-            : " It is not below the version boundary, which --snapshot checks.";
-        return new("Check the older version", Who.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
-            $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}.{boundary}", "Do not downgrade.");
     }
 }

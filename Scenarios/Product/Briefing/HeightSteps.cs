@@ -44,7 +44,7 @@ internal sealed class HeightSteps(BriefOrder order)
         + $"that exits at the height only with {plan.Previous} and --pause-execution.";
 
     private SheetStep GiveSignal => new(Signal, Who.Coordinator,
-        "Tell the execution operators to upgrade once you have these reports."
+        "Once the verification operators have reported the following, tell the execution operators to upgrade."
             + (drains ? "" : " Each node upgrades only after its exit at the height, and drops --pause-execution."),
         null,
         $"All old verification nodes are down. From {Words.Time(waits.Window + waits.Grace)} after the seal of the "
@@ -81,7 +81,7 @@ internal sealed class HeightSteps(BriefOrder order)
             "It is sealed well before the deadline for cancelling.", "Move the upgrade.");
         yield return new("Check the boundary", Who.Execution, "Read the node's log once the boundary is sealed.", null,
             "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
-                : $" Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
+                : " Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
                     + $"stop@{Height(0)}[manual], and 'Cannot change stop boundary'."),
             "Upgrade no node, start no script, and call.");
     }
@@ -92,8 +92,8 @@ internal sealed class HeightSteps(BriefOrder order)
         {
             string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(order))}";
             yield return new("Start the restart script", Who.Verification,
-                "Start it before the deadline for cancelling. Report when it runs, when the old version is down, and "
-                    + "when the new one is up.", NodeScripts.Watching($"{trigger} && RESTART"),
+                "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
+                    + "when the old version is down, and when the new one is up.", NodeScripts.Watching($"{trigger} && RESTART"),
                 "A rising height, and then the restart.", "Call. Do not restart by the clock.");
         }
 
@@ -102,7 +102,8 @@ internal sealed class HeightSteps(BriefOrder order)
                 + (RepairSteps.OffersEmergency(order) ? " Name a consensus operator who stands by." : ""), lag,
             Invariant($"A lag of at most {MostLag} blocks, and all reports."),
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
-                + "lag, or if fewer than two execution nodes are ready.");
+                + "lag, or if fewer than two execution nodes are ready."
+                + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
         yield return drains
             ? new("Check the stop", Who.Execution, "A restart erases the stop. Unless the upgrade was moved or "
                     + "cancelled, send it again after any restart before the height, and as a last check "

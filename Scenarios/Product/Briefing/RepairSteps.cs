@@ -82,7 +82,7 @@ internal static class RepairSteps
             "util remove-execution-fork --datadir PROTOCOL_DIR",
             "'execution fork removed' or 'no execution fork was found'.", "Call.")],
         RunbookStep.Reexecute => [new("Re-execute", Who.Execution,
-            "Start each stopped node, after any ledger service has logged 'ledger ready'. Use "
+            "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
                 + $"{VersionFor("its next block", order)}.", NodeScripts.State,
             "HEALTHY. Loading the state takes minutes: wait for it before you repeat any step.",
             "After DIVERGED, copy the state of a node that matches the seal.")],
@@ -95,8 +95,8 @@ internal static class RepairSteps
             "If sealing stops, take the steps for a stall.")],
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
             $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two nodes must "
-                + "print AGREES, none DISAGREES, and none may have run the wrong version for an unsealed block. Then "
-                + "restart one node with --emergency-sealing-active.", NodeScripts.State,
+                + "have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the wrong "
+                + "version for an unsealed block. Then restart one node with --emergency-sealing-active.", NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
                 + "Remove the flag after HEALTHY.", "Call, and restart no other consensus node.")],
         RunbookStep.Spork => [new("Spork", Who.Governance,
@@ -124,7 +124,7 @@ internal static class RepairSteps
             "'executed height rolled back'.",
             "After 'expect the target height', the node has executed nothing after LAST_GOOD, and needs no rollback. "
                 + "After another error, restore an earlier backup.");
-        yield return new("Roll back: find the state", Who.Owner, "This also reads Pebble.",
+        yield return new("Roll back: find the state", Who.Owner, "Despite its name, the tool reads Pebble.",
             "util read-badger commits --block-id BLOCK_ID --datadir PROTOCOL_DIR", "'commit:', and then STATE.",
             Backup);
         yield return new("Roll back: trim the ledger", Who.Owner,

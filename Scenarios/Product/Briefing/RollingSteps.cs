@@ -40,12 +40,12 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(FleetSchedule plan, bool isSpork) => BeforeLeaving(plan.Inventory.To,
-        isSpork
+    public static SheetPart BeforeDowngrade(BriefOrder order) => BeforeLeaving(order.Inventory.To, ReleaseCheck(order),
+        order.Playbook is BySpork
             ? new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
                 "Take another node.")
-            : Decision(plan.Abandoned, plan.Inventory.To));
+            : Decision(order.Plan.Abandoned, order.Inventory.To));
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
     public static SheetPart BeforeRevert(FleetSchedule plan) => BeforeLeaving(plan.Previous,
@@ -67,6 +67,17 @@ internal static class RollingSteps
                 .. next,
             ],
         };
+
+    /// <summary>What the simulation assumes of a downgrade, and no snapshot has shown.</summary>
+    private static SheetStep ReleaseCheck(BriefOrder order)
+    {
+        string protocol = order.Versions?.Protocol is { } known
+            ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
+        string boundary = order.Versions?.Boundaries.Count > 0 ? ""
+            : " It is not below the version boundary, which --snapshot checks.";
+        return new("Check the older version", Who.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
+            $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}.{boundary}", "Do not downgrade.");
+    }
 
     private static SheetStep Decision(string faulty, Upgrades.SemanticVersion target) =>
         new("Judge the reports", Who.Coordinator, "Change no version until you have all of them.", null,

@@ -152,7 +152,8 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
             $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
         yield return new("Check the network", Who.Coordinator, "Do so just before the submission.", NodeScripts.State,
             $"HEALTHY, with epoch phase 'fallback' and final view {Plain(at.FinalView)}.",
-            $"Do not submit. If the final view is higher, go to '{IfMissed}'");
+            "If no node answers, write this runbook again from a new snapshot, and compare the arguments. After any "
+                + $"other answer, do not submit. If the final view is higher, go to '{IfMissed}'");
         yield return new("Submit", Who.Governance, "Send the transaction, and check a node once it is sealed.",
             NodeScripts.State, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
                 + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}.",

@@ -29,6 +29,19 @@ public sealed class SheetTests
     }
 
     [Test]
+    public void In_steps_that_are_numbered_throughout()
+    {
+        SheetPart part = new("Q", "") { Steps = [new(Hostile, Hostile, Hostile, "a > b", Hostile, Hostile)] };
+        using MemoryStream stream = new();
+        using StringWriter text = new();
+        SheetHtml.Write(stream, Some with { Parts = [part, part] });
+        SheetText.Write(text, Some with { Parts = [part, part] });
+        Assert.That(Encoding.UTF8.GetString(stream.ToArray()),
+            Does.Contain("<ol start=\"2\">").And.Not.Contain("<b>x"));
+        Assert.That(text.ToString(), Does.Contain("\n2. ").And.Contain("`a > b`").And.Not.Contain("<b>x"));
+    }
+
+    [Test]
     public void In_markdown()
     {
         using StringWriter text = new();

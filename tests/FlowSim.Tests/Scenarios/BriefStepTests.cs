@@ -20,7 +20,7 @@ public sealed class BriefStepTests
     {
         SheetPart change = Draft(Drain).Parts.Single(part => part.Question is ChangeSteps.Question);
         Assert.That(change.Steps[1].Text, Does.StartWith("End watch-height.sh")
-            .And.Contain("upgraded to 0.49.0. If it is cancelled, also return verification-5 (Epsilon)"));
+            .And.Contain("return it to 0.49.0. If it is cancelled, also return verification-5 (Epsilon)"));
         Assert.That(change.Steps[^1].Text, Does.Contain("every verification node and every execution node"));
     }
 

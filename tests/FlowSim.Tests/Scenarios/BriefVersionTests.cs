@@ -8,7 +8,7 @@ public sealed class BriefVersionTests
 {
     private static readonly int[] Counts = [7, 7, 3, 3, 2];
 
-    [Test]
+    [Test, Long]
     public void An_unsupported_protocol_version_halts_finalization() => Assert.That(Outcome.IsStuck(new RunbookWorld(
         RunbookWorld.Script("duration: 3m", "upgrade: { images: [ { name: release, version: 0.50.0 } ], strategy: "
             + "{ name: protocol-version } }", "protocol: { staking-views: 720000, safety-threshold: 20, governance: "

@@ -14,7 +14,7 @@ public sealed class CompareScriptTests
 
     [TestCase(Same, Same, "0 MATCH: .* height 1005 ")]
     [TestCase(Other, Same, "1 DIFFERS: .* height 993 ")]
-    [TestCase(Same, Other, "1 DIFFERS: .* height 1005 ")]
+    [TestCase(Same, Other, "1 DIFFERS: .* height 999 ")]
     [TestCase(Same, null, "2 UNKNOWN: .* no result .* 1065")]
     [TestCase("""[{"ID":"@a"},{"ID":"@c"}]""", Same, "2 UNKNOWN")]
     [TestCase("null", Same, "2 UNKNOWN")]

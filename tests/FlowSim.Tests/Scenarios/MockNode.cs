@@ -21,11 +21,12 @@ internal static class MockNode
             answer, timeout);
 
     /// <summary>Runs a command line in a folder with the script. $NODE is the server's address.</summary>
-    /// <param name="prelude">Shell functions that replace commands in the script.</param>
-    public static async Task<(int Code, string Output)> Shell(
-        string name, string command, Func<string, string?> answer, string timeout = "600", string prelude = "")
+    /// <param name="edit">Changes the script's text.</param>
+    public static async Task<(int Code, string Output)> Shell(string name, string command,
+        Func<string, string?> answer, string timeout = "600", Func<string, string>? edit = null)
     {
-        using Written files = new Written().With(name, $"sleep() {{ :; }}\n{prelude}\n{NodeScripts.TextOf(name)}");
+        string text = NodeScripts.TextOf(name);
+        using Written files = new Written().With(name, $"sleep() {{ :; }}\n{edit?.Invoke(text) ?? text}");
         using TcpListener endpoint = new(IPAddress.Loopback, 0);
         endpoint.Start();
         using Process script = Process.Start(new ProcessStartInfo("sh", ["-c", command])

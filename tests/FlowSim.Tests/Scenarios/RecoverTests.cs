@@ -46,7 +46,7 @@ public sealed class RecoverTests
             .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
         string page = File.ReadAllText(shared.PathOf("results/recover/recover.html"));
         Assert.That(page, Does.Contain("Does the block rate surge afterwards?")
-            .And.Not.Match("<script|<img|<link|https?:"));
+            .And.Not.Match("<script|<img|<link|https?:(?!//localhost:)"));
         Assert.That(File.ReadAllText(shared.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
     }
 

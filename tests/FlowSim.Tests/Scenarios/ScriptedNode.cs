@@ -48,10 +48,12 @@ internal sealed class ScriptedNode(Role role)
     public static string IdOf(long height) => Invariant($"{height:D64}");
 
     /// <summary>The exit code and output of check-node.sh, and of any commands that follow its arguments.</summary>
+    /// <remarks>Its clock stands still, and it polls less often, which saves time.</remarks>
     public async Task<string> Check(string arguments = "state $NODE $NODE/metrics", string script = NodeScripts.Check)
     {
         (int code, string output) = await MockNode.Shell(script, $"sh {script} {arguments}", Answer,
-            prelude: Invariant($"date() {{ echo {Now}; }}"));
+            edit: text => Invariant($"date() {{ echo {Now}; }}\n")
+                + text.Replace("INTERVAL=5", "INTERVAL=20", StringComparison.Ordinal));
         return Invariant($"{code} {output}");
     }
 
