@@ -52,16 +52,16 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                     $"HEALTHY, with version {order.Inventory.To} and protocol version {version}.",
                     "Governance sets no view. An activation cannot be cancelled."),
                 new("Last check: the nodes", Who.All,
-                    $"Report each node, once every execution node has had its soak. It needs {NodeScripts.AdminFlag}.",
+                    $"Once every execution node has had its soak, report each node that has {NodeScripts.AdminFlag}.",
                     NodeScripts.State,
-                    "HEALTHY on every execution node and every upgraded node, and none has exited. The nodes that are "
-                        + "outdated, offline or unchecked stay within the next table.", "Governance sets no view."),
+                    "HEALTHY on every execution node and every restarted node, and none has exited. The nodes that "
+                        + "are outdated or offline stay within the next table.", "Governance sets no view."),
                 new("Set the view", Who.Governance, $"Name protocol version {version}, as on the test network, and a "
                         + FormattableString.Invariant($"view at least {ahead:N0} views ")
                         + $"({Words.Time(lengths.SecondsOf(ahead))}) ahead. To postpone, send a later view, which "
                         + "must be sealed before the first is reached.", null,
                     "It is sealed, and nodes do not log 'invalid service event detected'.",
-                    "Nodes ignored it. If the view was too near, send a later one. Never try another version."),
+                    "If nodes ignored a view that was too near, send a later one. Never try another version."),
                 new("Check the activation", Who.All, "Check every node after that view.", NodeScripts.State,
                     $"HEALTHY, with protocol version {version}.",
                     $"If only the version is old, tell governance. For anything else, go to '{StallSteps.Question}'"),

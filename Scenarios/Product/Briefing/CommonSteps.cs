@@ -14,7 +14,7 @@ internal static class CommonSteps
     {
         Steps =
         [
-            new("Restore the live settings", Who.Owner, "Run the file, if you saved one.", "sh settings.sh",
+            new("Restore the live settings", Who.Owner, "Skip this if the node had none.", "sh settings.sh",
                 "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
             new(Checking, Who.Owner, "Report the output to the coordinator.", NodeScripts.State,
                 "HEALTHY, with the version that you started.", order.Playbook switch
@@ -29,11 +29,14 @@ internal static class CommonSteps
     private static IEnumerable<SheetStep> Before(BriefOrder order)
     {
         FleetSchedule plan = order.Plan;
+        bool startsAtHeight = order is { Playbook: ByHeight, Drains: false };
+        string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
         yield return new("Configure the node", Who.All,
-            $"Download {order.Inventory.To}, and turn automatic upgrades off. Add {NodeScripts.AdminFlag} to all later "
-                + "starts. Keep 'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
-            "A crash or reboot would start the current version.", "Correct that first.");
+            $"Download {order.Inventory.To}{automatic}. Add {NodeScripts.AdminFlag} to all later starts. Keep "
+                + "'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
+            "Before the node's time in the plan, a crash or reboot would start the current version.",
+            "Correct that first.");
         yield return new("Save the live settings", Who.All,
             "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
                 + "defaults, so delete the lines that the release or new flags should change.", NodeScripts.Settings,

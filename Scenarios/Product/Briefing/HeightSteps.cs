@@ -62,7 +62,8 @@ internal sealed class HeightSteps(BriefOrder order)
         StallSteps.GoThere);
 
     private SheetStep LateDrain => new("Drain the backlog", "all operators, on the coordinator's word",
-        $"Turn off all restart scripts. {UntilSignal(plan)} Restart each verification node with this command.",
+        $"Turn off all restart scripts and automatic upgrades. {UntilSignal(plan)} Restart each verification node "
+            + "with this command.",
         NodeScripts.Watching($"sealed {Height(1)} && RESTART"),
         $"They restart within {Words.Time(waits.Window)} after that seal. Go to '{Signal}'.", "Call.");
 
@@ -74,7 +75,8 @@ internal sealed class HeightSteps(BriefOrder order)
                 NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
         }
 
-        yield return new("Raise the log level", Who.Execution, "Send this, and report that automatic upgrades are off.",
+        yield return new("Raise the log level", Who.Execution,
+            drains ? "Send this, and report that automatic upgrades are off." : "Send this, and report.",
             NodeScripts.Admin("set-log-level", "\"info\""), "'ok'.", "Call.");
         yield return new("Set the boundary", Who.Governance, $"After those reports, set the version boundary to "
                 + $"{plan.Boundary} for the upgrade height.", null,
@@ -93,7 +95,8 @@ internal sealed class HeightSteps(BriefOrder order)
             string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(order))}";
             yield return new("Start the restart script", Who.Verification,
                 "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
-                    + "when the old version is down, and when the new one is up.", NodeScripts.Watching($"{trigger} && RESTART"),
+                    + "when the old version is down, and when the new one is up.",
+                NodeScripts.Watching($"{trigger} && RESTART"),
                 "A rising height, and then the restart.", "Call. Do not restart by the clock.");
         }
 

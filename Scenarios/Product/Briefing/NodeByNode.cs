@@ -105,9 +105,9 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
     public override string InsteadOfFaulty(BriefOrder order)
     {
         string faulty = order.Suspicion.Faulty;
-        return $"Stop the rollout. If the nodes that never ran {faulty} print DIVERGED, and only those, its results "
-            + $"are sealed: repair them with {faulty}. In any other case, repair with {order.AfterRepair}. A node of "
-            + "another role that exits needs only that version.";
+        return $"Stop the rollout. If only nodes on {faulty} match the seal, while the others print DIVERGED or keep "
+            + $"exiting, its results are sealed: repair the others with {faulty}. In any other case, repair with "
+            + $"{order.AfterRepair}. A node of another role that exits needs only that version.";
     }
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)

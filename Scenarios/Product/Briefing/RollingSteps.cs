@@ -18,7 +18,8 @@ internal static class RollingSteps
             NodeScripts.State, "HEALTHY.", "Repeat it after LAGGING. After any other answer, call at once.");
         yield return new("Call the next turn", Who.Coordinator, "First collect those reports.", null,
             "Every execution node is HEALTHY, and no upgraded node has exited or stays offline.",
-            $"Stop the restarts of all roles. {StallSteps.GoThere}");
+            "Wait for a node that is LAGGING. For anything else, stop the restarts of all roles. "
+                + StallSteps.GoThere);
         yield return new("Restart and soak", Who.Owner,
             $"Restart with {order.Inventory.To}. Let the node run until the end of its turn, and for at least "
                 + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
