@@ -41,6 +41,9 @@ public sealed class Family
     /// <summary>The e-value that the hypothesis with the largest weight needs for significance.</summary>
     public double LeastEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
 
+    /// <summary>The <see cref="LeastEvidence"/> of a planned study with this many primary hypotheses.</summary>
+    internal static double EvidenceAmong(long primary) => EvidenceFor(ShareOfDecisive / primary);
+
     /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
     public double AdjustedP(Differences differences) =>
         IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;

@@ -30,6 +30,9 @@ internal enum Topic : byte
     /// <summary>The question of the kind of study: a comparison, a map, a search and so on.</summary>
     Study,
 
+    /// <summary>The curve of a sweep of the environment, or the lowest cell of another sweep.</summary>
+    Sweep,
+
     /// <summary>Divergence that is estimated from the operators' schedules.</summary>
     Estimates,
 

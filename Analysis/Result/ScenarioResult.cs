@@ -279,6 +279,19 @@ public sealed record ScenarioResult
     /// <summary>Each set's level of each swept factor.</summary>
     internal IReadOnlyList<(string Set, FactorLevel Level)> Levels { get; init; } = [];
 
+    /// <summary>The comparisons at each level of a sweep of the environment; null without one.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal SweepCurve? Curve { get; init; }
+
+    /// <summary>The result as answers and charts show it, in which the levels of a curve are not ranked.</summary>
+    internal ScenarioResult Shown =>
+        Curve is { IsRanked: true } && Kind <= StudyKind.Comparison ? Curve.Unranked(this) : this;
+
+    internal LowestCell? Lowest { get; init; }
+
+    /// <summary>The parts of the finality latency, if the network or the processing times vary.</summary>
+    internal IReadOnlyList<MetricEstimate> Causes { get; init; } = [];
+
     /// <summary>What the scenario assumes, and what each condition means; empty without its file.</summary>
     internal IReadOnlyList<Premise> Premises { get; init; } = [];
 
@@ -329,6 +342,7 @@ public sealed record ScenarioResult
         (Estimates.Count == 0 ? [] : ByKey.Find(Estimates, (metric, set, condition ?? Conditions[0]))).FirstOrDefault()
         ?? (ClientFinality is [] ? [] : ByKey.Find(ClientFinality, (metric, set, condition ?? Conditions[0])))
             .FirstOrDefault()
+        ?? (Causes is [] ? [] : ByKey.Find(Causes, (metric, set, condition ?? Conditions[0]))).FirstOrDefault()
         ?? PrintedRates.Find(this, metric, set, condition);
 
     /// <summary>A set's level of each swept factor.</summary>

@@ -133,7 +133,8 @@ public static class SetEvaluation
                 .Max(other => Math.Abs(other.Difference?.Value ?? 0) / margin as double?) ?? 0
             : 0;
 
-    private static IEnumerable<MetricEstimate> EstimatesOf(IReadOnlyList<JudgedThere> worlds, MetricDefinition metric)
+    internal static IEnumerable<MetricEstimate> EstimatesOf(
+        IReadOnlyList<JudgedThere> worlds, MetricDefinition metric)
     {
         SetOfRuns[] calm = worlds[0].Judged.Groups;
         foreach (JudgedThere there in worlds)

@@ -32,4 +32,34 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 {
     /// <summary>The factor's name on axes and sliders.</summary>
     internal string Label { get; init; } = Factor;
+
+    /// <summary>Its part of a set's name, such as <c>30s</c> or <c>KI=0.06</c>.</summary>
+    internal string InName { get; init; } = Text;
+
+    internal FactorKind Kind { get; init; }
+
+    /// <summary>Whether it is of the network, the faults, the Byzantine nodes or the outages.</summary>
+    internal bool IsOfSurroundings { get; init; }
+
+    /// <summary>Whether a higher value is easier on the network.</summary>
+    internal bool IsHigherMilder { get; init; }
+
+    internal static FactorLevel OfSeries(string set) =>
+        new("series", set, null) { Label = "Set", Kind = FactorKind.Series };
+}
+
+/// <summary>What a factor's levels are to each other.</summary>
+internal enum FactorKind : byte
+{
+    /// <summary>Values among which the user chooses.</summary>
+    Choice,
+
+    /// <summary>The listed sets, each of which runs at every level of the other factors.</summary>
+    Series,
+
+    /// <summary>What the network meets: links, faults, load and processing times.</summary>
+    Environment,
+
+    /// <summary>Node counts, whose runs are not paired.</summary>
+    Size,
 }

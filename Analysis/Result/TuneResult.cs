@@ -61,10 +61,14 @@ public sealed record TuneChoice(TuneAdvice Advice, string? Set, Decision Decisio
 }
 
 /// <summary>A parameter's proposed and current values, in the node's configuration syntax.</summary>
-/// <param name="Name">The flag or constant.</param>
+/// <param name="Name">The flag, constant or other input.</param>
 /// <param name="Today">The current value.</param>
 /// <param name="NeedsRelease">Whether it is a constant in flow-go's code.</param>
-public sealed record ChangedParameter(string Name, string Value, string Today, bool NeedsRelease);
+public sealed record ChangedParameter(string Name, string Value, string Today, bool NeedsRelease)
+{
+    /// <summary>Whether it is a flag. The target view time, for instance, is neither that nor a constant.</summary>
+    internal bool IsFlag { get; init; } = !NeedsRelease;
+}
 
 /// <summary>A proposed replacement for the current set.</summary>
 /// <param name="Changes">The parameters that differ from the current set's.</param>
@@ -79,7 +83,7 @@ public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Cha
     public bool NeedsRelease => Changes.Any(change => change.NeedsRelease);
 
     /// <summary>The changes as command-line flags; null unless only flags change.</summary>
-    public string? Flags => NeedsRelease || HasOtherChanges || Changes.Count == 0 ? null
+    public string? Flags => !Changes.All(change => change.IsFlag) || HasOtherChanges || Changes.Count == 0 ? null
         : string.Join(' ', Changes.Select(change => $"--{change.Name}={change.Value}"));
 
     /// <summary>The timeout headroom if it is less than advised; otherwise null.</summary>

@@ -177,7 +177,7 @@ internal sealed class KeysPage
     /// </summary>
     private static bool IsHome(Shape section, Field field) =>
         (section != SetFormat.Section && section != OtherWorldFormat.Section)
-        || field.Key is not ("state" or "upgrade" or "upgrade-study");
+        || field.Key is not ("state" or "upgrade" or "upgrade-study" or "outages" or "faults" or "liars");
 
     private string[] Row(Field field, YamlNode? profile)
     {
@@ -198,9 +198,9 @@ internal sealed class KeysPage
         }
 
         if (field.Condition?.OnlyIf is { } condition) meaning += $" Takes effect only if {condition}.";
-        if (InputPath.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
+        if (InputList.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
             { IsOfStudy: true, Names: [.. { Length: > 0 } names, _] })
-            meaning += $" Short name in a study's sweep: {string.Join(" or ", names)}.";
+            meaning += $" Short name in a study: {string.Join(" or ", names)}.";
         bool isRequired = field.IsRequired && usual.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? other))
             usual = usual.Length == 0 ? other : $"{usual}; {other}";

@@ -61,6 +61,9 @@ internal sealed record Claims(Topic Topic)
     /// <inheritdoc cref="ClaimPlace.Opening"/>
     public Prose? Opening { init => All = With(ClaimRank.Qualifier, [value], ClaimPlace.Opening); }
 
+    /// <summary>A detail that is printed before the conclusion.</summary>
+    public Prose? Preface { init => All = With(ClaimRank.Detail, [value], ClaimPlace.Opening); }
+
     /// <summary>Sentences that repeat Results, but complete the conclusion.</summary>
     public IEnumerable<Prose?> Sequels { init => All = With(ClaimRank.Minor, value, ClaimPlace.Conclusion); }
 

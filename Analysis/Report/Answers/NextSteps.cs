@@ -11,7 +11,11 @@ internal static class NextSteps
     public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement)
     {
         AnswerContext context = statement.Context;
-        if (SeedsToDecide(result) is { } most)
+        IEnumerable<ScenarioResult> levels =
+            result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Curve: { } curve }
+                ? curve.Levels.Select(level => level.Result)
+                : [];
+        if (levels.Append(result).Max(SeedsToDecide) is { } most)
         {
             string compare = Command("compare", result.Scenario, context.Seeds);
             yield return new LabelledLine("decide", Invariant($"{compare} --until-decided {most}"));

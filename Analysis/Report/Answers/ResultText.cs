@@ -11,6 +11,7 @@ public static class ResultText
     /// <param name="isShort">Whether a failure names only the first few sets that have it.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
+        result = result.Shown;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Statement statement =
@@ -33,10 +34,14 @@ public static class ResultText
     public static ScenarioResult WithAnswer(ScenarioResult result)
     {
         (Statement statement, ArmLabels labels) = (Of(result), new(result));
+        // Programs may read the claims that earlier releases made about a ranked curve.
+        IEnumerable<AnswerClaim> claims = result.Curve is not { IsRanked: true } ? statement.Claims
+            : Of(result with { Curve = null }).Claims.Concat(statement.Claims.Where(one => one.Topic is Topic.Sweep)
+                .Select(one => one.Rank < ClaimRank.Detail ? one with { Rank = ClaimRank.Detail } : one));
         return Qualification.Applied(result) with
         {
             Answer = statement.Answer,
-            Claims = [.. statement.Claims.Select(one => new ResultClaim(one.Topic, one.Rank, one.Sentence)
+            Claims = [.. claims.Select(one => new ResultClaim(one.Topic, one.Rank, one.Sentence)
             {
                 Sets = [.. one.Sets.Select(labels.SetOf)!],
                 Code = one.Code,

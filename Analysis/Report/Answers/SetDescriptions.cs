@@ -19,7 +19,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
                     from arm in sample.Result.Arms
                     where arm.Set.Equals(one.Key, StringComparison.Ordinal)
                     select arm.Name)
-            .Prepend(one.Key), (one, name) => (name, one.Value))
+            .Concat(SeriesOf(result, one.Key)).Prepend(one.Key), (one, name) => (name, one.Value))
         .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
 
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
@@ -62,12 +62,26 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>The descriptions, or else the values, of the sets that a plot's labels name but do not describe. A
     /// series stands for all its arms.</summary>
     public IEnumerable<string> Caption(string labels) =>
-        from same in ByName.Concat(Values?.Where(set => !ByName.ContainsKey(set.Key)) ?? [])
+        from same in ByName.Concat(Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [])
             .Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key, StringComparer.Ordinal)
         let names = same.Where(name =>
             !HasName(labels, $"{name}: {same.Key}") && same.Count(other => HasName(name, other)) == 1)
         where names.Any()
         select $"{string.Join(", ", names)}: {same.Key}";
+
+    private static IEnumerable<string> SeriesOf(ScenarioResult result, string set) =>
+        result.LevelsOf(set).Where(level => level.Kind is FactorKind.Series).Select(level => level.Text);
+
+    /// <summary>The values in which the listed sets of a sweep differ at its first level.</summary>
+    private IEnumerable<KeyValuePair<string, string>> OfSeries()
+    {
+        var lines = result.SetValues!.SelectMany(set => SeriesOf(result, set.Key), (set, name) => (name, set.Value))
+            .DistinctBy(line => line.name, StringComparer.Ordinal).ToArray();
+        return from line in lines
+               let own = line.Value.Where(key => lines.Any(other => !Strings.Same(other.Value[key.Key], key.Value)))
+               where own.Any()
+               select KeyValuePair.Create(line.name, Changes(own.ToDictionary(StringComparer.Ordinal)));
+    }
 
     private string Changes(IReadOnlyDictionary<string, string> own)
     {

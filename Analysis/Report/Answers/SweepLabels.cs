@@ -18,7 +18,8 @@ internal static class SweepLabels
         string[] series = [.. result.Arms.Where(arm => arm.Set.Equals(set, StringComparison.Ordinal))
             .Select(arm => arm.Series)];
         return new SweepLabel(
-            string.Join(", ", [.. series, .. levels.Select(level => $"{NameOf(level)} {level.Text}")]),
+            string.Join(", ", [.. series, .. levels.Select(level => level.Kind is FactorKind.Series ? level.Text
+                : $"{NameOf(level)} {level.Text}")]),
             string.Join(", ", [.. series, .. levels.Select(level => level.Text)]),
             string.Join(", ", [.. series.Select(_ => "series"), .. levels.Select(NameOf)]));
 
@@ -29,33 +30,42 @@ internal static class SweepLabels
     /// which a sentence could pass off as the length of its runs.</summary>
     public static string InFull(ScenarioResult result, string set)
     {
-        string[] parts = set.Split('+');
-        foreach ((int back, FactorLevel level) in result.LevelsOf(set).Reverse().Take(parts.Length).Index())
-        {
-            if (parts[^(back + 1)].Equals(level.Text, StringComparison.Ordinal))
-                parts[^(back + 1)] = $"{level.Factor}={level.Text}";
-        }
-
-        return string.Join('+', parts);
+        FactorLevel[] levels = [.. result.LevelsOf(set).Where(level => level.Kind is not FactorKind.Series)];
+        string cell = string.Join('+', levels.Select(level => level.InName));
+        // A study shortens the names that are too long.
+        if (!set.EndsWith(cell, StringComparison.Ordinal)) return set;
+        return set[..^cell.Length] + string.Join('+', levels.Select(level =>
+            Strings.Same(level.InName, level.Text) ? $"{level.Factor}={level.Text}" : level.InName));
     }
 
-    /// <summary>The swept sets of a scenario that is no upgrade study, with a series for each level of the second
-    /// factor.</summary>
+    /// <summary>The swept sets of a scenario that is no upgrade study. One factor is the axis, the next gives the
+    /// series, and the others give panels.</summary>
     public static StudyArm[] Arms(ScenarioResult result) =>
     [
         .. from set in result.Sets
            let levels = result.LevelsOf(set).ToArray()
            where levels.Length > 0
-           select new StudyArm(set, Named(levels.Skip(1)), "")
+           let axis = levels.First(level =>
+               result.Curve is { } curve ? Strings.Same(level.Factor, curve.Axis) : level.Kind is not FactorKind.Series)
+           let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
+           select new StudyArm(set, Named(others.Take(1)), "")
            {
-               Factors = [levels[0]],
+               Factors = [axis, .. others.Skip(1)],
                IsInFlowGo = result.IsInFlowGo(set),
            },
     ];
 
     /// <summary>For instance <c>Backup age 2m, Rollout time 6m</c>.</summary>
-    public static string Named(IEnumerable<FactorLevel> levels) =>
-        string.Join(", ", levels.Select(level => $"{level.Label} {level.Text}"));
+    public static string Named(IEnumerable<FactorLevel> levels) => string.Join(", ",
+        levels.Select(level => level.Kind is FactorKind.Series ? level.Text : $"{level.Label} {level.Text}"));
+
+    /// <summary>A level inside a sentence, such as <c>backup age 2m</c>.</summary>
+    public static string InWords(FactorLevel level) => level.Kind switch
+    {
+        FactorKind.Series => level.Text,
+        FactorKind.Size => $"{level.Text} {Digits.InLowerCase(level.Label)}",
+        _ => $"{Digits.InLowerCase(level.Label).Replace(":", "", StringComparison.Ordinal)} {level.Text}",
+    };
 
     /// <summary>The labels by set; null without a sweep.</summary>
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result) => result.Levels.Count == 0 ? null

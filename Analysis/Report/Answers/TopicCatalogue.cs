@@ -29,6 +29,8 @@ internal static class TopicCatalogue
             ImpactText.Of(result),
             LoadText.Of(result),
             study,
+            LowestCellText.Of(result),
+            CurveText.OfStudy(result),
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
@@ -73,6 +75,7 @@ internal static class TopicCatalogue
     private static Claims OfSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Estimates.Count: 0 } => Scores(result.Scoreboard),
+        { Curve: { } curve } => new CurveText(result, curve).Of(),
         { Committees: { } committees } => new CommitteeText(result, committees).Of(),
         _ when LoadText.Leads(result) => new Claims(Topic.Study)
         {

@@ -17,7 +17,9 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     public Intervals? Values => field ??= ValuesOfResults();
 
     public TradeOff[] TradeOffs => field ??=
-        HasSets && result.Subject is not AnswerSubject.Price ? new ValueCharts(result, judged).TradeOffs() : [];
+        HasSets && result is { Subject: not AnswerSubject.Price, Curve: null }
+            ? new ValueCharts(result, judged).TradeOffs()
+            : [];
 
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
     public Curves[] Sweep => field ??= HasSets ? SweepCurves.Of(result, judged, Swept()) : [];
@@ -49,10 +51,12 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     {
         IEnumerable<string> limited = judged?.Shortlist?.Limits.Where(one => !one.Limit.IsOnSymptoms())
             .Select(one => one.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
+        if (result.Curve is not null) return SweepCurve.MetricsOf(result).Concat(limited);
         if (result.Arms is [])
         {
             return result.Decides.Concat(limited)
-                .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name));
+                .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name))
+                .Concat(result.Lowest is { } lowest ? [lowest.Cell.Metric] : []);
         }
 
         // The sweep's tables have halts only if there are any.

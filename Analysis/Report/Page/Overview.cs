@@ -189,6 +189,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private static Overview Compared(ScenarioResult result, FigureCharts figures, IReadOnlyList<Panel> pictures)
     {
         Overview usual = figures.Sets.Whole(pictures.OfType<Lanes>().FirstOrDefault(), figures.Sweep);
+        if (result.Curve is not null) return usual;
         IEnumerable<Overlay> schedules = pictures.OfType<Overlay>().Select(one => one.With(result));
         Panel[] first = [.. schedules, .. figures.Sweep is [] ? figures.TradeOffs : []];
         return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };

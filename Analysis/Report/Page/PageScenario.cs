@@ -80,6 +80,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
 
     internal PageScenario With(ScenarioResult result, JudgedStudy? judged, AnswerContext context)
     {
+        result = result.Shown;
         Statement statement = ResultText.Of(result, context);
         string[] favoured = [.. statement.Favoured.Select(new ArmLabels(result).SetOf).OfType<string>()];
         IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;

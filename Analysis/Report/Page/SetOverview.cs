@@ -89,6 +89,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 [latency, Differences, Values, limited],
             _ => [Values, Differences, limited, latency],
         };
+        if (result.Curve is not null && sweep.Length > 0)
+            return Overview.From(sweep[0]) with { More = [.. charts.OfType<Panel>()] };
         return !hasHalt && result.Sets.Count > MostCurves && sweep is [var trend, ..]
             && trend.Levels.All(level => level.Value is not null)
             ? Overview.From(trend) with { More = [.. charts.OfType<Panel>()] }

@@ -31,10 +31,11 @@ public sealed record Sliders : Panel
         return new Sliders(factors,
         [
             .. from set in swept
-               group set.Set by (First: PlaceOf(set.Levels, 0), Last: PlaceOf(set.Levels, factors.Length - 1)) into same
+               let place = factors.Select((_, i) => PlaceOf(set.Levels, i)).ToArray()
+               let rank = place.Index().Aggregate(0L, (sum, at) => sum * factors[at.Index].Stops.Count + at.Item)
+               group (set.Set, Place: place) by rank into same
                orderby same.Key
-               select new SweepPoint([.. same],
-                   factors.Length == 1 ? [same.Key.First] : [same.Key.First, same.Key.Last]),
+               select new SweepPoint([.. same.Select(one => one.Set)], same.First().Place),
         ]);
 
         int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Stops, levels[i].Text);

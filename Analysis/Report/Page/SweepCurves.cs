@@ -9,6 +9,9 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="arms">The points, in the order of the first factor.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
+    /// <summary>Of more panels under one condition, a chart has the first ones and that of the lowest cell.</summary>
+    private const int MostPanels = 24;
+
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct(StringComparer.Ordinal)];
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
@@ -26,10 +29,16 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     private Curves Of(MetricMarks metric)
     {
         string factor = Digits.InLowerCase(arms[0].Factors[0].Label), called = Digits.Capitalized(metric.Called);
+        var panels = arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal).ToArray();
+        var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => Same(arm.Set, result.Lowest?.Cell.Set)))
+            .Take(result.Arms is [] ? MostPanels : panels.Length)).ToArray();
+        string part = drawn.Length < panels.Length
+            ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
+            : "";
         IEnumerable<Facet> facets = from condition in metric.Conditions
-                                    from panel in arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
+                                    from panel in drawn
                                     select FacetOf(metric, [.. panel], condition);
-        return new Curves(called, $"{called} by {factor} ({metric.Summary})", factor,
+        return new Curves(called, $"{called} by {factor} ({metric.Summary}{part})", factor,
             [.. series.Select(SeriesOf)], [.. facets])
         { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }

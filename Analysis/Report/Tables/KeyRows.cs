@@ -73,7 +73,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             notes.Add($"ruled out: {OverrideText.Named(wrong)} had significantly more incorrect seals than a rival.");
         int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
-        return notes;
+        return [.. notes.Distinct(StringComparer.Ordinal)];
     }
 
     private static bool HasText(KeyColumn column) => column.Cells.Any(cell => cell.Text.Length > 0);

@@ -33,6 +33,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
         List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
         if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null) columns.Insert(1, Paired(metrics[0]));
+        columns.AddRange(result.Causes.Select(one => one.Metric).Except(metrics, StringComparer.Ordinal)
+            .Select(cause => Of(result, rows, cause, hasBar: false)));
         return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
     }
 

@@ -57,11 +57,13 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>
     /// Whether any series has paired runs at its first and last level. If not, the sets are compared as usual. So
-    /// are words, which have no trend, and levels of which only some need a change to flow-go.
+    /// are words, which have no trend, and levels of which only some need a change to flow-go, unless that would rank
+    /// networks or faults.
     /// </summary>
     public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null)
-        && lines.All(line => line.Any(arm => arm.Factors[0].Text.Any(char.IsAsciiDigit))
-            && line.All(arm => arm.IsInFlowGo == line[0].IsInFlowGo));
+        && (result.Arms[0].Factors.Any(level => level.IsOfSurroundings)
+            || lines.All(line => line.Any(arm => arm.Factors[0].Text.Any(char.IsAsciiDigit))
+                && line.All(arm => arm.IsInFlowGo == line[0].IsInFlowGo)));
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
     public bool HasLowerBounds => Metrics(result).Any(shown =>

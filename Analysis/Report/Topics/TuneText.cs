@@ -103,7 +103,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         [
             .. rows,
             ["needs", "", .. sets.Select(one =>
-                one.HasOtherChanges ? "other changes too" : one.NeedsRelease ? "a release" : "flags only")],
+                one.HasOtherChanges ? "other changes too" : one.NeedsRelease ? "a release"
+                    : one.Changes.All(change => change.IsFlag) ? "flags only" : "more than flags")],
         ], []);
     }
 
@@ -220,7 +221,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         if (IsOfFlags && tune.SearchedConstants)
             yield return "With a release: no change of a constant is shown to do better.";
         if (!NamesFlagsOnly) yield break;
-        yield return "Without a release: " + WithoutRelease(tune.FlagsOnly);
+        bool isBesideSoftware = tune.Overall.Set is { } best && tune.Find(best) is { NeedsRelease: false } chosen
+            && chosen.Changes.Any(change => !change.IsFlag);
+        if (isBesideSoftware && tune.FlagsOnly is null) yield break;
+        yield return (isBesideSoftware ? "With flags alone: " : "Without a release: ") + WithoutRelease(tune.FlagsOnly);
         foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
     }
 
@@ -265,7 +269,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         if (choice.Advice is TuneAdvice.Change && Missed(set) is null && set.Flags is { } flags)
             yield return $"Flags: {flags}";
-        if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
+        if (set.NeedsRelease && set.Changes.Any(one => one.IsFlag))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 

@@ -28,8 +28,8 @@ internal static class CommitteeFormat
         if (varied is []) return [];
 
         // A sweep's first factor is the axis of its plot.
-        string? first = written[^1].Levels is [var level, ..] ? level.Key.Text : null;
-        CountKey axis = varied.FirstOrDefault(one => one.Key.Equals(first, StringComparison.Ordinal), varied[0]);
+        CountKey? first = written[^1].Levels is [var level, ..] ? InputList.Called(level.Key.Text)!.Count : null;
+        CountKey axis = varied.FirstOrDefault(one => one == first, varied[0]);
         ILookup<string, WrittenSet> alike = written.ToLookup(LineOf, StringComparer.Ordinal);
         return [.. written.Zip(sizes, (set, size) =>
             new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
@@ -90,6 +90,6 @@ internal static class CommitteeFormat
     /// </summary>
     private static string SettingsOf(WrittenSet first, CountKey axis) => Others(first, axis).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name
-        : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(axis.Key, StringComparison.Ordinal))
-            .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}"));
+        : string.Join('+', first.Levels.Where(level => InputList.Called(level.Key.Text)!.Count != axis)
+            .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}").Prepend(first.Series).OfType<string>());
 }

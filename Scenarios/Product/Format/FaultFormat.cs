@@ -54,7 +54,7 @@ public static class FaultFormat
     private static readonly Field<long> SlowDown = new("factor", Applies.Always, Scalars.Millionths(1_000),
         "Multiplier for all of the nodes' processing times, including those of execution and verification.", true);
 
-    private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
+    internal static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When the fault is active, in simulated time: 100s..200s, 100s.. until the end, or 0s.. for the whole "
         + "run.", true)
     {

@@ -31,51 +31,46 @@ internal static class KeyHints
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
         if (CountKey.MeantBy(key) is { } count) return OfCount(count, key);
         if (key is "nodes") return $"name the count of a role: {Counts}";
-        if (key.Split('.')[0] is "nodes" or "network")
-            return "all sets share the nodes and the network, apart from counts such as 'consensus-nodes'; write a "
-                + "scenario for each value";
-        if (key.Split('.')[0] is "outages" or "faults" or "liars") return OfTroubles(key.Split('.')[0]);
+        if (InputList.WhyShared(key) is { } reason) return reason;
+        if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
+            return $"as for '{outer.Path}', {whole}";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);
-        if (OfScenarioKey(key.Split('.')[0]) is { } shared) return shared;
-        if (InputPath.All.FirstOrDefault(input => input.Refusal is null && input.Root != input.Field
-            && input.Root.Key.Equals(key, StringComparison.Ordinal)) is { } part)
-            return $"it is a section; name one of its keys, such as {part.Names[^1]}";
-        InputPath[] meant = [.. InputPath.All.Where(input =>
+        if (IsOfQuestion(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
+        InputPath[] meant = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
-            || input.Field.Synonyms.Contains(key, StringComparer.Ordinal)).OrderBy(input => input.Path.Length)];
+            || input.Field.Synonyms.Contains(key, StringComparer.Ordinal))
+            .OrderBy(input => (input.IsCopy, input.Path.Length))];
         if (meant is [{ Refusal: { } why }, ..]) return why;
-        if (meant.Length > 0) return DidYouMean(meant);
+        IEnumerable<InputPath> longer = InputList.InStudies
+            .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
+        if (meant.Length > 0) return DidYouMean([.. meant.Where(one => one.IsCopy == meant[0].IsCopy), .. longer]);
         return key.Length < 200 && key.Contains('.', StringComparison.Ordinal) ? OfPath(key.Split('.')) : null;
     }
 
     /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
-    private static string OfCount(CountKey count, string key) => DidYouMean([.. InputPath.All.Where(input =>
+    private static string OfCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
         input.Field == count.Field || input.Field.Key.Equals(key, StringComparison.Ordinal))]);
 
-    /// <summary>Why a sweep cannot vary a key of the scenario; null for any other word, and for a section with inputs.
-    /// </summary>
-    private static string? OfScenarioKey(string key)
-    {
-        if (!Has(ScenarioFormat.Section.Fields, key) || Has(InputPath.All.Select(input => input.Root), key))
-            return null;
-        return Has(SetFormat.Section.Fields, key)
-            ? $"a sweep cannot vary '{key}'; write one of 'sets' for each value"
-            : $"all sets share '{key}'; write a scenario for each value";
+    /// <summary>The innermost input with which a path begins; null for none.</summary>
+    private static InputPath? Enclosing(string path) =>
+        InputList.All.LastOrDefault(input => path.StartsWith($"{input.Path}.", StringComparison.Ordinal));
 
-        static bool Has(IEnumerable<Field> fields, string key) =>
-            fields.Any(field => field.Key.Equals(key, StringComparison.Ordinal));
-    }
+    /// <summary>Whether a scenario has a key that holds no input.</summary>
+    private static bool IsOfQuestion(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
+        .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key), StringComparer.Ordinal)
+        .Contains(key, StringComparer.Ordinal);
 
     /// <summary>Suggests only a path that has every step of the written one, apart from slips. A shared last step does
     /// not make two keys alike.</summary>
     private static string OfPath(string[] steps)
     {
-        InputPath[] alike = [.. InputPath.All.Where(input => input.Refusal is null && Resembles(steps, input))
-            .OrderBy(input => Nearest.Distance(steps[^1], input.Field.Key)).ThenBy(input => input.Path.Length)];
+        InputPath[] alike = [.. InputList.All.Where(input => input.Refusal is null && Resembles(steps, input))
+            .OrderBy(input => Nearest.Distance(steps[^1], input.Field.Key))
+            .ThenBy(input => (input.IsCopy, input.Path.Length))];
         if (alike.Length > 0) return DidYouMean(alike[..1]);
-        InputPath[] siblings = [.. InputPath.All.Where(section => Resembles(steps[..^1], section))
-            .OrderBy(section => section.Path.Length).Take(1).SelectMany(section => section.Parts)];
+        InputPath[] siblings = [.. InputList.All.Where(section => Resembles(steps[..^1], section))
+            .OrderBy(section => (section.IsCopy, section.Path.Length)).Take(1).SelectMany(section => section.Parts)];
         return siblings.Length == 0 ? "no parameter has such a path ('flowsim schema' lists all)"
             : Nearest.Allowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)], "flowsim schema");
     }
@@ -88,11 +83,11 @@ internal static class KeyHints
         // The name of another section is no slip.
         static bool IsAmong(string step, string[] keys) => keys.Contains(step, StringComparer.Ordinal)
             || (Nearest.Closest(step, keys) is not null
-                && !InputPath.All.Any(other => other.Field.Key.Equals(step, StringComparison.Ordinal)));
+                && !InputList.All.Any(other => other.Field.Key.Equals(step, StringComparison.Ordinal)));
     }
 
     private static string DidYouMean(InputPath[] meant) => "did you mean " + string.Join(" or ",
-        meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Names[^1]}'")) + "?";
+        meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Path}'")) + "?";
 
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>
     public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;
@@ -108,25 +103,25 @@ internal static class KeyHints
         _ => null,
     };
 
-    /// <summary>Hints for node counts or <c>parameters</c> in a set.</summary>
+    /// <summary>Hints for an unknown key of a set.</summary>
     public static string? InSet(YamlEntry entry)
     {
-        if (entry.Key.Text is "nodes") return $"a set gives each count by a key of its own: {Counts}";
+        if (entry.Key.Text is "nodes")
+            return $"all sets share a node list, as their runs are paired node by node; a set can give {Counts}";
         if (CountKey.MeantBy(entry.Key.Text) is { } count && count.Field.Shape.Takes(entry.Value))
             return $"did you mean '{count.Key}'?";
-        if (entry is not { Key.Text: "parameters", Value: YamlMapping { Entries.Count: > 0 } written }) return null;
-        ILookup<bool, YamlEntry> isConstant = written.Entries.ToLookup(one =>
-            ParameterFormat.ConstantSettings.Any(setting => Nearest.IsSame(setting.Field.Key, one.Key.Text)));
-        YamlMapping meant = written with { Entries = [.. isConstant[false]] };
-        if (isConstant[true].Any())
-            meant = meant.With(ParameterFormat.Constants.Key, written with { Entries = [.. isConstant[true]] });
-        return "a set lists its flags and 'constants' directly, next to 'name'"
-            + (meant.InOneLine is ['\'', '{', ' ', .. var keys, ' ', '}', '\''] ? $"; write '{keys}'" : "");
+        return InLayer(entry);
     }
 
-    private static string OfTroubles(string section) => $"all sets share the '{section}'; write "
-        + (section is "outages" ? "a scenario" : "one of 'conditions'") + " for each value" + (section is "liars" ? ""
-            : $". In an 'upgrade-study', sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' instead");
+    /// <summary>The input that an unknown key of a set or variant may mean, or why it cannot vary.</summary>
+    public static string? InLayer(YamlEntry entry)
+    {
+        string key = entry.Key.Text;
+        if ((InputList.WhyShared(key) ?? InputList.Called(key)?.Refusal) is { } why) return why;
+        if (InputList.Spelt(key) is { } name) return InputList.Called(name)!.Depth > 1 ? $"write '{name}'" : null;
+        bool isShared = InputList.All.Count(input => input.Endings.Contains(key, StringComparer.Ordinal)) > 1;
+        return key.Contains('.', StringComparison.Ordinal) || (isShared && key is not "chance") ? InSweep(key) : null;
+    }
 
     private static string IntervalOf(YamlEntry entry) =>
         ((entry.Value as YamlMapping)?.Find("every") ?? entry.Value) is YamlScalar every

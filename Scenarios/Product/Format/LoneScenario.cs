@@ -17,6 +17,15 @@ public static class LoneScenario
             ? scenario.With(field.Key, null)
             : scenario);
 
+    /// <summary>The same with the sets of its table, and each override in its place, for commands that edit them.
+    /// </summary>
+    internal static YamlMapping Of(InputFile file, Scenario scenario)
+    {
+        YamlMapping written = Of(file, scenario.NameInFile);
+        return OverrideLayer.NestedIn(SetTable.PathIn(written) is null ? written
+            : written.With("sets", scenario.Inputs!.Text.Source!.Find("sets")));
+    }
+
     /// <summary>The text of a file with only this scenario.</summary>
     public static string TextOf(YamlMapping scenario) =>
         BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))));

@@ -10,6 +10,17 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="OutcomeAt">The outcome's source position.</param>
 public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Outcome, Place OutcomeAt)
 {
+    internal bool HasInputs => (X.Input ?? Y.Input) is not null;
+
+    /// <summary>A set for each cell, with the values of the axes that vary an input.</summary>
+    internal IEnumerable<WrittenSet> Cells(IReadOnlyList<WrittenSet> sets) =>
+        from y in Y.Levels
+        from x in X.Levels
+        let basis = sets.First(set => (x.Set ?? y.Set)?.Text.Equals(set.Name, StringComparison.Ordinal) ?? true)
+        let values = SweepFormat.SetOf([.. X.ValueAt(x), .. Y.ValueAt(y)], At)
+        let cell = SweepFactors.At(basis, values, "map")
+        select cell with { Name = ScenarioMap.CellOf(x, y), Levels = [], Series = null };
+
     public void Check(IReadOnlyList<WrittenSet> sets)
     {
         if (X.IsSets && Y.IsSets) throw At.Error("both axes are 'sets'; only one can be");
@@ -23,6 +34,9 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
             if (level.Set is { } set && !names.Contains(set.Text))
                 throw set.At.Error($"there is no set '{set.Text}'; {Nearest.Allowed(set.Text, names)}");
         }
+
+        SweepFormat.RefuseOverlaps([.. ((YamlScalar?[])[X.Input, Y.Input]).OfType<YamlScalar>()]);
+        if (HasInputs) StudyConflicts.RefuseOverrides(Cells(sets));
     }
 
     public IEnumerable<WrittenFault> Faults()
@@ -59,6 +73,7 @@ public sealed record ScenarioMap(WrittenMap Text)
     public static string CellOf(WrittenLevel x, WrittenLevel y) => $"{y.Name}+{x.Name}";
 
     /// <summary>One set per cell, ordered by Y level, then X level. Has no side effects.</summary>
+    /// <param name="sets">The scenario's sets; if an axis varies an input, one for each cell.</param>
     public IReadOnlyList<ParameterSet> Cells(IReadOnlyList<ParameterSet> sets)
     {
         List<ParameterSet> cells = [];
@@ -66,7 +81,7 @@ public sealed record ScenarioMap(WrittenMap Text)
         {
             foreach (WrittenLevel x in Text.X.Levels)
             {
-                ParameterSet basis = SetOf(x.Set?.Text ?? y.Set?.Text, sets);
+                ParameterSet basis = Text.HasInputs ? sets[cells.Count] : SetOf(x.Set?.Text ?? y.Set?.Text, sets);
                 cells.Add(basis with
                 {
                     Name = CellOf(x, y),
@@ -105,7 +120,11 @@ public sealed record ScenarioMap(WrittenMap Text)
 /// <param name="Set">The parameter set, on a <c>sets</c> axis.</param>
 /// <param name="Fault">The fault it adds, if any.</param>
 /// <param name="Liar">The Byzantine nodes it adds, if any.</param>
-public sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, WrittenFault? Fault, WrittenLiar? Liar);
+public sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, WrittenFault? Fault, WrittenLiar? Liar)
+{
+    /// <summary>The value of the axis's input; null on other axes.</summary>
+    internal YamlScalar? Value { get; init; }
+}
 
 /// <summary>A parsed map factor.</summary>
 /// <param name="Title">Its name with its unit.</param>
@@ -114,9 +133,15 @@ public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<Writte
 {
     /// <summary>The factor's name without its unit.</summary>
     internal string Name { get; init; } = Title;
+
+    /// <summary>The name of the input that it varies; null for sets and shares.</summary>
+    internal YamlScalar? Input { get; init; }
+
+    internal (YamlScalar Key, YamlScalar Value)[] ValueAt(WrittenLevel level) =>
+        Input is null ? [] : [(Input, level.Value!)];
 }
 
-/// <summary>A map factor: parameter sets, or the share of faulty or Byzantine nodes.</summary>
+/// <summary>A map factor: parameter sets, an input, or the share of faulty or Byzantine nodes.</summary>
 /// <remarks>Entries are written as in <c>faults</c> and <c>liars</c>, but without a share. Each level is parsed with
 /// its share inserted, so the same checks apply. A share of 0 % omits the entry.</remarks>
 public static class AxisFormat
@@ -144,12 +169,30 @@ public static class AxisFormat
             1, 100),
         "The levels of this factor: shares of the nodes in ascending order, such as [0%, 5%, 10%].");
 
-    public static readonly Section<WrittenAxis> Section = new("a factor", [Name, Sets, Fault, Liar, Share], Build,
-        Sets, Fault, Liar);
+    private static readonly Field<YamlScalar> Input = new("input", Applies.Always,
+        Scalars.Placed(SweepFormat.Parameter), "Any input, by its path or short name, as in a 'sweep'.");
+
+    private static readonly Field<IReadOnlyList<YamlScalar>> Levels = new("values", Applies.Always, SweepFormat.Levels,
+        "The levels of this factor: values of its 'input'.");
+
+    public static readonly Section<WrittenAxis> Section = new("a factor",
+        [Name, Sets, Fault, Liar, Share, Input, Levels], Build, Sets, Fault, Liar, Input);
+
+    private static WrittenAxis OfInput(Values at, string name)
+    {
+        if (at.Has(Share) || !at.Has(Levels))
+            throw at.Error("an 'input' has its levels under 'values', such as 'values: [1s, 2s]'", Share, Input);
+        ScenarioFormat.RefuseSameNames("level", at.Get(Levels), value => value);
+        IEnumerable<WrittenLevel> levels = at.Get(Levels)
+            .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", null, null, null) { Value = value });
+        return new WrittenAxis(name, false, [.. levels]) { Input = at.Get(Input) };
+    }
 
     private static WrittenAxis Build(Values at)
     {
         string name = at.Get(Name);
+        if (at.Has(Input)) return OfInput(at, name);
+        if (at.Has(Levels)) throw at.Error("'values' needs an 'input'; remove it", Levels);
         if (at.Has(Sets))
         {
             if (at.Has(Share)) throw at.Error("'share' does not apply to 'sets'; remove it", Share);

@@ -70,12 +70,18 @@ public static class NetworkFormat
             "Share of a role's nodes per region, as in { collection: { us-east-2: 89% } }. The rest follow "
             + "'placement'. With a node list, used only for nodes without a region.", "none");
 
+    private static readonly ScalarShape<SimDuration> ExtraTime =
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60));
+
     private static readonly Field<IReadOnlyList<(YamlScalar Region, SimDuration Extra)>> ExtraRtt = new("extra-rtt",
         Applies.InOccupiedRegion,
-        new TableShape<SimDuration>("a mapping of regions to durations",
-            Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), mergesKeys: true),
+        new TableShape<SimDuration>("a mapping of regions to durations", ExtraTime, mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
-        + "half of it; latency within the region is unchanged.", "none");
+        + "half of it; latency within the region is unchanged.", "none")
+    {
+        Rows = ("eu-central-1", region =>
+            new Field<SimDuration>(region, Applies.Always, ExtraTime, "") { Label = $"Extra RTT of {region}" }),
+    };
 
     private static readonly Field<Quantiles> Jitter = new("jitter", Applies.Always, Distributions.OfRatios,
         "Random extra delay per message, as a fraction of the link's base latency.", true);

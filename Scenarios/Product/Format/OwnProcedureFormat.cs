@@ -68,7 +68,8 @@ internal static class OwnProcedureFormat
             (_, node) =>
                 [.. ((YamlMapping)node).Entries.Select(Read).OrderBy(one => one.Name, StringComparer.Ordinal)]),
         "Values for the public properties of procedures, such as { blocks: 100 }. A sweep names one by its path, such "
-            + "as upgrade-study.procedure-settings.blocks or upgrade.procedure-settings.blocks.");
+            + "as upgrade-study.procedure-settings.blocks or upgrade.procedure-settings.blocks.")
+    { Rows = ("blocks", Setting) };
 
     /// <summary>The names of the registered procedures' settings.</summary>
     private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys)
@@ -94,7 +95,7 @@ internal static class OwnProcedureFormat
     };
 
     /// <summary>A setting as a key that a sweep can vary.</summary>
-    public static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
+    private static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
         "A procedure's setting.")
     { Label = Analysis.Report.Digits.Capitalized(name.Replace('-', ' ')) };
 

@@ -96,7 +96,8 @@ public static class ParameterFormat
     public static readonly IReadOnlyList<Field> FlagFields = FlagSettings.Fields();
 
     private static readonly Field<YamlMapping> FlagText = new("flags", Applies.Always, Flags.Shape,
-        "Flags as on a node's command line: --name=value, separated by spaces.");
+        "Flags as on a node's command line: --name=value, separated by spaces.")
+    { OnlyInSets = "name each flag by itself, as in hotstuff-min-timeout" };
 
     /// <summary>All keys allowed under <c>parameters</c>, including the <c>flags</c> line.</summary>
     public static readonly IReadOnlyList<Field> Written =

@@ -92,6 +92,10 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         }
 
         if (node is not YamlMapping keys) return node;
+        if (under is "sets" or "conditions" or "instead" && keys.Entries.Any(entry =>
+            entry.Key.Text.EndsWith(Key.Key, StringComparison.Ordinal)
+            || entry.Key.Text.EndsWith("change", StringComparison.Ordinal)))
+            node = keys = under is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
         if (under is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } mention)
         {
             ReplayLog log = Of(new Values(keys).Placed(Key), files);

@@ -70,7 +70,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     private Func<string, string> Meaning { get; init; } = value => value;
 
     /// <summary>The flag's values that the key calls otherwise.</summary>
-    private string[] Words { get; init; } = [];
+    public string[] Words { get; private init; } = [];
 
     /// <summary>The roles that define the flag. Other nodes refuse to start with it.</summary>
     public Role[] Roles => Name.Split('-') switch

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
@@ -198,7 +197,16 @@ public sealed record Scenario
     /// <summary>The profile's fitted processing times.</summary>
     public required IReadOnlyList<CalibrationInForce> Calibrations { get; init; }
 
-    /// <summary>Faults that apply to all sets.</summary>
+    /// <summary>The swept set that has the scenario's own values; null for none.</summary>
+    internal Lazy<string?>? OwnCell { get; init; }
+
+    /// <summary>The inputs that the sweep varies; none in an upgrade study, whose arms have them.</summary>
+    internal IEnumerable<InputPath> Factors => Sets[^1].Swept.Select(level => InputList.Called(level.Key.Text)!);
+
+    /// <summary>The source of <see cref="Faults"/>, <see cref="Liars"/> and <see cref="Outages"/>.</summary>
+    internal Troubles? Troubles { get; init; }
+
+    /// <summary>The faults of the sets that have none of their own.</summary>
     public required IReadOnlyList<WrittenFault> Faults { get; init; }
 
     /// <summary>The live changes of the set that <see cref="In"/> has applied.</summary>
@@ -207,7 +215,7 @@ public sealed record Scenario
     /// <summary>Random node outages; null for none.</summary>
     public WrittenOutage? Outages { get; init; }
 
-    /// <summary>Byzantine nodes in all sets.</summary>
+    /// <summary>The Byzantine nodes of the sets that have none of their own.</summary>
     public required IReadOnlyList<WrittenLiar> Liars { get; init; }
 
     /// <summary>Node images and their upgrade; null when all nodes follow the specification.</summary>
@@ -249,6 +257,9 @@ public sealed record Scenario
     /// its conditions and challenges.</summary>
     internal (DivergenceWindow Own, DivergenceWindow Joint)? StoredWindows { get; init; }
 
+    /// <summary>Whether any set overrides a node count.</summary>
+    internal bool IsResized { get; init; }
+
     /// <summary>The nodes of its sets. Sets that share them have one entry.</summary>
     internal IEnumerable<IReadOnlyList<NodeSpec>> NodeLists =>
         Sets.Select(set => set.Population?.Nodes ?? Nodes).Distinct();
@@ -256,12 +267,14 @@ public sealed record Scenario
     /// <summary>The scenario with a set's overrides applied.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
-            and { Pipeline: null, LiveChanges.Count: 0 }
+            and { Pipeline: null, LiveChanges.Count: 0, Troubles: null }
             ? this
             : this with
             {
-                Faults = [.. Faults, .. set.Faults],
-                Liars = [.. Liars, .. set.Liars],
+                Faults = [.. set.Troubles?.Faults ?? Faults, .. set.Faults],
+                Liars = [.. set.Troubles?.Liars ?? Liars, .. set.Liars],
+                Outages = set.Troubles is { } own ? own.Outages : Outages,
+                RegionsAt = set.Population?.RegionsAt ?? RegionsAt,
                 LiveChanges = set.LiveChanges,
                 Processing = set.Processing ?? Processing,
                 Pipeline = set.Pipeline ?? Pipeline,
@@ -344,46 +357,3 @@ public sealed record Scenario
 /// <summary>A profile's fitted processing time, and whether a scenario overrides it.</summary>
 /// <param name="IsReplaced">Whether the scenario overrides the calibrated cost, so that the fit does not apply.</param>
 public sealed record CalibrationInForce(Calibration Calibration, bool IsReplaced);
-
-/// <summary>A complete set of parameters with its schedule.</summary>
-/// <param name="Name">Unique within the scenario.</param>
-/// <param name="At">The source position.</param>
-/// <param name="Parameters">Flags and constants.</param>
-/// <param name="Epoch">The epoch schedule, which a set may override.</param>
-/// <param name="Timeline">The epochs and stop condition of the set's runs.</param>
-public sealed record ParameterSet(
-    string Name, Place At, Parameters Parameters, EpochPlan Epoch, Timeline Timeline)
-{
-    /// <summary>Additional faults of this set, such as those of a map cell.</summary>
-    public IReadOnlyList<WrittenFault> Faults { get; init; } = [];
-
-    /// <summary>Additional Byzantine nodes of this set.</summary>
-    public IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
-
-    /// <summary>All live changes of this set, including the scenario's and the model variant's.</summary>
-    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
-
-    internal IEnumerable<LiveValue> LiveValues => LiveChanges.SelectMany(change => change.Values);
-
-    /// <summary>This set's processing times; null for the scenario's.</summary>
-    public ProcessingSpec? Processing { get; init; }
-
-    /// <summary>The protocol in this set; null for the scenario's.</summary>
-    public WrittenProtocol? Protocol { get; init; }
-
-    /// <summary>This set's upgrade; null for the scenario's.</summary>
-    public WrittenUpgrade? Upgrade { get; init; }
-
-    /// <summary>This set's pipeline; null for the scenario's.</summary>
-    internal WrittenPipeline? Pipeline { get; init; }
-
-    /// <summary>This set's nodes if any set overrides a node count; otherwise null.</summary>
-    internal SetPopulation? Population { get; init; }
-
-    /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>
-    internal IReadOnlyList<YamlEntry> Swept { get; init; } = [];
-}
-
-/// <summary>The nodes of one set, and the network between their regions.</summary>
-/// <param name="Written">The counts that the set itself gives.</param>
-internal sealed record SetPopulation(IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written);

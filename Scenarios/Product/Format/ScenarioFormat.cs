@@ -131,9 +131,9 @@ public static class ScenarioFormat
         + "offline.");
 
     private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets", Applies.Always,
-        new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, 1_000),
-        "Parameter sets to compare; keys are flow-go's flag names. Default one set, 'base', that changes nothing, "
-        + "unless there is a sweep.");
+        SetTable.Shape,
+        "Parameter sets to compare, or the path of a table with one in each row. A set also takes any input by its "
+        + "path or short name, such as KI. Default one set, 'base', that changes nothing, unless there is a sweep.");
 
     private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect", Applies.Always,
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
@@ -154,7 +154,7 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
-        "Faults to inject, with their times; they apply to all sets.", "none");
+        "Faults to inject, with their times. A set can override them.", "none");
 
     private static readonly Field<Func<Profile, WrittenOutage>> Outages = new("outages", Applies.Always,
         OutageFormat.Shape,
@@ -166,7 +166,7 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars", Applies.Always,
         new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
-        "Byzantine consensus nodes; they apply to all sets.", "none");
+        "Byzantine consensus nodes. A set can override them.", "none");
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
         new UnreadShape(UpgradeFormat.Section),
@@ -197,8 +197,8 @@ public static class ScenarioFormat
     public static readonly Section<WrittenScenario> Section = new("a scenario",
         [Name, Question, Tags, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             SetConfigFormat.Key, OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length,
-            Warmup, Sets, SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins,
-            Map, Grid, DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
+            Warmup, Sets, SweepFormat.Sweep, SweepFormat.EachSet, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect,
+            MayHalt, Margins, Map, Grid, DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
         Build)
     {
         IsRefused = StudyConflicts.IsRefused,
@@ -226,6 +226,7 @@ public static class ScenarioFormat
 
     private static WrittenScenario Build(Values at)
     {
+        at = new Values(OverrideLayer.NestedIn(at.Only(Section.Fields)));
         if (at.Has(StudyFormat.Key))
         {
             StudyConflicts.Refuse(at.Only(Section.Fields));
@@ -236,8 +237,10 @@ public static class ScenarioFormat
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
             throw at.Error("'tune' generates its own sets; keep 'tune' or 'sweep', or use two scenarios",
                 TuneFormat.Tune);
-        WrittenSet[] sets = at.Has(StudyFormat.Key)
-            ? StudyFactors.Crossed(at.Or(Sets, []), at.Or(SweepFormat.Sweep, []))
+        if (!at.Or(SweepFormat.EachSet, true) && SweepFactors.MustCross(at.Written))
+            throw at.Error("such a sweep always applies to each set; remove this key", SweepFormat.EachSet);
+        WrittenSet[] sets = SweepFactors.AreCrossed(at.Written)
+            ? SweepFactors.Crossed(at.Or(Sets, []), at.Or(SweepFormat.Sweep, []))
             : [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         if (!at.Has(StudyFormat.Key)) StudyConflicts.RefuseOverrides(sets);
         IReadOnlyList<OtherWorld> conditions = at.Or(OtherWorldFormat.Conditions, []);
@@ -306,8 +309,7 @@ public static class ScenarioFormat
         foreach (WrittenLimit one in scenario.Study is null ? scenario.Limits : []) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);
         scenario.Grid?.Check(scenario);
-        IReadOnlyList<WrittenFault> faults = [.. scenario.Faults,
-            .. scenario.Conditions.SelectMany(condition => condition.Faults), .. scenario.Map?.Faults() ?? [],
+        IReadOnlyList<WrittenFault> faults = [.. Troubles.AllFaults(scenario), .. scenario.Map?.Faults() ?? [],
             .. scenario.Grid?.Faults() ?? []];
         if (at.Has(CalmFrom)) RefuseLateFaults(faults, SimTime.Zero + at.Get(CalmFrom));
         return scenario;

@@ -100,7 +100,8 @@ internal static class SetConfigFormat
             new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
             Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (one, _) => [one])),
-        "Replaces the scenario's 'set-config'; none for a set without live changes.");
+        "Replaces the scenario's 'set-config'; none for a set without live changes.")
+    { OnlyInSets = "it is a list; write one of 'sets' for each value" };
 
     private static string[] Keys => [.. Settings.Select(one => one.Field.Key)];
 
@@ -139,7 +140,7 @@ internal static class SetConfigFormat
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(Keys,
             own => Nearest.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
-        if (InputPath.All.All(input => !Nearest.IsSame(input.Field.Key, name))) meant ??= Nearest.Closest(name, Keys);
+        if (InputList.All.All(input => !Nearest.IsSame(input.Field.Key, name))) meant ??= Nearest.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
             + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";

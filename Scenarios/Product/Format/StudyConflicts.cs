@@ -98,6 +98,7 @@ internal static class StudyConflicts
             : above switch
             {
                 "" => !IsRefused(scenario, key),
+                "conditions" or "instead" => key is not "upgrade",
                 "sets" => !IsRefused(scenario, key) && key is not "epoch" && !IsCount(key),
                 "protocol" => !DerivedProtocol.Contains(key, StringComparer.Ordinal),
                 "epoch" => key is "target-view-time",
@@ -122,24 +123,32 @@ internal static class StudyConflicts
             Refuse(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
-        RefuseDerivedProtocol(scenario.Find(SweepFormat.Sweep.Key));
-        RefuseCounts(scenario.Find(SweepFormat.Sweep.Key));
-        Refuse(scenario.Find(SweepFormat.Sweep.Key),
-            key => EpochFormat.Section.Fields.Any(field => Nearest.IsSame(field.Key, key)), OneSchedule);
-        foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
+        foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
         {
-            Refuse(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
-                + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
-            RefuseDerivedProtocol(condition.Find("protocol"));
+            if (input.Root == WorldFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
+            if (input.Refusal is null) RefuseInSet(input.Put(Yaml.Mapping(), entry.Key));
         }
+
+        foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
+            RefuseInCondition(condition);
 
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
             foreach (YamlNode other in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
-                Refuse(other, key => key is "nodes" or "epoch" or "protocol",
+                Refuse(other, key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
         }
+    }
+
+    /// <summary>Rejects the keys that a condition of a study cannot have.</summary>
+    public static void RefuseInCondition(YamlMapping condition)
+    {
+        Refuse(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
+            + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
+        Refuse(condition, key => key is "upgrade",
+            key => $"'upgrade-study' derives '{key}'; in a condition, write what differs under 'upgrade-study'");
+        RefuseDerivedProtocol(condition.Find("protocol"));
     }
 
     /// <summary>
@@ -148,7 +157,11 @@ internal static class StudyConflicts
     public static void RefuseOverrides(IEnumerable<WrittenSet> sets)
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
-        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputPath.Called(level.Key.Text)!.IsOfStudy)?.Key;
+        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.Called(level.Key.Text)!.IsOfStudy)?.Key;
+        Field? meant = factor is null ? null : InputList.Called(factor.Text)!.Field;
+        if (InputList.All.FirstOrDefault(one => one.IsScripted && one.Field == meant) is { } scripted)
+            throw factor!.At.Error($"'{factor.Text}' is a factor of an 'upgrade-study', and this scenario has none; "
+                + $"for its 'upgrade', write '{scripted.Path}'");
         throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
             + " of an 'upgrade-study', and this scenario has none; " + WithoutStudy);
     }
@@ -212,7 +225,7 @@ internal static class StudyConflicts
                 + "'upgrade-study'");
     }
 
-    private static Field? OfStudy(string key) => InputPath.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
+    private static Field? OfStudy(string key) => InputList.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
 
     private static void RefuseBehaviours(YamlMapping keys) => Refuse(keys.Find("pipeline"), key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "

@@ -17,12 +17,21 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
     /// <summary>The duration parameter that the values are relative to; null if absolute.</summary>
     public string? To { get; init; }
 
-    /// <summary>Whether the parameter is a node flag; changing a constant needs a flow-go release.</summary>
-    internal bool IsFlag => ParameterFormat.FlagSettings.Contains(Setting);
+    /// <summary>The input's name in reports.</summary>
+    internal string Name { get; init; } = Setting.Field.Key;
+
+    internal InputPath Input => InputList.Called(Name)!;
+
+    /// <summary>Whether operators can set the parameter on a node's command line.</summary>
+    internal bool IsFlag => Input.Flag is not null;
+
+    /// <summary>Whether the parameter is hard-coded in flow-go.</summary>
+    internal bool NeedsRelease => !IsFlag
+        && (Input.IsParameter || Input.Path.StartsWith("pipeline.switches.", StringComparison.Ordinal));
 
     /// <summary>This parameter's value in a set, as text.</summary>
     public string ValueIn(ParameterSet set) => To is null
-        ? Setting.TextIn(set.Parameters)
+        ? Input.TextIn(set) ?? Field.None
         : RelativeDuration.TextOf(To,
             GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(To, set));
 
@@ -53,11 +62,6 @@ public static class TuneFormat
 
     private static readonly decimal[] Growing = [1, 1.5m, 2, 3, 5, 7];
 
-    private static readonly Setting<Parameters>[] Settings =
-        [.. ParameterFormat.FlagSettings, .. ParameterFormat.ConstantSettings, .. RulesFormat.All];
-
-    private static readonly string[] Keys = [.. Settings.Select(setting => setting.Field.Key)];
-
     private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.Whole(1, 10_000_000),
         "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
         true)
@@ -67,10 +71,9 @@ public static class TuneFormat
 
     private static readonly Field<IReadOnlyList<TunedRange>> Ranges = new("ranges", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, YamlNode)>, IReadOnlyList<TunedRange>>(
-            new TableShape<YamlNode>("parameters with their ranges", new RangeShape(),
-                Scalars.OneOf("a flag, a constant or a rule", Keys)),
-            (rows, _) => [.. rows.Select(row => Of(row.Item1, row.Item2))]),
-        "The flags, constants and rules to search, each with a range such as 900ms..2s or a list of values. A "
+            new TableShape<YamlNode>("parameters with their ranges", new RangeShape(), SweepFormat.Parameter),
+            (rows, _) => RangesOf(rows)),
+        "The inputs to search, by path or short name, each with a range such as 900ms..2s or a list of values. A "
             + "duration's range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.",
         true)
     {
@@ -90,14 +93,24 @@ public static class TuneFormat
             : Regex.IsMatch(value, GoDuration.Pattern) ? GoDuration.Parse(value).Nanoseconds
             : RelativeDuration.Relation(new YamlScalar(default, value, false)) is { By: { } by } relation
                 ? (relation.IsLess ? -1 : 1) * NumberOf(by.Text)
-            : null;
+            : InputNumber.Of(Yaml.Word(value))?.Amount;
+    }
+
+    private static TunedRange[] RangesOf(IReadOnlyList<(YamlScalar Key, YamlNode Range)> rows)
+    {
+        YamlScalar[] names = [.. rows.Select(row => row.Key with { Text = SweepFormat.Parameter.Read(row.Key) })];
+        SweepFormat.RefuseOverlaps(names);
+        return [.. names.Zip(rows, (name, row) => Of(name, row.Range))];
     }
 
     private static TunedRange Of(YamlScalar key, YamlNode written)
     {
-        string name = Nearest.Same(key.Text, Keys)!;
-        Setting<Parameters> setting = Settings.First(one =>
-            string.Equals(one.Field.Key, name, StringComparison.Ordinal));
+        InputPath input = InputList.Called(key.Text)!;
+        if (input.Count is not null)
+            throw key.At.Error("'tune' needs paired runs, and so one network; compare node counts in a 'sweep'");
+        if (input.IsOfStudy) throw key.At.Error("'tune' searches no 'upgrade-study'; compare its values in a 'sweep'");
+        Setting<Parameters> setting = input.Setting ?? new OtherInput(input.Field);
+        string name = input.Setting?.Field.Key ?? key.Text;
         if (setting.Field.Shape is RelativeDuration && RelativeDuration.Relation(written) is { By: { } by } relation)
         {
             RelativeDuration.RefuseUnknown(relation.To, written);
@@ -113,19 +126,26 @@ public static class TuneFormat
         }
 
         string[] ends = [.. EndsOf(written).Select(end => TextOf(setting, end))];
-        if (written is YamlList)
-            return new TunedRange(setting, key.At, [.. ends.Distinct(StringComparer.Ordinal)]);
+        TunedRange range = new(setting, key.At, [.. ends.Distinct(StringComparer.Ordinal)]) { Name = name };
+        if (written is YamlList) return range;
         if (NumberOf(ends[0]) is not { } from || NumberOf(ends[1]) is not { } to)
             throw written.At.Error($"'{key.Text}' has no range; write its values as a list");
         if (from >= to)
             throw written.At.Error($"the range {((YamlScalar)written).Text} is "
                 + (from == to ? "one value; write it under 'parameters'" : "reversed; write the smaller value first"));
-        bool isDuration = !decimal.TryParse(ends[0], NumberStyles.Float, CultureInfo.InvariantCulture, out _);
-        decimal finest = isDuration ? SimDuration.NanosecondsPerMillisecond
-            : setting is Setting<Parameters, long> ? 1 : 0;
-        return new TunedRange(setting, key.At, [.. Between(from, to, finest).Select(value => isDuration
-            ? GoDuration.FormatFlag(new SimDuration((long)value))
-            : TextOf(setting, new YamlScalar(written.At, value.ToString(CultureInfo.InvariantCulture), false)))]);
+        InputNumber last = InputNumber.Of(Yaml.Word(ends[1]))!.Value;
+        if (from != 0 && !last.Unit.Equals(InputNumber.Of(Yaml.Word(ends[0]))?.Unit, StringComparison.Ordinal))
+            throw written.At.Error("the ends of this range have different units; write both alike");
+        IEnumerable<string> steps = Between(from, to, FinestStep(input, last))
+            .Select(value => TextOf(setting, new YamlScalar(written.At, (last with { Amount = value }).Text, false)));
+        return range with { Values = [.. steps] };
+    }
+
+    /// <summary>A millisecond, 1 for a count or size, and otherwise 0.</summary>
+    private static decimal FinestStep(InputPath input, InputNumber sample)
+    {
+        if (sample.IsDuration) return SimDuration.NanosecondsPerMillisecond;
+        return sample.Unit is "B" || input.Field.Shape.Schema(isPartial: true)["type"]?.ToString() is "integer" ? 1 : 0;
     }
 
     private static IReadOnlyList<YamlNode> EndsOf(YamlNode written) => written is YamlList list ? list.Items
@@ -135,6 +155,7 @@ public static class TuneFormat
     private static string TextOf(Setting<Parameters> setting, YamlNode value)
     {
         setting.Field.Shape.Check(value);
+        if (setting is OtherInput) return InputNumber.Of(value)?.Text ?? SweepFormat.Value.Read(value);
         return setting.TextIn(setting.Read(
             new Values(new YamlMapping(value.At, [new(new YamlScalar(value.At, setting.Field.Key, false), value)])),
             Parameters.Shipped));
@@ -164,6 +185,17 @@ public static class TuneFormat
         {
             foreach (decimal digit in digits) yield return digit * ten;
         }
+    }
+
+    /// <summary>The <see cref="TunedRange.Setting"/> of an input that lies outside the consensus parameters.</summary>
+    private sealed class OtherInput(Field field) : Setting<Parameters>(field)
+    {
+        public override string TextIn(Parameters spec) =>
+            throw new NotSupportedException($"'{Field.Key}' is no consensus parameter; use TunedRange.ValueIn");
+
+        public override Parameters Read(Values at, Parameters spec) => spec;
+
+        public override Parameters Copy(Parameters from, Parameters to) => to;
     }
 
     private sealed class RangeShape : Shape<YamlNode>

@@ -35,9 +35,7 @@ public static class WorldFormat
     public static readonly IReadOnlyList<Field<YamlNode>> Fields =
         [Nodes, Network, Processing, Pipeline, Protocol, Epoch, Parameters];
 
-    /// <summary>
-    /// The model sections that an uncertain assumption can vary: all but <c>parameters</c>, which the user chooses.
-    /// </summary>
+    /// <summary>The sections that describe the network: all but <c>parameters</c>, which the user chooses.</summary>
     public static readonly IReadOnlyList<Field<YamlNode>> Assumable = [.. Fields.Where(field => field != Parameters)];
 }
 
@@ -50,6 +48,9 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
 {
     /// <summary>The outages of a typical week; null if unknown.</summary>
     public WrittenOutage? Outages { get; init; }
+
+    /// <summary>Those outages as written, for layers that override some of their keys.</summary>
+    internal YamlNode? OutageKeys { get; init; }
 
     /// <summary>The roles whose node count is assumed rather than sourced.</summary>
     internal IReadOnlyList<Role> AssumedCounts { get; init; } = [];
@@ -114,6 +115,7 @@ public static class ProfileFormat
         return new Profile(at.Get(Name), world, calibrations, at.Or(AssumptionFormat.Assumed, []))
         {
             Outages = at.Or(Outages, null!),
+            OutageKeys = at.Node(Outages),
             AssumedCounts = at.Or(AssumedCounts, []),
         };
     }
@@ -260,13 +262,10 @@ public sealed record OtherWorld(
     /// <summary>Those of them that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
     internal IEnumerable<string> Cleared => Additions.Where(one => one.Value.SaysNothing).Select(one => one.Key.Text);
 
-    /// <summary>The faults under this variant, given those of the lower layers.</summary>
-    internal IReadOnlyList<WrittenFault> Over(IReadOnlyList<WrittenFault> lower) =>
-        Cleared.Contains("faults", StringComparer.Ordinal) ? [] : [.. lower, .. Faults];
-
-    /// <summary>The same for Byzantine nodes.</summary>
-    internal IReadOnlyList<WrittenLiar> Over(IReadOnlyList<WrittenLiar> lower) =>
-        Cleared.Contains("liars", StringComparer.Ordinal) ? [] : [.. lower, .. Liars];
+    /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
+    internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower) =>
+        Cleared.Contains(key, StringComparer.Ordinal) ? []
+            : lower.Concat((World with { Entries = Additions }).Find(key)?.Each.OfType<YamlMapping>() ?? []);
 
     /// <summary>The same for live changes.</summary>
     internal IReadOnlyList<WrittenLiveChange> Over(IReadOnlyList<WrittenLiveChange> lower) =>
@@ -314,25 +313,20 @@ public static class OtherWorldFormat
         "Whether these values also replace those of a set or sweep. Otherwise a set with its own value keeps it, and "
             + "gets no verdict here. Default false.");
 
+    /// <summary>The inputs that mean something else here than in a set.</summary>
+    private static readonly Field[] Own = [Faults, Liars, SetConfigFormat.InWorld, StudyFormat.InWorld];
+
+    /// <summary>The other inputs, which override the scenario's key by key.</summary>
+    private static readonly Field[] Merged = [.. OverrideLayer.Inputs
+        .Where(root => !OverrideLayer.IsReplacedWhole(root)).Select(OverrideLayer.HomeOf)
+        .ExceptBy(Own.Select(field => field.Key), field => field.Key, StringComparer.Ordinal)];
+
     public static readonly Section<OtherWorld> Section = new("a model variant",
-        [Name, Chance, Faults, Liars, SetConfigFormat.InWorld, .. WorldFormat.Assumable, StudyFormat.InWorld,
-            OverridesSets], at =>
-        {
-            foreach (Field<YamlNode> field in WorldFormat.Assumable) at.Layer(field);
-            OtherWorld other = new(at.Get(Name), at.Only(WorldFormat.Assumable), at.Or(Faults, []), at.Or(Liars, []))
-            {
-                Study = at.Layer(StudyFormat.InWorld) is YamlMapping { Entries.Count: > 0 } study ? study : null,
-                Additions = [.. new Values(at.Written).Only([Faults, Liars, SetConfigFormat.InWorld]).Entries
-                    .Where(one => !one.Value.IsNull)],
-                LiveChanges = at.Or(SetConfigFormat.InWorld, []),
-                Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
-                OverridesSets = at.Or(OverridesSets, false),
-            };
-            return other.Study is not null || other.World.Entries.Count + other.Additions.Count > 0
-                ? other
-                : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
-                    + "it, as all sets also run in the base case");
-        });
+        [Name, Chance, .. Own, .. Merged, OverridesSets], Build)
+    {
+        Others = new(OverrideLayer.OfVariant, OverrideLayer.EntryField, () => InputList.NamePattern),
+        KeyAdvice = KeyHints.InLayer,
+    };
 
     public static readonly Field<IReadOnlyList<OtherWorld>> Conditions = new("conditions", Applies.Always,
         new MappedShape<IReadOnlyList<OtherWorld>, IReadOnlyList<OtherWorld>>(
@@ -346,5 +340,26 @@ public static class OtherWorldFormat
                 return all;
             }),
         "Conditions under which every set also runs, one at a time, to measure their impact: offline nodes, a "
-        + "partition, slower links.");
+        + "partition, slower links. A condition also takes any input by its path or short name.");
+
+    private static OtherWorld Build(Values at)
+    {
+        YamlMapping keys = at.Only(Merged).With(OverrideLayer.EntryEdits(at.Written));
+        Section.Check(keys);
+        if (KeyPath.Values(keys, "parameters.flags").FirstOrDefault() is { } line)
+            throw line.At.Error($"only a scenario or set takes a command line; {InputList.Advice("flags")}");
+        OtherWorld other = new(at.Get(Name), keys, at.Or(Faults, []), at.Or(Liars, []))
+        {
+            Study = at.Layer(StudyFormat.InWorld) is YamlMapping { Entries.Count: > 0 } study ? study : null,
+            Additions = [.. new Values(at.Written).Only([Faults, Liars, SetConfigFormat.InWorld]).Entries
+                .Where(one => !one.Value.IsNull)],
+            LiveChanges = at.Or(SetConfigFormat.InWorld, []),
+            Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
+            OverridesSets = at.Or(OverridesSets, false),
+        };
+        return other.Study is not null || other.World.Entries.Count + other.Additions.Count > 0
+            ? other
+            : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
+                + "it, as all sets also run in the base case");
+    }
 }

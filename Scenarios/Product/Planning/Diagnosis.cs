@@ -25,7 +25,7 @@ internal sealed class Diagnosis(Closure files)
     {
         try
         {
-            Examine(YamlText.Parse(files.Root));
+            Examine(SetTable.Applied(YamlText.Parse(files.Root), files));
         }
         catch (ScenarioException)
         {

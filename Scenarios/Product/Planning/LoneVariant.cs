@@ -16,10 +16,10 @@ internal static class LoneVariant
     /// <param name="keepsExpectations">Whether a variant gets the expectations of the base case too.</param>
     public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
-        YamlMapping written = scenario.Expansion ?? LoneScenario.Of(file, scenario.NameInFile);
+        YamlMapping written = scenario.Expansion ?? LoneScenario.Of(file, scenario);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
         YamlMapping[] layers = [.. below.Select(one => one.World), written, .. above.Select(one => one.World)];
-        foreach (Field field in WorldFormat.Assumable)
+        foreach (Field field in WorldFormat.Assumable.Append(OverrideLayer.Upgrade))
         {
             // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.
             if (field == WorldFormat.Pipeline && scenario.Pipeline is null) continue;
@@ -27,11 +27,14 @@ internal static class LoneVariant
             if (values.Length > 0) written = written.With(field.Key, Layers.Merged(field.Shape, written.At, values));
         }
 
-        foreach (YamlEntry added in below.Concat(above).SelectMany(one => one.Additions))
+        written = WithParameters(written, layers);
+        foreach (YamlEntry added in below.Concat(above).SelectMany(one => one.Additions)
+            .Where(one => one.Key.Text is SetConfigFormat.Name))
             written = Extended(written, added);
         if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
-                .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Sections)));
+                .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Keys)));
+        if (scenario.World is not null) written = WithTroubles(written, scenario);
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
@@ -49,6 +52,20 @@ internal static class LoneVariant
     public static string NameOf(Scenario scenario) => scenario.World is null ? scenario.Name
         : string.Join('-', string.Concat(scenario.Name.EnumerateRunes().Take(LongestName))
             .Split(['@', '=', ',', '%', '-', '.', ' '], StringSplitOptions.RemoveEmptyEntries));
+
+    private static YamlMapping WithParameters(YamlMapping written, YamlMapping[] layers)
+    {
+        string key = WorldFormat.Parameters.Key;
+        YamlMapping[] all = [.. layers.Select(layer => layer.Find(key)).OfType<YamlMapping>()];
+        if (all.All(one => ReferenceEquals(one, written.Find(key)))) return written;
+        return written.With(key, Overrides.Merged(all.Select(Flags.Expand)).With("flags", Flags.Remaining(all)));
+    }
+
+    /// <summary>Writes out the faults, Byzantine nodes and outages of the scenario, and of sets that have their own.
+    /// </summary>
+    private static YamlMapping WithTroubles(YamlMapping written, Scenario scenario) => scenario.Troubles!.Into(written)
+        .With("sets", Entries(written.Find("sets")).Select((set, i) =>
+            scenario.Sets.ElementAtOrDefault(i)?.Troubles?.IntoSet(set) ?? set));
 
     /// <summary>Appends entries to a scenario's list, and to those with which its sets replace it.</summary>
     private static YamlMapping Extended(YamlMapping keys, YamlEntry added)

@@ -103,21 +103,28 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         if (Files is not null && !Assumed.Any(one => IsCalled(one.Name, name)))
         {
             known = [.. Assumed, .. inputs ??= StudyInputs.Of(scenario, profile, Files)];
-            InputPath? input = InputPath.Called(name);
+            InputPath? input = InputList.Called(name);
             if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name))
                 .SelectMany(one => one.Instead.Concat(one.Unlisted))
                 .FirstOrDefault(one => IsCalled(one.Name, value)) is { } level) return level;
-            if (input is { Refusal: null } && (input.IsOfStudy ? scenario.Study is not null
-                : input.Root == WorldFormat.Pipeline || input.Root == WorldFormat.Processing))
-            {
-                YamlMapping keys = input.Put(Yaml.Mapping(), Yaml.At(at ?? scenario.At, value));
-                OtherWorldFormat.Section.Check(keys);
-                return StudyInputs.Variant(value, keys);
-            }
+            bool isListed = input?.Count is not null && inputs.Any(one => IsCalled(one.Name, name));
+            if (input is not null && !isListed && (!input.IsOfStudy || scenario.Study is not null))
+                return WithValue(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
         }
 
         Assumption assumption = Named(name, known, one => one.Name, NotAssumed, at);
         return Named(value, assumption.Instead, one => one.Name, NotAssumed, at);
+    }
+
+    /// <summary>The variant <c>INPUT=VALUE</c>.</summary>
+    private OtherWorld WithValue(InputPath input, YamlScalar value)
+    {
+        if (input.Refusal is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
+        YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
+        OtherWorldFormat.Section.Check(keys);
+        if (scenario.Study is not null) StudyConflicts.RefuseInCondition(keys);
+        // A study is planned again with an input that its schedule depends on.
+        return StudyInputs.Variant(value.Text, keys) with { IsInput = input.Entry is null };
     }
 
     /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>

@@ -93,7 +93,7 @@ public static class PlanText
     private static string[] LargeOperators(IReadOnlyList<PlannedRun> runs) =>
         LateSelection.Large(runs).ToArray() is [_, ..] sets ? [Analysis.Report.OperatorFindings.Sentences(sets)] : [];
 
-    private static string NodesOf(Scenario scenario) => scenario.Sets.Any(set => set.Population is not null)
+    private static string NodesOf(Scenario scenario) => scenario.IsResized
         ? $"{scenario.Profile}, nodes by set"
         : $"{scenario.Profile}, {Words.Count(scenario.Nodes.Count, "node")} ({ByRole(scenario.Nodes)})";
 
@@ -233,7 +233,9 @@ public static class PlanText
         (decimal target, ulong views) = (set.Epoch.TargetViewTime, set.Epoch.Views);
         to.Write(Line($"  {set.Name}: target view time {target:0.######} s, epochs of {views} views"));
         to.Write(seeds);
-        if (set.Population is { Nodes: var nodes }) to.Write(Line($"    nodes: {ByRole(nodes)}"));
+        if (set.Population is { } own && scenario.IsResized) to.Write(Line($"    nodes: {ByRole(own.Nodes)}"));
+        foreach (YamlEntry entry in set.Written?.Surroundings.Entries ?? [])
+            to.Write(Line($"    {entry.Key.Text}: {FlowText.Of(entry.Value)}"));
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
         if (RoleSettings.Changed(scenario.In(set).Pipeline?.Spec, set.Parameters) is { Length: > 0 } others)
             to.Write(Line($"    {others}"));

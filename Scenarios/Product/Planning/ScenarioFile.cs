@@ -1,7 +1,5 @@
 using System.Text;
 using FlowSim.Analysis.Comparison;
-using FlowSim.HotStuff;
-using FlowSim.Network;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -68,6 +66,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         YamlNode written = YamlText.Parse(files.Root);
         FileFormat format = FileFormat.Of(written);
+        written = SetTable.Applied(written, files);
         // Check the size outside the try block: searching for further errors would plan the oversized file.
         WrittenSize.Refuse(written, seeds.Least, others ?? [], reported, seedCount: seeds.Count);
         try
@@ -154,7 +153,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         try
         {
-            return ScenarioFormat.File.Read(ReplayLog.Applied(OldNames.Replaced(written), files));
+            YamlNode whole = OldNames.Replaced(SetTable.Applied(written, files));
+            return ScenarioFormat.File.Read(ReplayLog.Applied(whole, files));
         }
         catch (ScenarioException wrong) when (wrong.Unknown is not null)
         {
@@ -212,26 +212,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)])
         { Variants = [.. below, .. above] };
-        WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
-        bool isOwn = MatrixName.IsPath(network.Rtt.Text);
-        RttMatrix matrix = Population.MatrixOf(network, files);
-        WrittenNodes who = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
-        NodeList? list = who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
-        CommitteeSize[] committees = text.Map is null ? CommitteeFormat.Of(text.Sets, who) : [];
-        CommitteeFormat.Check(text, format, committees, who);
-        RttMatrix Regions(IReadOnlyList<NodeSpec> all) => isOwn ? matrix : matrix.UpTo(text.Liars
-            .Select(liar => liar.TwinRegion).OfType<YamlScalar>().Select(matrix.IndexOf)
-            .Concat(all.Select(node => node.Region)).Max());
-        SetPopulation PopulationOf(WrittenSet set)
-        {
-            IReadOnlyList<NodeSpec> all =
-                Population.Of(CommitteeFormat.Resized(who, set), list, network, matrix, files);
-            return new SetPopulation(all, network.Over(Regions(all)), set.Counts);
-        }
-
-        (IReadOnlyList<NodeSpec> nodes, NetworkSpec links, _) = PopulationOf(text.Sets[0]);
+        SetResolver resolver = new(text, profile, world, files);
+        CommitteeSize[] committees = text.Map is null ? CommitteeFormat.Of(text.Sets, resolver.Nodes) : [];
+        CommitteeFormat.Check(text with { Sets = resolver.Written }, format, committees, resolver.Nodes);
+        SetPopulation first = resolver.PopulationOf(resolver.Written[0]);
+        IReadOnlyList<NodeSpec> nodes = first.Nodes;
+        var troubles = Troubles.Of(text, profile, set: null, world.Variants);
         ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
-        IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world, PopulationOf);
+        IReadOnlyList<ParameterSet> sets = resolver.All(grid);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
         // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
         WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
@@ -248,10 +236,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             DifferingValues = new(() => SetValues.Of(text, written, sets, world)),
             Profile = profile.Name,
             Nodes = nodes,
+            IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
             NodesAt = world.PlaceOf(WorldFormat.Nodes),
             Notes =
             [
-                .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
+                .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. resolver.Notes,
                 .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
                 .. AmbiguousNumbers.Notes(text.Source), .. commas,
@@ -260,7 +249,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ],
             CommaNotes = commas,
             Inputs = new WrittenInputs(unexpanded, text.Expanded?.Source?.Sets ?? unexpanded.Sets,
-                usesPlacement: list is null || list.Nodes.Any(node => node.Region is null)),
+                usesPlacement: resolver.List?.Nodes.Any(node => node.Region is null) ?? true),
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Caveats = text.Expanded?.Caveats ?? [],
             StudyPremises = text.Expanded?.Premises ?? [],
@@ -277,8 +266,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudySource = otherwise is null ? text.Expanded?.Source : null,
             Joiners = text.Expanded?.Joiners ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
-            Network = links,
-            RegionsAt = matrix.Places,
+            Network = first.Network,
+            RegionsAt = first.RegionsAt,
             Written = world.Written,
             Inherited = world.Inherited,
             OfProfile = profile.World,
@@ -292,9 +281,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(text.Conditions),
             Challenge = [.. text.Challenge.Select(world => world.Text)],
-            Faults = below.Concat(above).Aggregate(text.Faults, (lower, other) => other.Over(lower)),
-            Outages = text.Outages?.Invoke(profile),
-            Liars = below.Concat(above).Aggregate(text.Liars, (lower, other) => other.Over(lower)),
+            Troubles = troubles,
+            Faults = troubles.Faults,
+            Outages = troubles.Outages,
+            Liars = troubles.Liars,
+            OwnCell = new(() => resolver.OwnCell(sets)),
             Upgrade = CompressionFormat.Raised(upgrade, text.Compression),
             Sets = [.. sets.Select(set => text.Compression is null ? set
                 : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
@@ -330,7 +321,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
         static bool IsAlike(ParameterSet set) =>
-            set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null };
+            set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
         ParameterSet[] alike = [.. scenario.Sets.Where(IsAlike)];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
@@ -351,47 +342,5 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
         // Check the first 1,000 seeds now; the others are checked when their runs are planned.
         foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
-    }
-
-    private static IReadOnlyList<ParameterSet> CellsOf(
-        WrittenScenario text, ScenarioGrid? grid, WorldLayers world, Func<WrittenSet, SetPopulation> populationOf)
-    {
-        bool isResized = text.Sets.Any(set => set.Counts.Entries.Count > 0);
-        List<ParameterSet> sets = [.. SetsOf(text, world).Zip(text.Sets,
-            (set, written) => isResized ? set with { Population = populationOf(written) } : set)];
-        return text.Map is { } map ? new ScenarioMap(map).Cells(sets)
-            : grid?.Cells(sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade) ?? sets;
-    }
-
-    private static List<ParameterSet> SetsOf(WrittenScenario text, WorldLayers world)
-    {
-        List<ParameterSet> sets = [];
-        foreach (WrittenSet set in text.Sets)
-        {
-            EpochPlan epoch = world.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
-            {
-                State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
-            };
-            Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
-            WrittenLiveChange[] live =
-                [.. world.Variants.Aggregate(set.LiveChangesIn(text), (lower, other) => other.Over(lower))];
-            Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At,
-                RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source)
-                    ? Upgrades.Runbook.LongestExtension
-                    : SimDuration.Zero);
-            ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
-            PlanRules.Refuse((text, made));
-            sets.Add(made with
-            {
-                Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
-                Processing = set.Processing is null ? null : world.Processing(set.Processing),
-                Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
-                Pipeline = set.Pipeline is null ? null
-                    : world.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
-                Swept = set.Levels,
-            });
-        }
-
-        return sets;
     }
 }

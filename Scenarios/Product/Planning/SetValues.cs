@@ -62,7 +62,11 @@ internal static class SetValues
     /// that is no fixed value.</summary>
     private static string? ValueAt(YamlMapping keys, string path)
     {
+        if (OverrideLayer.EntryField(path) is not null)
+            return InputList.Called(path)!.ValueIn(keys) is { } entry ? FlowText.Inner(entry) : Field.None;
         string[] steps = path.Split('.');
+        if (steps[0] is "faults" or "liars" or "outages" && keys.Find(steps[0]) is not { SaysNothing: false })
+            return Field.None;
         YamlNode? node = keys;
         for (int depth = 1; depth <= steps.Length; depth++)
         {

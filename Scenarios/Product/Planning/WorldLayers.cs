@@ -16,9 +16,11 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
         shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
-    public YamlMapping Inherited => Overrides.Merged(profile.Calibrations
-        .Select(one => Yaml.Mapping((WorldFormat.Processing.Key, one.Layer))).Prepend(profile.World).Concat(own)
-        .Select(Overrides.AsSet));
+    public YamlMapping Inherited => field ??= Overrides.Merged(profile.Calibrations
+        .Select(one => Yaml.Mapping((WorldFormat.Processing.Key, one.Layer))).Prepend(profile.World)
+        .Append(new Values(scenario.Source ?? Yaml.Mapping()).Only(
+            [OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]))
+        .Concat(own).Select(Overrides.AsSet));
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
     public Place PlaceOf(Field field) =>
@@ -48,10 +50,15 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
             : Read(ProtocolFormat.Section, WorldFormat.Protocol, over);
 
     /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
-    public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> over) =>
-        scenario.Upgrade is null && over.All(layer => layer is null)
-            ? null
-            : Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. over]);
+    public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> over)
+    {
+        YamlNode[] varied = [.. Own(OverrideLayer.Upgrade).OfType<YamlNode>()];
+        if (scenario.Upgrade is not null || over.Any(layer => layer is not null))
+            return Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. varied, .. over]);
+        return varied is [] ? null
+            : throw varied[0].At.Error("a condition or variant can only change an 'upgrade' that every set has; write "
+                + "one under the scenario");
+    }
 
     /// <summary>The profile's calibrations, each marked if the scenario overrides it.</summary>
     public IReadOnlyList<CalibrationInForce> Calibrations =>
@@ -79,7 +86,7 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
 
     public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
         RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
-            Expanded(profile.World), Expanded(scenario.World), set), targetView));
+            [Expanded(profile.World), .. own.Select(Expanded), set]), targetView));
 
     private static YamlMapping? Expanded(YamlMapping world) =>
         world.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;

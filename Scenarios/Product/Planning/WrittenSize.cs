@@ -77,9 +77,10 @@ internal static class WrittenSize
         return scenario.Find("grid") is { } grid
             ? Times(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"))
             : scenario.Find("map") is { } map ? Times(Levels(Find(map, "x")), Levels(Find(map, "y")))
+            : SweepFactors.AreCrossed(scenario) ? Times(Math.Max(1, sets.Count), Math.Max(1, cells))
             : Math.Max(1, sets.Count + cells);
 
-        static long Levels(YamlNode? axis) => Math.Max(Count(axis, "sets"), Count(axis, "share"));
+        static long Levels(YamlNode? axis) => ((string[])["sets", "share", "values"]).Max(key => Count(axis, key));
     }
 
     /// <summary>The length of a list, whose brackets are optional around words with commas.</summary>

@@ -71,6 +71,10 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>Why all sets and conditions must share this key; null if they need not.</summary>
     internal string? SharedBecause { get; init; }
 
+    /// <summary>For a table that layers merge row by row: an example of a row's name, and the field of any row.
+    /// </summary>
+    internal (string Example, Func<string, Field> Named)? Rows { get; init; }
+
     /// <summary>The advice for sweeps if only sets can vary this key; otherwise null.</summary>
     internal string? OnlyInSets { get; init; }
 

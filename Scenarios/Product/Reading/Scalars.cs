@@ -184,7 +184,10 @@ public static class Scalars
 
     private const string LevelPattern = "^(?=.{1,40}$)" + Words + "$";
 
-    private const string WorldPattern = $@"^{Words}(={Words})?(,{Words}(={Words})?)*\z";
+    private const string WorldPattern = $@"^{VariantPattern}(,{VariantPattern})*\z";
+
+    /// <summary>A condition, an assumption with an alternative, or an input with a value.</summary>
+    private const string VariantPattern = $@"({Words}|[\w.-]+=[\w.%-]+)";
 
     private const string OperatorPattern = """^[\p{L}\p{N}_("'\p{Pi}„][^|<>=`\\\p{C}\p{Zl}\p{Zp}]*\z""";
 

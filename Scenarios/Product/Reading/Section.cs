@@ -26,6 +26,9 @@ public sealed class Section<T>(
     /// </summary>
     internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
 
+    /// <summary>The keys that the section takes beside its fields; null for none.</summary>
+    internal OtherKeys? Others { get; init; }
+
     /// <summary>Whether a complete section may have none of the mutually exclusive keys.</summary>
     internal bool IsChoiceOptional { get; init; }
 
@@ -49,6 +52,7 @@ public sealed class Section<T>(
             ["additionalProperties"] = false,
             ["properties"] = properties,
         };
+        if (Others is not null) whole["patternProperties"] = new JsonObject { [Others.Pattern()] = new JsonObject() };
         if (required.Count > 0 && !isPartial) whole["required"] = required;
         if (either.Count > 0 && !isPartial) whole["allOf"] = either;
         bool mayLackChoice = isPartial || IsChoiceOptional;
@@ -59,6 +63,7 @@ public sealed class Section<T>(
     /// <summary>Reads a complete section.</summary>
     public override T Read(YamlNode node)
     {
+        node = Nested(node);
         YamlMapping mapping = Known(node);
         if (Missing(mapping).FirstOrDefault() is { } missing) throw missing;
         RefuseNoChoice(mapping);
@@ -68,7 +73,7 @@ public sealed class Section<T>(
     /// <summary>Rejects invalid keys and values; keys may be missing.</summary>
     public override void Check(YamlNode node)
     {
-        YamlMapping mapping = Known(node);
+        YamlMapping mapping = Known(Nested(node));
         Chosen(mapping);
         foreach (YamlEntry entry in Examined(mapping)) FieldOf(entry.Key)!.Shape.Check(entry.Value);
     }
@@ -105,7 +110,7 @@ public sealed class Section<T>(
     /// </summary>
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete)
     {
-        if (node is not YamlMapping mapping) yield break;
+        if (MistakeOf(() => node = Nested(node)) is not null || node is not YamlMapping mapping) yield break;
         YamlEntry[] unknown = [.. mapping.Entries.Where(entry => FieldOf(entry.Key) is null)];
         if (Unbracketed(mapping) is { } list)
         {
@@ -130,6 +135,8 @@ public sealed class Section<T>(
 
         if (unknown.Length == 0 && MistakeOf(() => RefuseNoChoice(Said(mapping))) is { } none) yield return none;
     }
+
+    private YamlNode Nested(YamlNode node) => Others is not null && node is YamlMapping keys ? Others.Nest(keys) : node;
 
     private IEnumerable<YamlEntry> Examined(YamlMapping mapping) =>
         mapping.Entries.Where(entry => IsRefused?.Invoke(mapping, entry.Key.Text) != true);
@@ -262,7 +269,7 @@ public sealed class Section<T>(
             if (string.Equals(field.Key, key.Text, StringComparison.Ordinal)) return field;
         }
 
-        return null;
+        return Others?.FieldOf(key.Text);
     }
 
     private YamlEntry? Chosen(YamlMapping mapping)
@@ -335,3 +342,10 @@ public sealed class Section<T>(
 
     private static string Names(IReadOnlyList<Field> of) => string.Join(", ", Keys(of));
 }
+
+/// <summary>The keys of a <see cref="Section{T}"/> that are too many to be its fields.</summary>
+/// <param name="Nest">Moves the values of keys that stand for nested ones.</param>
+/// <param name="FieldOf">The field of a key that then remains; null if the key is unknown.</param>
+/// <param name="Pattern">Matches all these keys, for editors.</param>
+internal sealed record OtherKeys(
+    Func<YamlMapping, YamlMapping> Nest, Func<string, Field?> FieldOf, Func<string> Pattern);

@@ -98,7 +98,7 @@ public sealed class CompareCommand(
             if (all.Runs.Count > 0 && on.Runs.Count == 0) continue;
             ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, on));
             next = compare.MostSeeds is { } most
-                ? outcome.Judged?.NextSeeds(most) ?? SeedsToFindBest(outcome.Result, most)
+                ? Contests(outcome).Max(one => one.Judged?.NextSeeds(most) ?? SeedsToFindBest(one.Result, most))
                 : null;
             if (next is not null)
             {
@@ -114,6 +114,12 @@ public sealed class CompareCommand(
 
         return (batch.Finish(), next);
     }
+
+    /// <summary>The comparisons that need a verdict: that of each level of a curve, or else that of all sets.</summary>
+    private static IEnumerable<(JudgedStudy? Judged, ScenarioResult Result)> Contests(ScenarioOutcome outcome) =>
+        outcome.Result.Curve is { IsRanked: false, Levels: [_, ..] levels }
+            ? levels.Select(level => ((JudgedStudy?)level.Judged, level.Result))
+            : [(outcome.Judged, outcome.Result)];
 
     /// <summary>The next seed count while several sets may still be the best; null to stop.</summary>
     private static int? SeedsToFindBest(ScenarioResult result, int most) =>
@@ -140,9 +146,10 @@ public sealed class CompareCommand(
         ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
         string state = outcome.Result.HasUntestedSet ? "More seeds cannot decide."
             : outcome.Result.Unchanged.NoSetCanDiffer ? "No seed can make the sets differ."
-            : judged.IsHopeless
+            : Contests(outcome).Any(one => one.Judged!.IsHopeless)
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
-            : judged.Open.Count > 0 || outcome.Result.Decision?.SeedsNeeded is not null ? "Not all verdicts are final."
+            : Contests(outcome).Any(one => one.Judged!.Open.Count > 0 || one.Result.Decision?.SeedsNeeded is not null)
+            ? "Not all verdicts are final."
             : "All verdicts are final.";
         return outcome with
         {

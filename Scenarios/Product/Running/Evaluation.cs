@@ -90,6 +90,7 @@ internal static class Evaluation
             })]);
         }
 
+        result = SweepEvaluation.AddedTo(result, on.Scenario, judged);
         result = result with { HaltRisk = HaltRiskResult.Of(result, judged) };
         if (on.IsStudy) framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         return framed with
@@ -183,7 +184,8 @@ internal static class Evaluation
             Nodes = scenario.Nodes.Count,
             Networks = [.. worlds.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
             Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),
-            SeedsWithOutage = scenario is not { Outages: not null, Strata: null } ? null : on.Runs
+            SeedsWithOutage = scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)
+                ? null : on.Runs
                 .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
                 .DistinctBy(run => run.Run.Spec.Seed).Count(),
             Runs = worlds.Sum(there => there.Runs.Count),

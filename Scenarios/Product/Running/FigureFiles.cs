@@ -18,7 +18,7 @@ internal sealed class FigureFiles
     {
         this.outcome = outcome;
         // The released API passes the runs without their result.
-        result = outcome is { Result.Sets: [], Judged: { } judged } ? SetEvaluation.Of(judged) : outcome.Result;
+        result = outcome is { Result.Sets: [], Judged: { } judged } ? SetEvaluation.Of(judged) : outcome.Result.Shown;
         charts = new FigureCharts(result, outcome.Judged);
     }
 
@@ -91,7 +91,7 @@ internal sealed class FigureFiles
 
     private Picture? Differences()
     {
-        if (result.Committees is not null) return null;
+        if (result.Committees is not null || result.Curve is not null) return null;
         if (outcome.Shown is not { } isShown) return Rows(charts.Sets.Differences ?? Intervals.Empty);
         string[] chosen = [.. outcome.Judged!.Metrics.Where(one => isShown(one.Metric)).Select(one => one.Metric.Name)];
         ScenarioResult wider = result with { Estimates = SetEvaluation.Of(outcome.Judged, chosen).Estimates };

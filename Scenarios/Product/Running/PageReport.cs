@@ -101,7 +101,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         };
         return new PageScenario(on.Scenario.Name, on.Scenario.Question, [], null, study?.Study.Sets ?? [], repeat,
             [.. pictures.Append(SlidersOf(outcome)).OfType<Panel>()],
-            study is null ? null : Margins.Of(study, on.ExpectedMetrics))
+            study is null || outcome.Result.Curve is not null ? null : Margins.Of(study, on.ExpectedMetrics))
         { Subject = Subject };
     }
 
@@ -140,8 +140,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
 
     /// <summary>Each set with its level of each swept factor.</summary>
     internal static IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> LevelsOf(OnRecord on) =>
-        on.Scenario.Sets.Select(set =>
-            (set.Name, (IReadOnlyList<FactorLevel>)[.. set.Swept.Select(StudyFactors.LevelOf)]));
+        on.Scenario.Sets.Select(set => (set.Name, (IReadOnlyList<FactorLevel>)SweepFactors.LevelsOf(set)));
 
     private void Add(OnRecord on, PageScenario scenario) =>
         made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));

@@ -109,8 +109,9 @@ internal static class ReportFiles
         reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
         if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
         // Also write compare.csv for another build's runs, because the 'compare' command cannot read those runs.
+        // Its verdicts are against one baseline, which a curve lacks.
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
-            and { Judged: { } judged })
+            and { Judged: { } judged, Result.Curve: not { IsRanked: false } })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));
         if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, text => ArmsCsv.Write(text, outcome.Result));
         if (outcome.Result.Limitations is not null)
@@ -160,6 +161,7 @@ internal static class ReportFiles
             },
             RobustnessTable.OfWorlds(outcome.Robustness!),
         ],
+        _ when outcome.Result.Curve is not null => [outcome.On!.WithLength(SummaryTable.Of(outcome.Judged!.Study))],
         _ => outcome.Judged is { } judged ? [outcome.On!.WithLength(TableOf(judged))] : [],
     };
 }

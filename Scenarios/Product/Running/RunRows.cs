@@ -62,7 +62,7 @@ internal static class RunRows
 
     /// <summary>A level as it is written; it has a value if it is a number, a share or a duration.</summary>
     public static FactorLevel Level(string factor, string text) =>
-        new(factor, text, StudyFactors.NumberOf(Yaml.Word(text)));
+        new(factor, text, SweepFactors.NumberOf(Yaml.Word(text)));
 
     /// <summary>Each set with its levels.</summary>
     public static IEnumerable<(string Name, FactorLevel[] Levels)> LevelsIn(Scenario scenario) => scenario switch
@@ -75,11 +75,12 @@ internal static class RunRows
             select (ScenarioMap.CellOf(across, down), (FactorLevel[])[OfAxis(x, across), OfAxis(y, down)]),
         { OrderingArms.Count: > 0 } => OfCells(scenario, "mechanism", "ordering"),
         { Grid: not null } => OfCells(scenario, "strategy", "case", "sensitivity"),
-        _ => scenario.Sets.Select(set => (set.Name, set.Swept.Select(StudyFactors.LevelOf).ToArray())),
+        _ => scenario.Sets.Select(set => (set.Name, SweepFactors.LevelsOf(set))),
     };
 
     private static FactorLevel OfAxis(WrittenAxis axis, WrittenLevel level) => axis.IsSets
         ? new FactorLevel(axis.Name, level.Label, null)
+        : axis.Input is { } input ? SweepFactors.LevelOf(new(input, level.Value!)) with { Factor = axis.Name }
         : Level(axis.Name, level.Label.Replace(" ", "", StringComparison.Ordinal));
 
     private static IEnumerable<(string, FactorLevel[])> OfCells(Scenario scenario, params string[] factors) =>

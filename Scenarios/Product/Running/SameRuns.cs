@@ -3,6 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
@@ -80,9 +81,13 @@ internal sealed class SameRuns
     private static IEnumerable<MetricValue> ValuesOf(RunRecord record) =>
         record.Measurement.Values.Where(value => !Same(value.Name, WindowMetrics.Downtime.Name));
 
+    private static string? TroublesOf(PlannedRun run) =>
+        (run.Set.Troubles ?? run.Scenario.Troubles) is { } all ? FlowText.Of(all.Keys) : null;
+
     private bool DiffersInIdleKeys(SameRuns other)
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
+        if (!Same(TroublesOf(runs[0].Run), TroublesOf(other.runs[0].Run))) return false;
         if (IdleDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
         if (Same(Set, other.Set) || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.

@@ -196,7 +196,7 @@ internal sealed class VariedWorlds
     /// </summary>
     private static bool Fits(ScenarioFile file, Scenario scenario, string world)
     {
-        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario.NameInFile));
+        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario));
         try
         {
             foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
@@ -238,6 +238,7 @@ internal sealed class VariedWorlds
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
                 + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
         Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("A test of the assumptions", scenario));
+        Array.ForEach(scenarios, scenario => SweepRules.RefuseFor("a test of the assumptions", scenario));
         Array.ForEach(scenarios, check);
         return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
             code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));

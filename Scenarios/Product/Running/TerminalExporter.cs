@@ -29,7 +29,13 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } on })
         {
             foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
-            Show(on.WithLength(StackedTable.Of(judged, isShown)), on.WithLength(CompareTable.Of(judged, isShown)));
+            if (outcome.Result.Curve is { Levels: [] })
+                Show(on.WithLength(SummaryTable.Of(judged.Study with
+                {
+                    Metrics = [.. judged.Study.Metrics.Where(one => isShown(one.Metric))],
+                })));
+            foreach (JudgedStudy own in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+                Show(on.WithLength(StackedTable.Of(own, isShown)), on.WithLength(CompareTable.Of(own, isShown)));
             output.Write("\n");
         }
 

@@ -10,7 +10,7 @@ public static class Beginning
 {
     /// <summary>Scenario keys that add or compare runs; removed because the shrinker needs only one run.</summary>
     private static readonly string[] OfReports =
-        ["tags", "decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
+        ["tags", "decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep", "sweep-each-set"];
 
     private static readonly Role[] Roles =
         [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];
@@ -27,16 +27,23 @@ public static class Beginning
         StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
         YamlMapping written = LoneVariant.Of(file, scenario);
         if (arm is not null) written = Alone(written, arm);
-        WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(written).Sets
+        YamlMapping source = arm is null ? LoneScenario.Of(file, scenario) : written;
+        WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
             .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
         foreach (string key in OfReports) written = written.With(key, null);
+        // The reductions look for these under the scenario.
+        written = run.Set.Troubles?.Into(written) ?? written;
+        if (set.Surroundings.Find("network") is { } network)
+            written = written.With("network",
+                Layers.Merged(NetworkFormat.Section, written.At, written.Find("network"), network));
         return written
             .With("question", question)
             .With("nodes", Nodes(run.Met, written.Find("nodes")))
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
             .With("seeds", Yaml.List(run.Spec.Seed))
             .With("warmup-views", scenario.WarmupViews)
-            .With("sets", Yaml.List(Set(set with { SetConfig = null }, written.Find("sets"))))
+            .With("sets",
+                Yaml.List(Set(set with { SetConfig = null, Surroundings = Yaml.Mapping() }, written.Find("sets"))))
             .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
             .With("expect", Expectations(written.Find("expect"), set.Name));
     }

@@ -71,7 +71,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         IReadOnlyList<JudgedThere> variants = varied?.Robustness.Worlds ?? [];
         tune = tune with
         {
-            SearchedConstants = tuned.Flags.Count < tuned.Space.Levels.Count,
+            SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
             Proposals = [.. tune.Proposals.Select(one => !chosen.Contains(one.Set, StringComparer.Ordinal) ? one
                 : one with
                 {
@@ -93,7 +93,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
     {
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
-        string[] keys = [.. tuned.Scenario.Tune!.Ranges.Select(range => range.Setting.Field.Key)];
+        string[] keys = [.. tuned.Scenario.Tune!.Ranges
+            .Select(range => range.Input.Setting is null ? range.Input.Path : range.Name)];
         IReadOnlyList<IdleKey> idle = tuned.Scenario.IdleKeys?.Value ?? [];
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
@@ -110,7 +111,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private ProposedSet Describe(ParameterSet set, ParameterSet today) => new(set.Name,
     [
         .. Changes(ParameterFormat.FlagSettings, set, today), .. Changes(ParameterFormat.ConstantSettings, set, today),
-        .. Changes(RulesFormat.All, set, today),
+        .. Changes(RulesFormat.All, set, today), .. OtherChanges(set, today),
     ])
     {
         HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
@@ -120,6 +121,14 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
                 : null,
         AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
     };
+
+    /// <summary>The changes in the searched inputs that are no consensus parameters.</summary>
+    private IEnumerable<ChangedParameter> OtherChanges(ParameterSet set, ParameterSet today) =>
+        from range in tuned.Scenario.Tune!.Ranges
+        where range.Input.Setting is null && !Same(range.ValueIn(set), range.ValueIn(today))
+        select new ChangedParameter(range.Input.Flag ?? range.Name, range.ValueIn(set), range.ValueIn(today),
+            range.NeedsRelease)
+        { IsFlag = range.IsFlag };
 
     private static IEnumerable<ChangedParameter> Changes(
         IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet today) =>

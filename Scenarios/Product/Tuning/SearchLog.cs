@@ -63,7 +63,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     }
 
     private FactorLevel[] LevelsOf(ParameterSet set) => [.. tuned.Scenario.Tune!.Ranges.Select(range =>
-        RunRows.Level(range.Setting.Field.Key, range.Setting.TextIn(set.Parameters)))];
+        RunRows.Level(range.Name, (range with { To = null }).ValueIn(set)))];
 
     private string NameOf(ParameterSet set, FactorLevel[] levels)
     {

@@ -24,9 +24,12 @@ public sealed partial class TunedScenario
     {
         Scenario = scenario;
         files = file.Files.Pack();
-        written = SeedChoice.WrittenOut(file, LoneScenario.Of(file.Files.Root, scenario.NameInFile)).With("tune", null);
+        written = SeedChoice.WrittenOut(file, LoneScenario.Of(file.Files.Root, scenario)).With("tune", null);
         if (written.Find("sets") is null or { SaysNothing: true })
             written = written.With("sets", Yaml.List(SetFormat.Default(written.At)));
+        // The default warm-up depends on all sets' epochs and faults, which would differ from one stage to the next.
+        if (scenario.Tune!.Ranges.Any(range => range.Input.Setting is null))
+            written = written.With("warmup-views", scenario.WarmupViews);
         home = ScenarioFormat.Section.Read(written).Sets[0];
         parameters = [.. scenario.Tune!.Ranges.Select(range =>
             (range, range.With(range.ValueIn(scenario.Sets[0]))))];
@@ -43,7 +46,7 @@ public sealed partial class TunedScenario
 
     /// <summary>
     /// The indexes of the parameters that are command-line flags. The others are constants, which only a flow-go
-    /// release changes.
+    /// release changes, or inputs outside the nodes' software.
     /// </summary>
     internal IReadOnlyList<int> Flags { get; }
 
@@ -78,7 +81,7 @@ public sealed partial class TunedScenario
     internal ScenarioFile WithProposals(IReadOnlyList<(string Name, Point Set)> sets) => FileOf(Extended(sets));
 
     /// <summary>
-    /// Whether a set differs from the baseline set in a section besides its parameters, such as its epoch.
+    /// Whether a set differs from the baseline set in more than its parameters and the searched inputs.
     /// </summary>
     internal bool ChangesMoreThanParameters(string set)
     {
@@ -86,8 +89,11 @@ public sealed partial class TunedScenario
         return at > 0 && !string.Equals(Rest(ScenarioFormat.Section.Read(written).Sets[at]), Rest(home),
             StringComparison.Ordinal);
 
-        static string Rest(WrittenSet one) => LoneScenario.TextOf(
-            BesideParameters(one, Yaml.Mapping((RoleSettings.Sync.Key, one.Parameters.Find(RoleSettings.Sync.Key)))));
+        string Rest(WrittenSet one) => LoneScenario.TextOf(parameters.Where(tuned => tuned.Range.Input.Setting is null)
+            .Aggregate(
+                BesideParameters(one,
+                    Yaml.Mapping((RoleSettings.Sync.Key, one.Parameters.Find(RoleSettings.Sync.Key)))),
+                (keys, tuned) => tuned.Range.Input.Put(keys, Yaml.Word(tuned.Values[0]))));
     }
 
     /// <summary>The scenario with candidate sets appended, and with the given seeds.</summary>
@@ -122,7 +128,7 @@ public sealed partial class TunedScenario
     /// <summary>Adds a set's sections other than its name and parameters.</summary>
     private static YamlMapping BesideParameters(WrittenSet set, YamlMapping made) => made.With(set.Sections);
 
-    private string NameOf(int parameter) => parameters[parameter].Range.Setting.Field.Key;
+    private string NameOf(int parameter) => parameters[parameter].Range.Name;
 
     private string ValueOf(Point set, int parameter) => parameters[parameter].Values[set.Levels[parameter]];
 
@@ -147,7 +153,13 @@ public sealed partial class TunedScenario
         YamlMapping made = BesideParameters(home, Yaml.Mapping(("name", Yaml.Word(name))));
         foreach (YamlEntry entry in home.Parameters.Entries) made = made.With(entry.Key.Text, entry.Value);
         for (int at = 0; at < parameters.Count; at++)
-            made = InputPath.Called(NameOf(at))!.Put(made, Yaml.Word(ValueOf(set, at)));
+        {
+            // The baseline's own value may be a distribution, or not be written anywhere.
+            InputPath input = parameters[at].Range.Input;
+            if (input.Setting is not null || set.Levels[at] != Space.Home.Levels[at])
+                made = input.Put(made, Yaml.Word(ValueOf(set, at)));
+        }
+
         return made;
     }
 

@@ -14,29 +14,85 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 {
     private const string Automatic = "auto", Conditions = "conditions";
 
+    private const int MostEntries = 3;
+
     private static readonly string Study = StudyFormat.Key.Key;
     private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
 
     private readonly ConditionalWeakTable<ControlSource, YamlMapping> shown = [];
     private readonly bool isStudy = written.Find(Study) is not null, hasOrderings = scenario.OrderingArms.Count > 0;
-    private readonly YamlMapping[] layers = [.. sets.Select(set => set.Keys), Overrides.AsSet(written)];
+    private readonly YamlMapping[] layers = [.. sets.Select(set => set.Keys), WithEntries(Overrides.AsSet(written))];
+
+    private readonly YamlMapping[] conditions =
+        [.. Entries(written.Find(Conditions)).OfType<YamlMapping>().Select(Overrides.AsSet)];
+
+    /// <summary>The inputs that a sweep or a map varies in every set.</summary>
+    private readonly InputPath[] swept =
+    [
+        .. SweepFactors.In(written).Where(_ => SweepFactors.AreCrossed(written)).Select(factor => factor.Input),
+        .. ((YamlScalar?[])[scenario.Map?.Text.X.Input, scenario.Map?.Text.Y.Input]).OfType<YamlScalar>()
+            .Select(name => InputList.Called(name.Text)!),
+    ];
 
     /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
-    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All).Concat(
-        from input in InputPath.All
+    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All.Select(UnlessSwept)).Concat(
+        from input in Inputs
         where layers.Any(layer => IsIn(input, layer)) || (isStudy && input.IsOfStudy && CanVary(input)
             && !input.Field.IsOnlyIfWritten && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null)
         orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
         select input.Field == CanaryFormat.Key ? Canaries(input)
-            : isStudy && input.Root == WorldFormat.Epoch ? Target(input) : OfSet(input)).Concat(
-        from condition in Entries(written.Find(Conditions)).OfType<YamlMapping>().Index()
-        from input in InputPath.All
+            : isStudy && input.Root == WorldFormat.Epoch ? Target(input)
+            : input.IsOfSurroundings && !sets.Any(set => IsIn(input, set.Keys)) ? OfAllSets(input)
+            : OfSet(input)).Concat(
+        from condition in conditions.Index()
+        from input in Inputs
         where IsIn(input, condition.Item)
         select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
         .DistinctBy(control => control.Id, StringComparer.Ordinal);
 
+    /// <summary>All inputs, with the rows of tables and the numbered entries that the file has.</summary>
+    private InputPath[] Inputs => field ??=
+    [
+        .. InputList.All.Concat(layers.Concat(conditions).SelectMany(NamedIn))
+            .DistinctBy(input => input.Path, StringComparer.Ordinal),
+    ];
+
+    private static IEnumerable<InputPath> NamedIn(YamlMapping layer) => InputList.All
+        .Where(table => table.Field.Rows is not null)
+        .SelectMany(table => (table.WrittenIn(layer) as YamlMapping)?.Entries ?? [],
+            (table, row) => table.Row(row.Key.Text)!)
+        .Concat(OverrideLayer.EntryEdits(layer).Entries.Select(edit => InputList.Called(edit.Key.Text)!));
+
+    /// <summary>Adds the values of the first few faults and Byzantine behaviours of each kind under their paths.
+    /// </summary>
+    private static YamlMapping WithEntries(YamlMapping keys) => EntryKey.All
+        .SelectMany(key => key.EachIn(keys).Take(MostEntries))
+        .Where(key => keys.Find(Study) is not null || !ParameterControls.Covers(key.EntryIn(keys)!))
+        .Aggregate(keys, (all, key) => all.With(key.Path, key.ValueIn(keys)));
+
+    private LiveControl UnlessSwept(LiveControl control)
+    {
+        bool isSwept = InputList.Called(control.Id) is { } input
+            ? swept.Any(factor => factor.Contains(input) || input.Contains(factor) || factor.Overlaps(input))
+            : swept.Any(factor => factor.Entry?.Kind.Key is "crash");
+        return isSwept ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." } : control;
+    }
+
+    /// <summary>A control for what all sets meet, such as a fault. It edits the scenario, and adds no rival.</summary>
+    private LiveControl OfAllSets(InputPath input)
+    {
+        LiveControl control = Of(input, layers, at => at.Written);
+        return UnlessSwept(control with
+        {
+            Label = $"{input.Label}, in all sets",
+            Write = input.Entry is not { } entry ? control.Write
+                : (keys, value) => entry.Put(keys, Yaml.Word(value), "the scenario"),
+        });
+    }
+
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
-    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false }
+    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } own
+        && (input is { IsOfSurroundings: false, IsScripted: false } || InputNumber.Of(own) is not null)
         && CanVary(input) && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
         && !input.Parts.Any(part => part.WrittenIn(layer) is not null);
 
@@ -69,22 +125,19 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl OfSet(InputPath input)
     {
         string parameters = WorldFormat.Parameters.Key;
-        bool isSwept = scenario.Arms is [var arm, ..] && arm.Factors.Select(level => InputPath.Called(level.Factor)!)
-            .Any(factor => factor.Contains(input) || input.Contains(factor));
         LiveControl control = Of(input, layers, Shown);
-        return control with
+        return UnlessSwept(control with
         {
             IsOfSet = true,
-            Read = isSwept ? _ => "swept" : control.Read,
             Write = addsSets || !isStudy || !ParameterFormat.Written.Contains(input.Root) ? control.Write
                 : (keys, value) => keys.With(parameters,
                     control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)
                         .With("flags", Flags.Remaining(keys.Find(parameters)))),
-            Disabled = _ => isSwept ? "The sweep varies this."
-                : isStudy && input.Field == ParameterFormat.Enabled ? "A study's schedule needs cruise control." : null,
+            Disabled = _ =>
+                isStudy && input.Field == ParameterFormat.Enabled ? "A study's schedule needs cruise control." : null,
             Caveat = at => control.Read(at) is Field.None && !control.Stops(at).Any(stop => stop is Field.None)
                 && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
-        };
+        });
     }
 
     /// <summary>A control that edits a condition. In a set, the same key would cancel the condition.</summary>
@@ -97,7 +150,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             Id = $"{scenario.Conditions[index]}@{control.Id}",
             Label = $"{control.Label}, if {scenario.Conditions[index]}",
             Write = (all, value) => all.With(Conditions, all.Find(Conditions)!.Each
-                .Select((one, i) => i == index ? control.Write((YamlMapping)one, value) : one)),
+                .Select((one, i) => i == index ? input.PutInScenario((YamlMapping)one, NodeOf(value)) : one)),
         };
     }
 
@@ -112,13 +165,15 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
             at => Text(input, input.ValueIn(effective(at))),
-            (keys, value) => input.Put(keys, value is Automatic ? null : Yaml.Word(value.Trim('[', ']'))))
+            (keys, value) => input.Put(keys, NodeOf(value)))
         {
             IsSwitch = stops is ["false", "true"],
             Stops = _ => stops is ["false", "true"] or [_] ? [] : stops,
             Most = input.Field.Range?.Kind is RangeKind.Rate ? null : "168h",
         };
     }
+
+    private static YamlScalar? NodeOf(string value) => value is Automatic ? null : Yaml.Word(value.Trim('[', ']'));
 
     /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
     private IEnumerable<string> Around(InputPath input, string[] values)
@@ -134,7 +189,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
         // Names and counts must fit the network or the epoch, which no control can change.
         bool IsBound(string value) => value is not [>= '0' and <= '9', ..]
-            || (input.Field is Field<long> && !input.IsRule && value.All(char.IsAsciiDigit));
+            || ((input.Field is Field<long> || input.Entry?.Chain[^1].Key is "count") && !input.IsRule
+                && value.All(char.IsAsciiDigit));
     }
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>
@@ -161,7 +217,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     private LiveControl Strategies()
     {
-        InputPath input = InputPath.Called("strategies")!;
+        InputPath input = InputList.Called("strategies")!;
         return new LiveControl(input.Names[0], "Strategies, in all sets",
             at => string.Join(", ", StudyOf(at.Written).Strategies.Select(one => one.Name)),
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')

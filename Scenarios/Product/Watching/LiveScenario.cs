@@ -30,12 +30,12 @@ internal sealed class LiveScenario
     {
         (this.file, this.scenario) = (file, scenario);
         written = SeedChoice.WrittenOut(file,
-            (YamlMapping)ReplayLog.Applied(LoneScenario.Of(file.Files.Root, scenario.NameInFile), file.Files));
+            (YamlMapping)ReplayLog.Applied(LoneScenario.Of(file.Files.Root, scenario), file.Files));
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
         YamlMapping keys = (scenario.WithFlagKeys ?? written).With("seeds", written.Find("seeds"));
-        // An upgrade study's sweep applies to every set, so do not offer the swept values as starting sets.
-        WrittenScenario text = ScenarioFormat.Section.Read(IsStudy ? keys.With(SweepFormat.Sweep.Key, null) : keys);
+        // If the sweep applies to every set, do not offer the swept values as starting sets.
+        WrittenScenario text = ScenarioFormat.Section.Read(IsCrossed ? keys.With(SweepFormat.Sweep.Key, null) : keys);
         WrittenSeeds = text.Seeds;
         AddsSets = text.Study is { } study ? study.RareCause is null
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
@@ -74,6 +74,8 @@ internal sealed class LiveScenario
             + "so there is nothing to pin."
         : scenario.Tune is not null ? "The search does not run here; use 'flowsim run'."
         : null;
+
+    private bool IsCrossed => SweepFactors.AreCrossed(written);
 
     private string? AxisOfSets => scenario.Map?.Text is not { } map ? null
         : map.X.IsSets ? "x" : map.Y.IsSets ? "y" : null;
@@ -239,9 +241,9 @@ internal sealed class LiveScenario
 
         if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
             return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
-        // Outside an upgrade study, sets from `sweep` come after those under `sets`. So list the swept sets under
+        // Unless they are crossed, sets from `sweep` come after those under `sets`. So list the swept sets under
         // `sets`, to keep them ahead of the added ones.
-        return (IsStudy ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
+        return (IsCrossed ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
             .With(Sets, WrittenOut([.. sets, .. more]));
     }
 
@@ -251,7 +253,8 @@ internal sealed class LiveScenario
     /// </summary>
     private string InFirstSet(string path, string word)
     {
-        if (path[1..] is not ("expect[]/set" or "expect/set" or "limits[]/than" or "limits/than")) return word;
+        if (path.Split('/') is not [_, "expect" or "expect[]" or "limits" or "limits[]", "set" or "than"]) return word;
+        if (!IsStudy) return scenario.Factors.Any() ? $"{sets[0].Name}+{word}" : word;
         string set = StudyArms.SetCalled(word, scenario.Arms);
         return scenario.Arms.Count == 1 && scenario.Arms[0].Factors.Count == 0 ? sets[0].Name
             : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";
@@ -276,6 +279,11 @@ internal sealed class LiveScenario
         {
             if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;
             set = ScenarioMap.CellOf(x, y);
+        }
+        else if (scenario.Factors.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
+        {
+            return scenario.Sets.FirstOrDefault(one =>
+                set.Equals(one.Written!.Series ?? SetFormat.DefaultName, StringComparison.Ordinal));
         }
 
         return scenario.Sets.FirstOrDefault(one => one.Name.Equals(set, StringComparison.Ordinal));

@@ -47,10 +47,13 @@ internal static class ParameterControls
         },
     ];
 
+    /// <summary>Whether the control for offline nodes edits an entry of <c>faults</c> or <c>liars</c>.</summary>
+    public static bool Covers(YamlMapping entry) => entry.Find(Crash) is not null && OfflineOf(entry) is not null;
+
     private static IEnumerable<LiveControl> Declared(IEnumerable<Setting<Parameters>> settings) =>
         from setting in settings
         where setting.Field.Stops is not null
-        let input = InputPath.Called(setting.Field.Key)!
+        let input = InputList.Called(setting.Field.Key)!
         let stops = StopsOf(setting.Field)
         let time = setting as Setting<Parameters, SimDuration>
         select new LiveControl(input.Names[0], input.Label, at => setting.TextIn(at.Set.Parameters),

@@ -216,7 +216,7 @@ public sealed class OverrideTests
             .Single(one => name.Equals(one.Name.Text, StringComparison.Ordinal)).Instead;
         Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
         WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
-        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Of(InputPath.Called(name)!
+        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Of(InputList.Called(name)!
             .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, one)).Keys)!))), Is.EqualTo(last));
         Assert.That(varied.Sets[0].Study, Is.Null);
     }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using static FlowSim.Tests.Answers.OverrideTests;
 
 namespace FlowSim.Tests.Scenarios;
@@ -6,56 +5,14 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>Every input is varied by its path, as a set would vary it.</summary>
 public sealed class InputTests
 {
-    private static readonly string[] Samples =
-    [
-        "2", "20%", "4m", "3s", "1", "2kB", "true", "reputation", "flow-go", "consensus", "us-east-1", "600",
-        "--chunk-workers=2",
-    ];
-
-    /// <summary>What a scenario needs before a key whose path contains the word is valid.</summary>
-    private static readonly (string Word, string Path, string Value)[] Needs =
-    [
-        (".bug.", "upgrade-study.change.bug.chunks-affected", "1%"),
-        (".bug.memory", "upgrade-study.change.bug.when", "cold"),
-        ("change.rules", "upgrade-study.strategies", "rolling"), (".burst", "pipeline.workload.arrivals", "bursts"),
-    ];
-
-    [Test]
-    [Long]
-    public void Every_path_of_the_schema_sweeps_like_a_set_or_says_why_not()
-    {
-        JsonNode set = SetFormat.Section.Schema(isPartial: true)["properties"]!;
-        (string Path, JsonNode Schema)[] all = [.. ((string[])["upgrade-study", "pipeline", "processing", "rules"])
-            .SelectMany(root => Below(root, set[root]!))];
-        List<string> swept = [];
-        using (Assert.EnterMultipleScope())
-        {
-            foreach ((string path, JsonNode schema) in all)
-            {
-                if (InputPath.Called(path)!.Refusal is { } why)
-                    Assert.That(() => Ids(path, $"sweep: {{ {path}: [1] }}"), Throws.Exception.Message.EndsWith(why));
-                else swept.Add(Swept(path, schema));
-            }
-        }
-
-        // A distribution counts as one key.
-        string[] study = [.. all.Select(one => one.Path).Where(path => path.Split('.') is ["upgrade-study", ..] keys
-            && !keys.Any(key => key is "uniform" or "exponential" or "lognormal"))];
-        string[] leaves =
-            [.. study.Where(path => !study.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal)))];
-        Assert.That(leaves.Except(swept, StringComparer.Ordinal).ToArray(), Has.Length.EqualTo(25),
-            string.Join(", ", leaves.Except(swept, StringComparer.Ordinal)));
-        Assert.That(leaves, Has.Length.AtLeast(66));
-    }
-
     [Test]
     [Long]
     public void A_declared_default_is_what_a_study_does_without_the_key()
     {
         const string Study = "upgrade-study: { strategies: [hcu], restarts: {}, restores: {}, joiners: {}, "
             + "verifiers: by-operator, early: { execution: 1 }, recovery: runbook }";
-        string[] usual = Ids("", Study);
-        foreach (InputPath input in InputPath.All.Where(one => one is { IsOfStudy: true, Refusal: null }
+        string[] usual = Ids(Study);
+        foreach (InputPath input in InputList.All.Where(one => one is { IsOfStudy: true, Refusal: null }
             && !one.Path.Contains(".rules.", StringComparison.Ordinal) && one.Field.Default is not null))
         {
             // A written start-up of 0s is part of the run ID.
@@ -63,7 +20,7 @@ public sealed class InputTests
             // A release's switch has no default of its own: without it, the scenario's applies.
             if (input.Path.Contains(".switches.", StringComparison.Ordinal)) continue;
             if (input.ValueIn(Parsed(Study)) is { } value and not YamlScalar { Text: Field.None })
-                Assert.That(Ids("", FlowText.Of(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
+                Assert.That(Ids(FlowText.Of(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
         }
     }
 
@@ -77,12 +34,12 @@ public sealed class InputTests
     [TestCase("outdated: { execution: 1 }", false)]
     [TestCase("recovery: {}", false)]
     public void A_key_declares_which_values_prevent_an_estimate(string keys, bool isEstimated) => Assert.That(
-        FileOf("", $"upgrade-study: {{ strategies: [hcu], {keys} }}").Scenarios[0].EstimatedArms.Any(),
+        FileOf($"upgrade-study: {{ strategies: [hcu], {keys} }}").Scenarios[0].EstimatedArms.Any(),
         Is.EqualTo(isEstimated));
 
     [Test]
     public void Names_are_unique() => Assert.That(
-        InputPath.All.SelectMany(input => input.Names).Select(name => name.Replace('.', '-')), Is.Unique.IgnoreCase);
+        InputList.All.SelectMany(input => input.Names).Select(name => name.Replace('.', '-')), Is.Unique.IgnoreCase);
 
     [TestCase("restores-every restore-rate", "restores.every", "20m")]
     [TestCase("restarts-every restart-rate", "restarts.every", "20m")]
@@ -94,11 +51,11 @@ public sealed class InputTests
     [TestCase("bug", "change.bug.chunks-affected", "2%")]
     public void A_released_name_works_in_a_sweep_and_as_a_variant(string names, string path, string value)
     {
-        string[] expected = Ids("", AsSet($"upgrade-study.{path}", value));
+        string[] expected = Ids(AsSet($"upgrade-study.{path}", value));
         foreach (string name in names.Split(' ').Append($"upgrade-study.{path}"))
         {
-            Assert.That(Ids("", $"sweep: {{ {name}: [{value}] }}"), Is.EqualTo(expected));
-            ScenarioFile file = FileOf("", "");
+            Assert.That(Ids($"sweep: {{ {name}: [{value}] }}"), Is.EqualTo(expected));
+            ScenarioFile file = FileOf("");
             Assert.That(Plan.Of(file.With(file.Scenarios[0], [$"{name}={value}"]))[^1].Id, Is.EqualTo(expected[0]));
         }
     }
@@ -140,26 +97,20 @@ public sealed class InputTests
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()
     {
         const string Slow = "pipeline: { switches: { ledger: in-process } }";
-        Assert.That(Ids("", $"sets: [ {{ name: a }}, {{ name: b, {Slow} }} ]")[1], Is.EqualTo(Ids("", Slow)[0]));
+        Assert.That(Ids($"sets: [ {{ name: a }}, {{ name: b, {Slow} }} ]")[1], Is.EqualTo(Ids(Slow)[0]));
     }
 
     [TestCase("upgrade-study.recovery.diagnoses", "did you mean 'upgrade-study.recovery.diagnosis'?")]
-    [TestCase("verifier-restarts.after", "did you mean 'upgrade-study.verifier-restarts.after'?")]
     [TestCase("upgrade-study.swap-delay", "did you mean 'upgrade-study.operators.swap-delay'?")]
     [TestCase("pipeline.emergency-sealing", "did you mean 'pipeline.switches.emergency-sealing'?")]
     [TestCase("procesing.build", "did you mean 'processing.build'?")]
-    [TestCase("parameters.hotstuff-min-timeout", "did you mean 'hotstuff-min-timeout'?")]
-    [TestCase("constants.KP", "did you mean 'KP'?")]
     [TestCase("verifier-restarts", "such as upgrade-study.verifier-restarts.before")]
     public void A_wrong_path_gets_its_position_and_the_nearest_one(string path, string advice) => Assert.That(
         () => Runs($"sweep: {{ {path}: [1s] }}"),
         Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:15:14: ").And.Message.EndsWith(advice));
 
-    [TestCase("sweep: { parameters.rules.broadcast-qc: [true] }", "did you mean 'rules.broadcast-qc'")]
     [TestCase("sweep: { pipeline: { workload: { rate: [1, 2] } } }", "one of its keys, such as pipeline.")]
     [TestCase("sweep: { pipeline.workload.rate: 1..3 }", "as in [1, 3]")]
-    [TestCase("sets: [ { name: a, pipeline.workload.rate: 2 } ]", "'pipeline: { workload: { rate: … } }'")]
-    [TestCase("conditions: [ { name: a, processing.build: 2s } ]", "'processing: { build: … }'")]
     public void The_syntax_of_another_section_gets_the_right_one(string keys, string advice) =>
         Assert.That(() => Runs(keys), Throws.TypeOf<ScenarioException>().With.Message.Contains(advice));
 
@@ -174,61 +125,16 @@ public sealed class InputTests
     private static PlannedRun[] Runs(params string[] keys) =>
         [.. Plan.Of(ScenarioFile.Of("s.yaml", Study(keys))).Where(run => run.Spec.Seed == 1)];
 
-    /// <summary>Sweeps the first sample value that a set accepts.</summary>
-    private static string Swept(string path, JsonNode schema)
-    {
-        foreach (string value in Forms(schema).SelectMany(form => form["enum"]?.AsArray().Reverse() ?? [])
-            .Select(word => word!.ToString()).Concat(Samples)
-            .Where(value => InputPath.Called(path)!.Field.Shape.Takes(Yaml.Word(value))))
-        {
-            string[] expected;
-            try
-            {
-                expected = Ids(path, AsSet(path, value));
-            }
-            catch (ScenarioException)
-            {
-                continue;
-            }
-
-            Assert.That(Ids(path, $"sweep: {{ {path}: [{value}] }}"), Is.EqualTo(expected), path);
-            return path;
-        }
-
-        Assert.Fail($"no sample value fits {path}");
-        return "";
-    }
-
-    private static IEnumerable<JsonNode> Forms(JsonNode schema) =>
-        (schema["anyOf"]?.AsArray().SelectMany(one => Forms(one!)) ?? []).Append(schema);
-
-    private static IEnumerable<(string, JsonNode)> Below(string path, JsonNode schema) =>
-        Forms(schema).SelectMany(form => form["properties"]?.AsObject() ?? [])
-            .SelectMany(key => Below($"{path}.{key.Key}", key.Value!).Prepend(($"{path}.{key.Key}", key.Value!)));
-
     private static string AsSet(string path, string value) => "sets: [ { name: a, "
         + $"{path.Replace(".", ": { ", StringComparison.Ordinal)}: {value} {new string('}', path.Split('.').Length)} ]";
 
-    private static string[] Ids(string path, string keys) => [.. Plan.Of(FileOf(path, keys)).Select(run => run.Id)];
+    private static string[] Ids(string keys) => [.. Plan.Of(FileOf(keys)).Select(run => run.Id)];
 
-    private static ScenarioFile FileOf(string path, string keys)
+    private static ScenarioFile FileOf(string keys)
     {
         YamlMapping scenario = Parsed("name: s, question: q, profile: mainnet-2026, seeds: [1], upgrade-study: { "
             + "strategies: [hcu] }, nodes: { consensus: 5, collection: 2, execution: 4, verification: 4, access: 1 }");
-        foreach (var need in Needs.Where(need => path.Contains(need.Word, StringComparison.Ordinal)))
-            scenario = scenario.Put(Yaml.Word(need.Value), need.Path.Split('.'));
-        if (path.Split('.') is [.., "lognormal", _] inner)
-            scenario = scenario.Put(Parsed("median: 5ms, sigma: 0.1"), inner.AsSpan(..^1));
-        if (!path.EndsWith(".operator", StringComparison.Ordinal)) return ScenarioFile.Of("s.yaml", Text());
-
-        // Only the nodes of a list have operators.
-        scenario = scenario.With("nodes", "nodes.csv");
-        using Tiny tiny = new(Text());
-        File.WriteAllLines(tiny.PathOf("nodes.csv"), ["id,role,weight,region,operator",
-            .. from role in NodesFormat.Roles from i in "1234" select $"{role.Name}{i},{role.Name},100,us-east-1,{i}"]);
-        return ScenarioFile.Load(tiny.Scenario);
-
-        string Text() => $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]";
+        return ScenarioFile.Of("s.yaml", $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]");
     }
 
     private static YamlMapping Parsed(string keys) =>

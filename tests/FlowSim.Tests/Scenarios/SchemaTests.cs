@@ -226,7 +226,7 @@ public sealed class SchemaTests
     private static bool Holds(string keyword, JsonNode rule, JsonNode? value, JsonObject schema) =>
         keyword switch
         {
-            "$schema" or "title" or "description" or "$defs" => true,
+            "$schema" or "title" or "description" or "$defs" or "patternProperties" => true,
             "$ref" => Problem(Defined(rule), value) is null,
             "type" => HasType(rule.GetValue<string>(), value),
             "const" => JsonNode.DeepEquals(rule, value),
@@ -248,7 +248,8 @@ public sealed class SchemaTests
                 !value!.AsObject().ContainsKey(p.Key) || Problem(p.Value!.AsObject(), value[p.Key]) is null),
             "additionalProperties" => value!.AsObject().All(p => rule is JsonObject other
                 ? Problem(other, p.Value) is null
-                : schema["properties"]!.AsObject().ContainsKey(p.Key)),
+                : schema["properties"]!.AsObject().ContainsKey(p.Key)
+                    || schema["patternProperties"]?.AsObject().Any(one => Regex.IsMatch(p.Key, one.Key)) is true),
             "allOf" => rule.AsArray().All(s => Problem(s!.AsObject(), value) is null),
             "anyOf" => rule.AsArray().Any(s => Problem(s!.AsObject(), value) is null),
             "oneOf" => rule.AsArray().Count(s => Problem(s!.AsObject(), value) is null) == 1,

@@ -1,6 +1,6 @@
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>Sets made of one or two parameters with their values, and parameters relative to others.</summary>
+/// <summary>Sets made of parameters with their values, and parameters relative to others.</summary>
 public sealed class SweepTests
 {
     /// <summary>Its parameters begin in line 8, its sweep in line 13.</summary>
@@ -59,8 +59,6 @@ public sealed class SweepTests
     [TestCase("600ms, 1s", "1s, 1s",
         "s.yaml:14:12: two sets are called '1s+KI=0.06', the first in line 14; rename one")]
     [TestCase("KI:", "KY:", "s.yaml:14:7: 'KY' is not a parameter; the 8 nearest of ")]
-    [TestCase("KI: [0.06, 0.6]", "KI: [0.06, 0.6]\n      KP: [1]\n",
-        "s.yaml:15:7: a sweep has one or two parameters; write the others into 'sets'")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Text.Replace(from, to, StringComparison.Ordinal));

@@ -47,19 +47,11 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
         from range in search?.Ranges ?? []
         from value in (string[])[range.Values[0], range.Values[^1]]
         select new KeyLayer(KeyWriter.Search, "the search",
-            Yaml.Mapping((WorldFormat.Parameters.Key, AsParameters(range, value))));
+            range.Input.PutInScenario(Yaml.Mapping(), Yaml.Word(value)));
 
     public static KeyLayer Of(GridLayer line) =>
         new(KeyWriter.Set, line.Name.Text, Yaml.Mapping(("upgrade", line.Upgrade), ("protocol", line.Protocol)));
 
     public static KeyLayer Of(KeyWriter writer, string name, OtherWorld variant) => new(writer, name,
         variant.Keys with { Entries = [.. variant.Keys.Entries, .. variant.Additions] });
-
-    private static YamlMapping AsParameters(TunedRange range, string value)
-    {
-        YamlMapping own = Yaml.Mapping((range.Setting.Field.Key, value));
-        if (range.IsFlag) return own;
-        bool isConstant = ParameterFormat.ConstantSettings.Contains(range.Setting);
-        return Yaml.Mapping((isConstant ? ParameterFormat.Constants.Key : RulesFormat.Key.Key, own));
-    }
 }

@@ -41,8 +41,9 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
                 continue;
             }
 
-            WrittenSet own = scenario.Map is not null ? SetOfCell(scenario, set)
+            WrittenSet own = scenario.Map is not null ? set.Written!
                 : inputs.Sets[cells.Length > 0 ? 0 : index];
+            if (!sets.ContainsKey(own)) sets[own] = KeyLayer.Of(own);
             KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
             yield return new LayeredRun(scenario, set, own, [.. shared, sets[own], .. cell]);
         }
@@ -64,14 +65,6 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
             && layers.Any(upper => upper.Writer == KeyWriter.Set && key.IsReplacedBy(upper.Keys)))
             return NotOverridden;
         return Unmet(layer, key);
-    }
-
-    /// <summary>The set that a map's cell runs: the one on its axis, or else the scenario's only one.</summary>
-    private static WrittenSet SetOfCell(Scenario scenario, ParameterSet cell)
-    {
-        IReadOnlyList<WrittenSet> sets = scenario.Inputs!.Sets;
-        string? name = LevelsOf(scenario, cell).Select(level => level.Set?.Text).OfType<string>().FirstOrDefault();
-        return sets.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal), sets[0]);
     }
 
     /// <summary>The layers of the variants that the scenario defines, or lists under <c>challenge</c>.</summary>

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>A scenario's faults, random outages and Byzantine nodes in sentences.</summary>
 internal static class FaultPremises
 {
-    private const int MostPeriods = 4;
+    private const int MostPeriods = 4, MostVariants = 2;
 
     private static readonly NodeSet Nobody = new(0, []);
 
@@ -19,7 +19,30 @@ internal static class FaultPremises
         }
     }
 
-    public static IEnumerable<string> Lasting(Scenario scenario)
+    /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
+    public static IEnumerable<string> Timed(Scenario scenario) => BySet(scenario, met => Of(met, met.Faults));
+
+    /// <summary>The random outages and Byzantine nodes of all sets.</summary>
+    public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndLiars);
+
+    /// <summary>The sentences that hold in every set, and then the others with their sets. Of many, the last stands
+    /// for all.</summary>
+    private static IEnumerable<string> BySet(Scenario scenario, Func<Scenario, IEnumerable<string>> sentences)
+    {
+        if (scenario.Sets.All(set => set.Troubles is null)) return sentences(scenario);
+        (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
+            (set.Name, sentences(scenario.In(set with { Faults = [], Liars = [] })).ToArray()))];
+        ILookup<string, string> holders = sets
+            .SelectMany(set => set.Sentences.Distinct(StringComparer.Ordinal), (set, text) => (set.Name, Text: text))
+            .ToLookup(one => one.Text, one => one.Name, StringComparer.Ordinal);
+        string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
+        var own = holders.ExceptBy(shared, same => same.Key, StringComparer.Ordinal).ToArray();
+        if (own.Length <= MostVariants)
+            return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
+        return [.. shared, $"They vary by set. In {own[^1].First()}, {Digits.InLowerCase(own[^1].Key)}"];
+    }
+
+    private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
     {
         if (scenario.Outages is { } outages)
             yield return $"{Clause(outages.Of, "go offline")} at random, for {StudyText.Interval(outages.Lasting)} "

@@ -32,7 +32,7 @@ internal static class ScenarioPremises
         bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyPremises.NoBug));
         List<Premise> rows =
         [
-            .. release.Under("release").Concat(FaultPremises.Of(scenario, scenario.Faults).Under("faults"))
+            .. release.Under("release").Concat(FaultPremises.Timed(scenario).Under("faults"))
                 .Concat(usual).GroupBy(one => one.Label,
                     one => mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text,
                     StringComparer.Ordinal)
@@ -54,7 +54,8 @@ internal static class ScenarioPremises
     /// <summary>All sentences but those on timed faults, which a condition adds to or clears.</summary>
     private static Premise[] Sentences(Scenario scenario)
     {
-        PerSet<ParameterSet> sets = new(scenario.Sets, set => set.Swept.Count > 0 ? "" : set.Name);
+        PerSet<ParameterSet> sets =
+            new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
         return
         [
             .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),

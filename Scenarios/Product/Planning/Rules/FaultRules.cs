@@ -59,10 +59,10 @@ internal static class FaultRules
     /// larger fraction of the run, which biases the comparison against that set.</remarks>
     public static IEnumerable<Note> UnequalLengths(PlannedRun[] sets)
     {
-        if (sets[0].Scenario is not { Map: null, Grid: null, Length.Time: null } scenario) yield break;
+        if (sets[0].Scenario is not { Map: null, Grid: null, Length.Time: null }) yield break;
         (PlannedRun first, PlannedRun last) = (sets.MinBy(run => run.End)!, sets.MaxBy(run => run.End)!);
         (SimTime shortest, SimTime longest) = (first.End, last.End);
-        bool lastsThroughout = scenario.Faults.All(fault =>
+        bool lastsThroughout = sets.SelectMany(run => run.Met.Faults).All(fault =>
             fault.During.From == SimTime.Zero && fault.During.Until >= longest);
         if (lastsThroughout || Seconds(longest) < Alike * Seconds(shortest)) yield break;
         yield return new Note("unequal lengths",
@@ -96,12 +96,12 @@ internal static class UsualWarmup
         ulong views = ulong.Min(Most, sets.Min(set => set.Timeline.PlannedViews) / OneOf);
         SimDuration view = sets.Max(set => set.Epoch.TargetView);
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
-        WrittenFault[] faults = [.. text.Faults, .. text.Conditions.SelectMany(condition => condition.Faults)];
+        WrittenFault[] faults = [.. Troubles.AllFaults(text)];
         IEnumerable<WrittenLiveChange> changes = text.Sets.SelectMany(set => set.LiveChangesIn(text))
             .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
-        return sets.SelectMany(set => Faults([.. faults, .. set.Faults], end).Concat(Steps(set.Pipeline ?? pipeline))
+        return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
-            .Concat(Changes(changes)).Select(one => Before(one, view)).Append(views).Min();
+            .Concat(Faults(faults, end)).Concat(Changes(changes)).Select(one => Before(one, view)).Append(views).Min();
     }
 
     /// <summary>Warns about events that begin during the warm-up.</summary>

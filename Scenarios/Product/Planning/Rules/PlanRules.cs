@@ -26,8 +26,11 @@ internal static class PlanRules
         new Refused<Scenario>(LoadRules.Compressed),
         new Refused<Scenario>(MemberRules.TooFewNodes),
         new Refused<Scenario>(MemberRules.Leaders),
+        new Refused<Scenario>(SweepRules.Challenge),
         new Noted<Scenario>(QuestionRules.OneSeed),
         new Noted<Scenario>(QuestionRules.FewSeeds),
+        new Noted<Scenario>(SweepRules.FewSeeds),
+        new Noted<Scenario>(SweepRules.Uncrossed),
         new Noted<Scenario>(QuestionRules.Cancelled),
 
         // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.

@@ -29,7 +29,7 @@ internal sealed class CompressionLimits(
 
     /// <summary>The study's values of the inputs that compression divides, and that limit its factor.</summary>
     public static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
-        from input in InputPath.All
+        from input in InputList.InStudies
         where input.Field.CompressedAs is not null
         let value = input.QuantityIn(variant.Waves.WithLength(variant.Study.Keys))
         where value is YamlScalar { Text: not Field.None }

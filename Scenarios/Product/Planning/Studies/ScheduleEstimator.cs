@@ -47,7 +47,7 @@ internal sealed class ScheduleEstimator
     /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
     public static bool Covers(StudyVariant variant, StrategySetup strategy) => strategy == StrategySetup.Hcu
-        && variant.Study is var study && !InputPath.All.Any(input =>
+        && variant.Study is var study && !InputList.InStudies.Any(input =>
             input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value))
         // The estimate has one loading time and one rate of collections.
         && !variant.World.HasUnequalNodes

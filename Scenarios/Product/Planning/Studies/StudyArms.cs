@@ -45,8 +45,7 @@ internal static class StudyArms
     }
 
     /// <summary>A set's name without its sweep-cell suffix; empty if that is the whole name.</summary>
-    public static string SetOf(WrittenSet set) =>
-        set.Levels.Count == 0 ? set.Name : set.Name[..Math.Max(0, set.Name.Length - CellOf(set).Length - 1)];
+    public static string SetOf(WrittenSet set) => set.Levels.Count == 0 ? set.Name : set.Series ?? "";
 
     /// <summary>
     /// Copies the study's metrics, limits, expectations and model variants to the expanded scenario. Arm labels become
@@ -104,7 +103,7 @@ internal static class StudyArms
         return new StudyArm(name, name, strategy.Name)
         {
             Series = Joined(series) is { Length: > 0 } line ? line : strategy.Name,
-            Factors = [.. set.Levels.Select(StudyFactors.LevelOf)],
+            Factors = [.. set.Levels.Select(SweepFactors.LevelOf)],
         };
     }
 }

@@ -53,14 +53,12 @@ internal sealed class StudyClock
     {
         (this.variants, written) = (variants, text.Study!.Compression);
         (leastDowntime, leastSwapDelay) =
-            (Least(InputPath.Called("downtime")!), Least(InputPath.Called("swap-delay")!));
+            (Least(InputList.Called("downtime")!), Least(InputList.Called("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
         IsOfRelease020 = text.IsOfRelease020;
-        string? timed = text.Faults.Concat(text.Conditions.SelectMany(one => one.Faults)).Any() ? "faults"
-            : text.Liars.Concat(text.Conditions.SelectMany(one => one.Liars)).Any() ? "liars"
-            : text.Outages is not null ? "outages"
+        string? timed = Troubles.FirstIn(text) is { } trouble ? trouble
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
                 || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
             : variants.Any(one => one.World.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
@@ -204,7 +202,7 @@ internal sealed class StudyClock
 
         Bounded Ratio(string key, Quantiles? delay)
         {
-            SimDuration floor = InputPath.Called(key)!.Field.CompressedDownTo!.Value;
+            SimDuration floor = InputList.Called(key)!.Field.CompressedDownTo!.Value;
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
             return delay is not null && Median(delay) > floor ? compression.Factor : new Bounded(1, Bound.AtLeast);
         }
@@ -229,7 +227,8 @@ internal sealed class StudyClock
     {
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
-        WrittenStudy shortened = StudyFormat.Key.Read(InputPath.All.Where(one => one.Field.CompressedDownTo is not null)
+        WrittenStudy shortened = StudyFormat.Key.Read(InputList.InStudies
+            .Where(one => one.Field.CompressedDownTo is not null)
             .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
         var intervals = CompressionLimits.Intervals(variant)
             .Where(one => !KeepsRollout || one.Input.Names[0] is not CompressionLimit.Rollout);

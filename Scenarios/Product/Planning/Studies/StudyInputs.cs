@@ -67,7 +67,7 @@ internal sealed class StudyInputs
     /// <param name="sets">The sets that the variants must reach.</param>
     private IEnumerable<Assumption> All(IReadOnlyList<StudyVariant> sets)
     {
-        foreach (InputPath input in InputPath.All.Where(one => one.Field.Range is not null)
+        foreach (InputPath input in InputList.InStudies.Where(one => one.Field.Range is not null)
             .OrderBy(one => one.Field.Range!.Order))
         {
             SensitivityRange range = input.Field.Range!;

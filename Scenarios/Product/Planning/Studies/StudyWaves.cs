@@ -104,7 +104,7 @@ internal sealed class StudyWaves
 
     /// <summary>A study's keys with the value of <c>over</c> that is in effect; without it if none is.</summary>
     public YamlMapping WithLength(YamlMapping keys) =>
-        InputPath.Called("over")!.Put(keys, OneByOne is null ? Yaml.Word(StudyText.Of(Over)) : null);
+        InputList.Called("over")!.Put(keys, OneByOne is null ? Yaml.Word(StudyText.Of(Over)) : null);
 
     /// <summary>
     /// The rollouts of a strategy: one per role that is upgraded before activation, then any that only stage the image

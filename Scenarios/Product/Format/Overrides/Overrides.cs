@@ -14,14 +14,20 @@ internal static class Overrides
         layers.Aggregate((lower, upper) => (YamlMapping)SetFormat.Section.Merge(lower, upper));
 
     /// <summary>The inputs that a profile, scenario or variant writes, as the keys of a set.</summary>
-    public static YamlMapping AsSet(YamlMapping keys) => new Values(keys).Only([WorldFormat.Epoch, WorldFormat.Protocol,
-        WorldFormat.Processing, WorldFormat.Pipeline, StudyFormat.Key])
+    public static YamlMapping AsSet(YamlMapping keys) => new Values(WithSetNames(keys))
+        .Only([.. OverrideLayer.Inputs.Except([.. CountKey.Fields, OverrideLayer.State, SetConfigFormat.InSet])])
+        .With(OverrideLayer.EntryEdits(keys));
+
+    /// <summary>The keys of a scenario or variant, with its parameters and node counts also where a set has them.
+    /// </summary>
+    public static YamlMapping WithSetNames(YamlMapping keys) => CountKey.All
+        .Aggregate(keys, (all, count) => all.With(count.Key, count.UnderNodes(keys)))
         .With(Flags.Expand(keys.Find(WorldFormat.Parameters.Key) as YamlMapping ?? Yaml.Mapping()));
 
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
     public static WrittenSet Under(WrittenSet set, params IEnumerable<OtherWorld> variants) => variants
         .Where(variant => variant.OverridesSets)
-        .Aggregate(set, (own, variant) => own.With(Merged(own.Sections, Shared(variant.Keys, own.Sections))));
+        .Aggregate(set, (own, variant) => own.Overridden(Shared(variant.Keys, own.Keys)));
 
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
     public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<OtherWorld> variants) =>
@@ -35,9 +41,9 @@ internal static class Overrides
     /// affected.</summary>
     public static OtherWorld WithImplied(WrittenScenario text, OtherWorld variant)
     {
-        InputPath chunks = InputPath.Called("chunks-affected")!, change = InputPath.Called("upgrade-study.change")!;
+        InputPath chunks = InputList.Called("chunks-affected")!, change = InputList.Called("upgrade-study.change")!;
         bool HasRules(YamlMapping keys) =>
-            InputPath.Called("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
+            InputList.Called("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
         bool Omits(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
         return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(text.Source!) && !HasRules(text.Source!)
@@ -54,8 +60,8 @@ internal static class Overrides
         CancelledOverride[] all =
         [
             .. from set in variant.OverridesSets ? [] : sets
-               let keys = Lost(set.Sections).Except(scenario is null ? [] : Lost(Shared(scenario, set.Sections)),
-                   StringComparer.Ordinal).ToArray()
+               let keys = Lost(set.Keys).Union(LostEdits(variant, set), StringComparer.Ordinal)
+                   .Except(scenario is null ? [] : Lost(Shared(scenario, set.Keys)), StringComparer.Ordinal).ToArray()
                where keys.Length > 0
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
@@ -68,12 +74,17 @@ internal static class Overrides
             : [];
     }
 
+    /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
+    private static IEnumerable<string> LostEdits(OtherWorld variant, WrittenSet set) =>
+        from edit in OverrideLayer.EntryEdits(variant.World).Entries
+        let key = InputList.Called(edit.Key.Text)!.Entry!
+        where set.Surroundings.Find(key.List.Key) is not null || OverrideLayer.EntryEdits(set.Surroundings)
+            .With(key.Path, null).Entries.Any(own => key.Overlaps(InputList.Called(own.Key.Text)!.Entry!))
+        select key.Path;
+
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>
-    private static YamlMapping Shared(YamlMapping keys, YamlMapping set) => keys with
-    {
-        Entries = [.. CountKey.All.Aggregate(keys, (all, count) => all.With(count.Key, count.UnderNodes(keys)))
-            .Entries.Where(entry => set.Find(entry.Key.Text) is not null)],
-    };
+    private static YamlMapping Shared(YamlMapping keys, YamlMapping set) =>
+        keys with { Entries = [.. WithSetNames(keys).Entries.Where(entry => set.Find(entry.Key.Text) is not null)] };
 
     private static IEnumerable<string> Replaced(YamlNode wanted, YamlNode? found, string path) =>
         (wanted, found) is (YamlMapping keys, YamlMapping merged)
@@ -83,5 +94,5 @@ internal static class Overrides
         : [path[1..]];
 
     /// <summary>A value without its spelling, so that <c>60s</c> equals <c>1m</c>.</summary>
-    private static object ValueOf(YamlNode node) => (object?)StudyFactors.NumberOf(node) ?? FlowText.Inner(node);
+    private static object ValueOf(YamlNode node) => (object?)SweepFactors.NumberOf(node) ?? FlowText.Inner(node);
 }

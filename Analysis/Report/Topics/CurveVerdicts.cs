@@ -1,0 +1,62 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells which set is best at each level of the environment. Levels with one verdict share a sentence.
+/// </summary>
+internal static class CurveVerdicts
+{
+    public static string Of(ScenarioResult result, SweepCurve curve) => string.Join(' ', curve.Levels
+        .GroupBy(level => Verdict(result, level), StringComparer.Ordinal)
+        .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
+
+    private static string Where(CurveLevel[] levels, SweepCurve curve)
+    {
+        if (levels.Length > 1 && levels.Length == curve.Levels.Count) return "every level";
+        return Capped(levels.Select((level, i) => level.Factors switch
+        {
+            [] => "the scenario's own values",
+            [var only] when i > 0 => only.Text,
+            var all => string.Join(" + ", all.Select(SweepLabels.InWords)),
+        }), "and");
+    }
+
+    private static string Verdict(ScenarioResult result, CurveLevel level)
+    {
+        Decision decision = level.Decision;
+        if (level.Result.HasUntestedSet) return "no set is ranked, as a condition does not reach them all";
+        return decision.Outcome switch
+        {
+            DecisionOutcome.Winner => Winners(),
+            DecisionOutcome.TradeOff => $"there is a trade-off between {Named(decision.At(SetPlace.Unbeaten))}",
+            DecisionOutcome.Equivalent => $"{Named(decision.At(SetPlace.Unbeaten))} are equivalent in "
+                + Joined(level.Result.PrimaryMetrics.Select(name => MetricCatalogue.Named(name).Called), "and"),
+            DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
+            DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",
+            _ => "the runs do not show which set is best"
+                + (decision.At(SetPlace.Beaten) is [_, ..] beaten ? $", but it is not {Named(beaten, "or")}" : ""),
+        };
+
+        string Named(IEnumerable<string> sets, string word = "and") => Capped(sets.Select(set =>
+            CurveLine.NameOf(result, set, own => own.Kind is FactorKind.Choice or FactorKind.Series)), word);
+
+        string Winners()
+        {
+            string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
+            string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut, StringComparer.Ordinal)];
+            if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
+            bool isLimited =
+                decision.Ranking.Any(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
+            string symptoms = SymptomLabel.Of(level.Result.AvoidableSymptomsOf(only));
+            string[] worse = [.. level.Result.Drawbacks
+                .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
+                .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
+            bool isBest = symptoms is "" && InconclusiveText.OfLeader(level.Result, decision) is null;
+            return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
+                + (isLimited ? " within the limits" : "") + typically + (symptoms is "" ? "" : $" ({symptoms})")
+                + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The cell of a sweep with the lowest estimate of the first primary metric, or the highest if that is better.
+/// </summary>
+/// <param name="Ties">The number of other cells with the same estimate.</param>
+/// <param name="Own">The cell with the scenario's own values; null if it is none, or has no estimate.</param>
+/// <param name="Change">The paired difference from that cell; null if it was not tested.</param>
+internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties, MetricEstimate? Own, Contrast? Change)
+{
+    /// <summary>With fewer cells, the verdict says the same.</summary>
+    private const int FewestCells = 3;
+
+    /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
+    public static LowestCell? Of(ScenarioResult result, JudgedStudy judged, Lazy<string?>? ownCell)
+    {
+        string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
+        if (swept.Length < FewestCells) return null;
+        string metric = SweepCurve.MetricsOf(result)[0];
+        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(some => some.Length > 0, []);
+        bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
+        MetricEstimate[] lowest = [.. cells.Where(one => one.Compared!.Censoring is Bound.None)
+            .GroupBy(one => one.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
+        if (lowest is [] || lowest.Length == cells.Length) return null;
+
+        MetricEstimate? own = cells.FirstOrDefault(one => one.Set.Equals(ownCell?.Value, StringComparison.Ordinal));
+        MetricEstimate cell = lowest.FirstOrDefault(one => one == own, lowest[0]);
+        Contrast? change = own is null ? null : Contrast
+            .Between(judged.Worlds, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
+            .FirstOrDefault(one => (one.Metric, one.Condition) == (metric, cell.Condition));
+        return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
+
+        MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))
+            .Select(set => result.Find(metric, set, condition)).OfType<MetricEstimate>()
+            .Where(one => one.Compared is not null)];
+    }
+}

@@ -1,0 +1,103 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The sets that meet the same environment, compared with each other.</summary>
+/// <param name="Factors">Empty for the sets that are listed beside the sweep.</param>
+internal sealed record CurveLevel(IReadOnlyList<FactorLevel> Factors)
+{
+    public IReadOnlyList<string> Sets => Result.Sets;
+
+    public Decision Decision => Result.Decision!;
+
+    internal JudgedStudy Judged { get; init; } = null!;
+
+    internal ScenarioResult Result { get; init; } = null!;
+}
+
+/// <summary>A sweep of what the network meets, such as its links or faults. Nobody chooses among those levels, so sets
+/// are compared only within each. Its public properties are in result.json.</summary>
+/// <param name="Axis">The first such factor.</param>
+/// <param name="Levels">Those that have several sets.</param>
+internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
+{
+    private static readonly string[] UsualMetrics = [ArrivalObserver.FinalP50.Name, "tx-seal-p50"];
+
+    /// <summary>Whether the result still ranks all sets together, as releases up to 0.8.0 did for such a sweep. Only
+    /// data files have that ranking.</summary>
+    [JsonIgnore]
+    public bool IsRanked { get; private init; } = true;
+
+    /// <summary>The first factor of the environment that has several levels; null for none.</summary>
+    public static string? AxisOf(IEnumerable<FactorLevel> levels) => levels
+        .Where(level => level.Kind is FactorKind.Environment).Distinct()
+        .GroupBy(level => level.Factor, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any())?.Key;
+
+    /// <summary>The metrics that a curve shows: the primary ones, or else the usual latencies.</summary>
+    public static IReadOnlyList<string> MetricsOf(ScenarioResult result) => result.Decides.Count > 0 ? result.Decides
+        : [.. UsualMetrics.Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
+            .DefaultIfEmpty(UsualMetrics[0])];
+
+    /// <summary>What the sets that are compared with each other have in common.</summary>
+    public static string PlaceOf(IEnumerable<FactorLevel> levels) =>
+        string.Join('\n', Given(levels).Select(level => level.Text));
+
+    /// <summary>Null unless the result sweeps the environment, and some swept set has runs.</summary>
+    public static SweepCurve? Of(ScenarioResult result, JudgedStudy judged)
+    {
+        if (AxisOf(result.Levels.Select(one => one.Level)) is not { } axis
+            || !result.Sets.SelectMany(result.LevelsOf).Any()) return null;
+        string[] metrics = [.. result.Estimates.Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+        IEnumerable<CurveLevel> levels =
+            from same in result.Sets.GroupBy(set => PlaceOf(result.LevelsOf(set)), StringComparer.Ordinal)
+            where same.Skip(1).Any()
+            let among = Among(judged, [.. same]).WithDefaultMetric()
+            let compared = SetEvaluation.Of(among, metrics)
+            let cancelled = result.Cancelled.Where(one => same.Contains(one.Set, StringComparer.Ordinal))
+            where compared.Decision is not null
+            select new CurveLevel([.. Given(result.LevelsOf(same.First()))])
+            {
+                Judged = among,
+                Result = compared with { Cancelled = [.. cancelled] },
+            };
+        return new SweepCurve(axis, [.. levels]);
+    }
+
+    /// <summary>A result in which no level is better or worse than another.</summary>
+    public ScenarioResult Unranked(ScenarioResult result)
+    {
+        Dictionary<string, ScenarioResult> rivals = Levels.SelectMany(level => level.Sets, (level, set) => (set, level))
+            .ToDictionary(one => one.set, one => one.level.Result, StringComparer.Ordinal);
+        return result with
+        {
+            Curve = this with { IsRanked = false },
+            Decision = null,
+            Drawbacks = [],
+            Contrasts = [.. Levels.SelectMany(level => level.Result.Contrasts)],
+            KeyMetrics = [.. result.KeyMetrics.Union(MetricsOf(result), StringComparer.Ordinal)],
+            Estimates = [.. result.Estimates.Select(one => one with { VersusBaseline = Change(one) })],
+        };
+
+        // A single line has no rivals, so it gives the change from its first level.
+        Contrast? Change(MetricEstimate one) => Levels is [] ? Undirected(one.VersusBaseline)
+            : rivals.GetValueOrDefault(one.Set)?.Find(one.Metric, one.Set, one.Condition)?.VersusBaseline;
+    }
+
+    private static Contrast? Undirected(Contrast? change) => change is null ? null
+        : change with { Verdict = change.IsSignificant ? Claim.Differs : change.Verdict, IsHigherBetter = null };
+
+    private static IEnumerable<FactorLevel> Given(IEnumerable<FactorLevel> levels) =>
+        levels.Where(level => level.Kind is FactorKind.Environment or FactorKind.Size);
+
+    private static JudgedStudy Among(JudgedStudy all, string[] sets) => all.Among(sets) with
+    {
+        Condition = all.Condition,
+        Violated = all.Violated,
+        Shortlist = all.Shortlist,
+        Conditions = [.. all.Conditions.Where(there => sets.Any(set => there.Judged.IndexOf(set) >= 0))
+            .Select(there => there with { Judged = Among(there.Judged, sets) })],
+    };
+}

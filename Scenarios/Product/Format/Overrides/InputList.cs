@@ -1,0 +1,104 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The one list of inputs that sets, sweeps, conditions, maps, searches and sliders can vary.</summary>
+internal static class InputList
+{
+    /// <summary>The scenario's keys that no layer can override, each with the reason that users see.</summary>
+    public static readonly IReadOnlyList<(string Path, string Because)> Shared =
+    [
+        ("profile", "it supplies the values that they override"),
+        ("seeds", "their runs are compared seed by seed"),
+        ("duration", "most metrics depend on the length of a run"),
+        ("warmup-views", "their metrics must cover the same views"),
+        ("divergence-window", "their divergences must be counted over the same period"),
+        ("compressed", "their times must have the same scale"),
+        ("nodes.weight", "it is the same for every node, and so moves no quorum"),
+    ];
+
+    /// <summary>Every input with a fixed path, each section before its keys.</summary>
+    public static IReadOnlyList<InputPath> All => field ??=
+        [.. OverrideLayer.Inputs.SelectMany(root => From([root])), .. EntryKey.All.Select(InputPath.Of)];
+
+    /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
+    public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(one => !one.IsScripted)];
+
+    /// <summary>Every name of the inputs that take a single value.</summary>
+    public static IEnumerable<string> Names =>
+        Declared.Concat(Endings).Where(one => one.Value.Refusal is null).Select(one => one.Key);
+
+    /// <summary>The names without a dot, as a pattern of JSON Schema that also admits any path.</summary>
+    public static string NamePattern => field ??= @"\.|^(" + string.Join('|', Declared.Keys.Concat(Endings.Keys)
+        .Where(name => !name.Contains('.', StringComparison.Ordinal)).Order(StringComparer.Ordinal)) + ")$";
+
+    private static OrderedDictionary<string, InputPath> Declared => field ??= new(
+        All.SelectMany(input => input.Names, (input, name) => KeyValuePair.Create(name, input)),
+        StringComparer.Ordinal);
+
+    /// <summary>The ends of paths that only one input has, such as <c>uplink</c> and <c>crash.share</c>.</summary>
+    private static OrderedDictionary<string, InputPath> Endings => field ??= new(
+        All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
+            .GroupBy(one => one.Name, one => one.Input, StringComparer.Ordinal)
+            .Select(same => (Name: same.Key, Meant: same.GroupBy(one => one.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
+            .Where(one => one.Meant.Length == 1 && !HasOtherMeaning(one.Name, one.Meant[0]))
+            .Select(one => KeyValuePair.Create(one.Name, one.Meant[0])), StringComparer.Ordinal);
+
+    private static ILookup<string, InputPath> ByLastWord =>
+        field ??= All.ToLookup(one => one.Field.Key.Split('-')[^1], StringComparer.Ordinal);
+
+    /// <summary>The input with exactly this path or short name; null if there is none.</summary>
+    public static InputPath? Called(string name) => Declared.GetValueOrDefault(name) ?? RowCalled(name)
+        ?? (EntryKey.Numbered(name) is { } entry ? InputPath.Of(entry) : Endings.GetValueOrDefault(name));
+
+    /// <summary>The name that a text means, whatever its case and punctuation; null for none.</summary>
+    public static string? Spelt(string text) => Called(text) is not null ? text
+        : Nearest.Same(text, [.. Declared.Keys]) ?? Nearest.Same(text, [.. Endings.Keys]);
+
+    /// <summary>The name of the input that a sweep, an axis or a search varies by single values.</summary>
+    /// <exception cref="FormatException">There is no such input, or it cannot vary so.</exception>
+    public static string FactorName(string text)
+    {
+        if (Spelt(text) is { } name && Called(name)!.Refusal is null) return name;
+        throw new FormatException($"'{text}' is not a parameter; {Advice(text)}");
+    }
+
+    /// <summary>Why a name cannot be varied by single values, or what it may mean.</summary>
+    public static string Advice(string text) => (Spelt(text) is { } name ? Called(name)!.Refusal : null)
+        ?? KeyHints.InSweep(text) ?? Nearest.Allowed(text, [.. Names], "flowsim schema");
+
+    /// <summary>The only input that axes and sliders call so, such as <c>Min timeout</c>; null for none.</summary>
+    public static InputPath? Labelled(string text) => InStudies
+        .Where(one => one.Field.Label is { } label && Nearest.IsSame(label, text))
+        .ToArray() is [var only] ? only : null;
+
+    /// <summary>Why no layer can override a path of the scenario; null if that is not declared.</summary>
+    public static string? WhyShared(string path) => Shared
+        .Where(one => $"{path}.".StartsWith($"{one.Path}.", StringComparison.Ordinal))
+        .Select(one => $"all sets share '{one.Path}', as {one.Because}; write a scenario for each value")
+        .FirstOrDefault();
+
+    private static IEnumerable<InputPath> From(Field[] chain) => chain[^1].Shape.Forms
+        .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
+        .SelectMany(inner => From([.. chain, inner])).Prepend(new InputPath(chain));
+
+    /// <summary>The row of a table whose keys the user chooses, such as a region's <c>extra-rtt</c>.</summary>
+    private static InputPath? RowCalled(string name)
+    {
+        int dot = name.LastIndexOf('.');
+        if (dot <= 0 || dot == name.Length - 1) return null;
+        InputPath? table = Declared.GetValueOrDefault(name[..dot]) ?? Endings.GetValueOrDefault(name[..dot]);
+        return table?.Row(name[(dot + 1)..]);
+    }
+
+    /// <summary>Whether users could mean something else by a word: <c>timeout</c> is no message size to them.</summary>
+    private static bool HasOtherMeaning(string name, InputPath input)
+    {
+        if (Declared.ContainsKey(name)) return true;
+        if (name.Contains('.', StringComparison.Ordinal)) return false;
+        if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
+        return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(OtherWorldFormat.Section.Fields)
+                .Any(key => key.Key.Equals(name, StringComparison.Ordinal))
+            || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);
+    }
+}

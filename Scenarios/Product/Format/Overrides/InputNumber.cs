@@ -1,0 +1,41 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A numeric value of an input, without its spelling: <c>1Gbps</c> equals <c>1000Mbps</c>.</summary>
+/// <param name="Unit">One for each kind of quantity; empty for a plain number.</param>
+internal readonly record struct InputNumber(decimal Amount, string Unit)
+{
+    private const string Time = "ns";
+
+    private static readonly ScalarShape<SimDuration> Durations =
+        Scalars.Duration(new SimDuration(-long.MaxValue), new SimDuration(long.MaxValue));
+
+    public bool IsDuration => Unit is Time;
+
+    /// <summary>In seconds, bytes or bits per second; 0 to 1 for a share.</summary>
+    public double InBaseUnit => (double)(Unit switch
+    {
+        Time => Amount / SimDuration.NanosecondsPerSecond,
+        "%" => Amount / 100,
+        "Mbps" => Amount * 1_000_000,
+        _ => Amount,
+    });
+
+    /// <summary>As a scenario writes it.</summary>
+    public string Text => IsDuration ? GoDuration.FormatFlag(new SimDuration((long)Amount))
+        : FormattableString.Invariant($"{Amount:0.############}{Unit}");
+
+    /// <summary>Null for a word, a period or a section.</summary>
+    public static InputNumber? Of(YamlNode? value)
+    {
+        if (value is not YamlScalar { Text: [(>= '0' and <= '9') or '-' or '+' or '.', ..] text }) return null;
+        GroupCollection parts = Regex.Match(text, @"^(.*?) ?([%x]?)\z").Groups;
+        if (decimal.TryParse(parts[1].Value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal plain))
+            return new InputNumber(plain, parts[2].Value);
+        if (Durations.Takes(value)) return new InputNumber(Durations.Read(value).Nanoseconds, Time);
+        if (Scalars.Rate.Takes(value)) return new InputNumber(Scalars.Rate.Read(value) / 1_000_000m, "Mbps");
+        return Scalars.Size.Takes(value) ? new InputNumber(Scalars.Size.Read(value), "B") : null;
+    }
+}

@@ -1,0 +1,193 @@
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A key that a set can override, addressed by its path. Its <see cref="Field"/> says how it varies.</summary>
+/// <param name="chain">The enclosing sections' keys, and then its own.</param>
+internal sealed class InputPath(Field[] chain)
+{
+    public Field Field => chain[^1];
+
+    public Field Root => chain[0];
+
+    public int Depth => chain.Length;
+
+    /// <summary>Its path in a set.</summary>
+    public string Path { get; } = string.Join('.', chain.Select(one => one.Key));
+
+    /// <summary>Its path in a scenario or model variant.</summary>
+    public string ScenarioPath => Count is { } count ? $"{WorldFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}"
+        : IsParameter ? $"{WorldFormat.Parameters.Key}.{Path}"
+        : Path;
+
+    /// <summary>The fault or Byzantine behaviour that it belongs to; null for other inputs.</summary>
+    public EntryKey? Entry { get; private init; }
+
+    /// <summary>Its paths and declared short names, the usual one first.</summary>
+    public string[] Names => field ??= [.. ((string?[])[.. ShortNames, Path, ScenarioPath]).OfType<string>()
+        .Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The names that it has unless another input shares them: its flag, and the ends of its path.</summary>
+    public IEnumerable<string> Endings => ScenarioPath.Index().Where(letter => letter.Item is '.')
+        .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag], StringComparer.Ordinal);
+
+    public string Label => Field.Label ?? (IsBare ? Field.Key : Analysis.Report.Digits.Capitalized(string.Join(": ",
+        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(one => one.Key.Replace('-', ' ')))));
+
+    public bool IsOfStudy => Root == StudyFormat.InSet;
+
+    public bool IsScripted => Root == OverrideLayer.Upgrade;
+
+    public bool IsParameter => OverrideLayer.HomeOf(Root) == WorldFormat.Parameters;
+
+    /// <summary>Whether it repeats another input for a release or a scripted upgrade, and leaves that its short name.
+    /// </summary>
+    public bool IsCopy =>
+        IsScripted || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
+
+    /// <summary>Whether it belongs to the network, the faults, the Byzantine nodes or the outages.</summary>
+    public bool IsOfSurroundings => Entry is not null || OverrideLayer.Surroundings.Contains(Root);
+
+    /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
+    public bool IsOfEnvironment => IsOfSurroundings || Root == WorldFormat.Processing
+        || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..];
+
+    /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
+    public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
+        || Entry?.Kind.Key is "slow-link" or "slow-node" or "loss";
+
+    /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
+    public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
+
+    public CountKey? Count => CountKey.All.FirstOrDefault(one => one.Field == Root);
+
+    /// <summary>flow-go's flag that takes the same values; null if there is none.</summary>
+    public string? Flag => ParameterFormat.FlagFields.Contains(Root) ? Path
+        : RoleFlag.All.FirstOrDefault(one => one.Field == Field && !IsCopy && one.Words is [])?.Name;
+
+    /// <summary>Its binding, if it is a flag, a constant or a rule of consensus; otherwise null.</summary>
+    public Setting<Parameters>? Setting => !IsParameter ? null : ParameterFormat.FlagSettings
+        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All).FirstOrDefault(one => one.Field == Field);
+
+    public bool AppliesToOrderings => IsOfStudy && chain.Skip(1).All(one => one.AppliesToOrderings);
+
+    /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
+    public string? Refusal => field ??= chain.Select(one => one.SharedBecause is { } why
+        ? $"it cannot differ between sets, as {why}; write a scenario for each value"
+        : one.OnlyInSets).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
+
+    /// <summary>The inputs inside this one that can be varied.</summary>
+    public IEnumerable<InputPath> Parts =>
+        InputList.All.Where(one => one.Path.Length > Path.Length && Contains(one) && one.Refusal is null);
+
+    /// <summary>Whether the input is one of a set's consensus rules, which depend on each other.</summary>
+    public bool IsRule => Root == RulesFormat.Key && RulesFormat.All.Fields().Contains(Field);
+
+    /// <summary>Whether it is usually called by its own key, as flow-go's flags are. <c>leaders</c> is the rule.
+    /// </summary>
+    private bool IsBare => chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
+
+    private string?[] ShortNames => IsScripted ? [] : [IsBare || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
+
+    public static InputPath Of(EntryKey key) => new(
+        [new Field<YamlNode>(key.Path, Applies.Always, new UnreadShape(key.Shape), "") { Label = key.Label }])
+    { Entry = key };
+
+    /// <summary>A row of this table; null if the input is none that merges by row.</summary>
+    public InputPath? Row(string name) => Field.Rows is { } rows ? new([.. chain, rows.Named(name)]) : null;
+
+    /// <summary>A planned set's value in one spelling; null if neither a layer nor a default gives one.</summary>
+    public string? TextIn(ParameterSet set)
+    {
+        if (Setting is { } setting) return setting.TextIn(set.Parameters);
+        if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
+        YamlNode? value = Entry is not null && set.Troubles is { } own && Entry.ValueIn(own.Keys) is { } edited ? edited
+            : ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
+        return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
+    }
+
+    /// <summary>Applies a function to every duration in a value, range or distribution.</summary>
+    public static YamlNode Scaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
+    {
+        YamlList list => list with { Items = [.. list.Items.Select(item => Scaled(item, scale))] },
+        YamlMapping mapping => mapping with
+        {
+            Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
+                : entry with { Value = Scaled(entry.Value, scale) })],
+        },
+        _ => Yaml.At(node.At, RestoreFormat.Ages.Read(node) is var (from, to) && from == to ? scale(to)
+            : Scalars.Short($"{GoDuration.Format(scale(from))}..{GoDuration.Format(scale(to))}"))!,
+    };
+
+    public bool Contains(InputPath other) => other.Path.StartsWith(Path, StringComparison.Ordinal)
+        && (other.Path.Length == Path.Length || other.Path[Path.Length] is '.');
+
+    /// <summary>Whether a value of either input would replace that of the other. Rules complete each other.</summary>
+    public bool Overlaps(InputPath other)
+    {
+        if ((Entry, other.Entry) is ({ } own, { } theirs)) return own.Overlaps(theirs);
+        if (IsTarget(this) && IsTarget(other)) return true;
+        (InputPath outer, InputPath inner) = Path.Length <= other.Path.Length ? (this, other) : (other, this);
+        return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsRule);
+
+        static bool IsTarget(InputPath one) => one.Path is "epoch.target-view-time" or "epoch.target-duration";
+    }
+
+    /// <summary>The value that a layer writes; null for none.</summary>
+    public YamlNode? WrittenIn(YamlMapping keys) =>
+        chain.Aggregate((YamlNode?)keys, (node, one) => (node as YamlMapping)?.Find(one.Key));
+
+    /// <summary>The value that a layer writes, or what it writes in the place of the enclosing section. A penalty
+    /// does not conflict with another leader rule, which ignores it.</summary>
+    public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Walk(keys, _ => null).Node;
+
+    /// <summary>The effective value: <c>none</c> if its section is off, and null without a declared default.</summary>
+    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, one => one.Default is not { } text ? Entry?.ValueIn(keys)
+        : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(one.Key, [], text))
+        : Yaml.Word(text)) is (var node, true) ? node : Yaml.Word(Field.None);
+
+    /// <summary>The effective value if it can be scaled; otherwise as <see cref="ValueIn"/> without one.</summary>
+    public YamlNode? QuantityIn(YamlMapping keys) =>
+        ValueIn(keys) is var value && RestartFormat.IsOncePerUpgrade(value) ? Yaml.Word(Field.None) : value;
+
+    /// <summary>Whether a value turns the enclosing section off: <c>none</c>, if it is one of the stops.</summary>
+    public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Nearest.IsSame(word.Text, Field.None)
+        && Field.Default is not Field.None && Field.Stops?.Contains(Field.None, StringComparison.Ordinal) is true;
+
+    /// <summary>A layer with this input's value; null removes it.</summary>
+    public YamlMapping Put(YamlMapping keys, YamlNode? value) =>
+        IsRule && value is YamlScalar word ? RulesFormat.Put(keys, Field.Key, word)
+        : keys.Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(one => one.Key)]);
+
+    /// <summary>The same for a scenario or model variant.</summary>
+    public YamlMapping PutInScenario(YamlMapping keys, YamlNode? value)
+    {
+        if (Count is not null) return keys.Put(value, ScenarioPath.Split('.'));
+        if (!IsParameter) return Put(keys, value);
+        string section = WorldFormat.Parameters.Key;
+        return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
+    }
+
+    private string? WhyNoSingleValue()
+    {
+        if (Field.Rows is { } rows) return $"it is a table; name one of its rows, as in {Path}.{rows.Example}";
+        if (Field.Shape.Forms.Any(form => form.Fields.Count == 0)) return null;
+        if ((Parts.FirstOrDefault(one => one.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
+            ?? Parts.FirstOrDefault()) is { } part)
+                return $"it is a section; name one of its keys, such as {part.Path}";
+        return "it is a list; write one of 'sets' for each value";
+    }
+
+    private (YamlNode? Node, bool IsOwn) Walk(YamlNode? node, Func<Field, YamlNode?> otherwise)
+    {
+        foreach (Field one in chain)
+        {
+            node = (node as YamlMapping)?.Find(one.Key) is { SaysNothing: false } own ? own : otherwise(one);
+            if (one != Field && node is YamlScalar word && !(one.OnWord is { } on && Nearest.IsSame(word.Text, on)))
+                return (node, false);
+        }
+
+        return (node, true);
+    }
+}

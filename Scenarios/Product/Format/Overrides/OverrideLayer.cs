@@ -1,0 +1,130 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The keys with which a set or a model variant overrides a scenario. Users may call an input by any of its
+/// names, and this class moves each value to the one place where the planner reads it.</summary>
+/// <remarks>A set has its parameters and node counts at the top, and a variant has them where a scenario does. An
+/// <see cref="EntryKey"/> stays at the top under its path, as the list that it changes is in another layer.</remarks>
+internal static class OverrideLayer
+{
+    public static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
+        new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
+
+    public static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
+        "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.")
+    { OnlyInSets = "the keys of 'state' describe one moment together; write one of 'sets' for each state" };
+
+    public static readonly Field<YamlNode> Outages = new("outages", Applies.Always,
+        new UnreadShape(new EitherShape<string>("'none', 'ordinary', or a mapping with 'of', 'every' and 'for'",
+            Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]), null,
+            new MappedShape<WrittenOutage, string>(OutageFormat.Section, (own, _) => own.Written)
+            { Replaces = node => (node as YamlMapping)?.Entries.Count == OutageFormat.Section.Fields.Count })),
+        "Overrides the scenario's 'outages'; none removes them.");
+
+    public static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
+        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
+        "Replaces the scenario's 'faults'; [] removes them. A path such as faults.crash.share changes one entry.");
+
+    public static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars", Applies.Always,
+        new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
+        "Replaces the scenario's 'liars'; [] removes them. A path such as liars.late-leader.count changes one entry.");
+
+    /// <summary>The inputs that lie outside the nodes' software.</summary>
+    public static readonly IReadOnlyList<Field> Surroundings = [WorldFormat.Network, Outages, Faults, Liars];
+
+    /// <summary>The top-level inputs, as a set has them. All others lie inside these.</summary>
+    public static readonly IReadOnlyList<Field> Inputs =
+    [
+        WorldFormat.Epoch, WorldFormat.Protocol, .. ParameterFormat.Written, .. CountKey.Fields, StudyFormat.InSet,
+        WorldFormat.Pipeline, WorldFormat.Processing, .. Surroundings, State, Upgrade, SetConfigFormat.InSet,
+    ];
+
+    private static string Parameters => WorldFormat.Parameters.Key;
+
+    private static string Nodes => WorldFormat.Nodes.Key;
+
+    /// <summary>Whether a layer cannot override the keys inside a top-level input one by one.</summary>
+    public static bool IsReplacedWhole(Field root) => root.OnlyInSets is not null;
+
+    /// <summary>The key of a scenario under which a top-level input is written.</summary>
+    public static Field HomeOf(Field root) => ParameterFormat.Written.Contains(root) ? WorldFormat.Parameters
+        : CountKey.Fields.Contains(root) ? WorldFormat.Nodes
+        : root;
+
+    /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
+    public static Field? EntryField(string key) => IsOfEntry(key) ? InputList.Called(key)?.Field : null;
+
+    /// <summary>A layer's changes to single faults and Byzantine behaviours.</summary>
+    public static YamlMapping EntryEdits(YamlMapping keys) =>
+        keys with { Entries = [.. keys.Entries.Where(entry => IsOfEntry(entry.Key.Text) && !entry.Value.IsNull)] };
+
+    /// <summary>A layer's <see cref="Surroundings"/>, with its changes to their entries.</summary>
+    public static YamlMapping SurroundingsIn(YamlMapping keys) => keys with
+    {
+        Entries = [.. new Values(keys).Only(Surroundings).Entries.Where(entry =>
+            entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing),
+            .. EntryEdits(keys).Entries],
+    };
+
+    /// <summary>A scenario whose sets, conditions and assumptions have each value in its place.</summary>
+    public static YamlMapping NestedIn(YamlMapping scenario)
+    {
+        YamlMapping nested = Each(Each(scenario, "sets", OfSet), "conditions", OfVariant);
+        return Each(nested, "assumed", assumption => Each(assumption, "instead", OfVariant));
+    }
+
+    /// <summary>A set with each value in its place. Unknown keys stay, for the reader to report.</summary>
+    /// <exception cref="ScenarioException">An input has two values.</exception>
+    public static YamlMapping OfSet(YamlMapping written) =>
+        Nested(Opened(Opened(written, Parameters, ""), Nodes, $"{Nodes}."), SetFormat.Section, isSet: true);
+
+    /// <summary>The same for a condition, or an alternative to an assumption.</summary>
+    public static YamlMapping OfVariant(YamlMapping written) => Nested(written, OtherWorldFormat.Section, isSet: false);
+
+    private static bool IsOfEntry(string key) =>
+        key.StartsWith("faults.", StringComparison.Ordinal) || key.StartsWith("liars.", StringComparison.Ordinal);
+
+    private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
+    {
+        YamlNode Changed(YamlNode item) => item is YamlMapping own && own.Find("name") is not null ? change(own) : item;
+        if (keys.Find(key) is not { } node) return keys;
+        return keys.With(key, node is YamlList list ? list with { Items = [.. list.Items.Select(Changed)] }
+            : Changed(node));
+    }
+
+    /// <summary>Replaces a section by its keys.</summary>
+    private static YamlMapping Opened(YamlMapping keys, string section, string prefix)
+    {
+        if (keys.Find(section) is not YamlMapping inner) return keys;
+        keys.RefuseDuplicates();
+        IEnumerable<YamlEntry> moved =
+            inner.Entries.Select(entry => entry with { Key = entry.Key with { Text = prefix + entry.Key.Text } });
+        return keys with { Entries = [.. keys.With(section, null).Entries, .. moved] };
+    }
+
+    private static YamlMapping Nested(YamlMapping written, Shape section, bool isSet)
+    {
+        List<(YamlEntry Entry, InputPath Input)> named = [];
+        foreach (YamlEntry entry in written.Entries)
+        {
+            string key = entry.Key.Text;
+            if (entry is { Key.Text: "faults" or "liars", Value: YamlScalar { Text: Field.None } })
+                written = written.With(key, new YamlList(entry.Value.At, []));
+            if (section.Fields.Any(field => field.Key.Equals(key, StringComparison.Ordinal))) continue;
+            if (InputList.Called(key) is { } input && input.Root != State) named.Add((entry, input));
+        }
+
+        if (named is []) return written;
+        YamlMapping keys = written with { Entries = [.. written.Entries.Except(named.Select(one => one.Entry))] };
+        foreach ((YamlEntry entry, InputPath input) in named.OrderBy(one => one.Input.Depth))
+        {
+            if (input.FixedIn(isSet ? keys : Overrides.WithSetNames(keys)) is { IsNull: false } other)
+                throw entry.Key.At.Error(FormattableString.Invariant(
+                    $"'{entry.Key.Text}' already has a value from line {other.At.Line}; keep one"));
+            keys = isSet ? input.Put(keys, entry.Value) : input.PutInScenario(keys, entry.Value);
+        }
+
+        return keys;
+    }
+}

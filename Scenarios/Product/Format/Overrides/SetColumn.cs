@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A column of a <see cref="SetTable"/>.</summary>
+/// <param name="Name">The key of a set, or the path of an input, that the heading means.</param>
+/// <param name="Unit">The heading's unit, which applies to the cells without one; empty for none.</param>
+internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, string Unit)
+{
+    public const string OfNames = "name";
+
+    private static readonly string[] ForName = [OfNames, "set", "set name", "parameter set", "option", "label"];
+
+    private static readonly string[] ForDescription = ["description", "note", "notes", "comment", "comments"];
+
+    /// <summary>Units that only say what a plain number counts.</summary>
+    private static readonly string[] Counted =
+        ["", "-", "1", "count", "views", "blocks", "nodes", "samples", "tps", "tx/s", "1/s", "per second"];
+
+    private static readonly Regex WithUnit = new(
+        @"^(?<name>.+?)(?: *[(\[](?:in )?(?<unit>[^)\]]*)[)\]]|(?:,? in | */ *|, *|[ _-])"
+        + @"(?<unit>[nuµm]?s|sec|(?:milli)?seconds|min|minutes|h|%|[kmg]bps|[km]b))\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+
+    private static readonly Regex Number =
+        new($@"^(?<digits>[-+]?{Numeral.Pattern}(?:[eE][-+]?[0-9]+)?) *(?<unit>[\p{{L}}%]*)\z");
+
+    public bool IsText => Name is OfNames or "description" or "flags";
+
+    /// <summary>The column that a heading means; null for none.</summary>
+    public static SetColumn? Find(YamlScalar heading)
+    {
+        const int Longest = 120;
+        string text = Keyboard.Typed(heading.Text);
+        if (text.Length > Longest || !text.Any(char.IsLetter)) return null;
+        GroupCollection parts = WithUnit.Match(text).Groups;
+        // A region's name may end like a unit, and an input's may not be cut short.
+        if (!parts[0].Success || (InputList.Called(text) is not null && !text.AsSpan().ContainsAny(" ([")))
+            return Named(heading, text, "");
+        return Named(heading, parts["name"].Value, parts["unit"].Value.Trim()) ?? Named(heading, text, "");
+    }
+
+    /// <exception cref="ScenarioException">The heading names nothing that a cell can give.</exception>
+    public static SetColumn Of(YamlScalar heading)
+    {
+        if (Find(heading) is { } column) return column;
+        string name = WithUnit.Match(heading.Text) is { Success: true } cut ? cut.Groups["name"].Value : heading.Text;
+        throw heading.At.Error($"column '{heading.Text}' is neither an input nor 'name', 'description' or 'flags', so "
+            + $"rename or remove it; {InputList.Advice(name)}");
+    }
+
+    /// <summary>A cell as a scenario would write it.</summary>
+    /// <param name="sign">The table's decimal separator.</param>
+    /// <exception cref="ScenarioException">The input does not take it.</exception>
+    public YamlScalar ValueOf(YamlScalar cell, DecimalSign sign)
+    {
+        try
+        {
+            // Spreadsheets need an apostrophe before a text that begins with a minus.
+            string text = Name is "flags" && cell.Text is ['\'', '-', .., not '\''] ? cell.Text[1..] : cell.Text;
+            YamlScalar value = new(cell.At, IsText ? text : Written(Keyboard.Typed(text), sign), IsQuoted: IsText);
+            Shape.Check(value);
+            if (Shape is RelativeDuration && RelativeDuration.Relation(value) is { To: var other })
+                RelativeDuration.RefuseUnknown(other, value);
+            return value;
+        }
+        catch (Exception wrong) when (wrong is FormatException or ScenarioException)
+        {
+            string why = wrong is ScenarioException placed ? RoleFlag.ReasonOf(placed) : wrong.Message;
+            if (!why.Contains(';', StringComparison.Ordinal))
+                why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
+            throw cell.At.Error(FormattableString.Invariant($"row {cell.At.Line}, column '{Heading.Text}': {why}"));
+        }
+    }
+
+    private static SetColumn? Named(YamlScalar heading, string text, string unit)
+    {
+        if (Nearest.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
+        if (Nearest.Same(text, ForDescription) is not null) return new(heading, ForDescription[0], Scalars.Text, "");
+        InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
+            ? InputList.Called(name)
+            : InputList.Labelled(text);
+        return input is { Refusal: null } or { Path: "flags" }
+            ? new(heading, input.Path, input.Field.Shape, unit) : null;
+    }
+
+    private string Written(string text, DecimalSign sign)
+    {
+        if (Number.Match(text) is not { Success: true, Groups: var parts }) return text;
+        (string digits, string own) = (parts["digits"].Value, parts["unit"].Value);
+        // Among decimal commas, 1.045s may have been copied from a command line.
+        if (sign is DecimalSign.Comma && (own is not "" || Unit is "s")
+            && digits.Contains('.', StringComparison.Ordinal))
+            sign = DecimalSign.Unknown;
+        if (Numeral.Plain(digits, sign) is not { } plain) return text;
+        if (own is not "" || Counted.Contains(Unit, StringComparer.OrdinalIgnoreCase)) return plain + own;
+        return plain + (Shape.Takes(Yaml.Word(plain + Unit)) ? Unit : Unit.ToLowerInvariant());
+    }
+}

@@ -1,0 +1,137 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A parsed parameter set: overrides of the scenario's inputs.</summary>
+public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch, YamlNode? Protocol,
+    YamlNode? Processing, YamlMapping Parameters)
+{
+    /// <summary>Warnings about the set's flags.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What the set stands for, in one line; null for none. It affects no run.</summary>
+    internal YamlScalar? Description { get; init; }
+
+    /// <summary>Overrides of the scenario's <c>upgrade</c>, or null.</summary>
+    internal YamlNode? Upgrade { get; init; }
+
+    /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
+    internal YamlNode? Study { get; init; }
+
+    /// <summary>Overrides of the scenario's <c>pipeline</c>, or null.</summary>
+    internal YamlNode? Pipeline { get; init; }
+
+    /// <summary>The set's own <c>set-config</c>; null for the scenario's.</summary>
+    internal YamlNode? SetConfig { get; init; }
+
+    /// <summary>The pasted flags that planning has yet to turn into keys, or null.</summary>
+    internal YamlNode? RoleFlags { get; init; }
+
+    /// <summary>The set's own epoch <c>state</c>; null for the scenario's.</summary>
+    internal YamlNode? State { get; init; }
+
+    /// <summary>The set's own node counts, by their <see cref="CountKey"/>.</summary>
+    internal YamlMapping Counts { get; init; } = Yaml.Mapping();
+
+    /// <summary>The set's value of each sweep factor; empty outside a sweep.</summary>
+    internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
+
+    /// <summary>The listed set that runs at these levels; null unless the sweep applies to each set.</summary>
+    internal string? Series { get; init; }
+
+    /// <inheritdoc cref="OverrideLayer.SurroundingsIn"/>
+    internal YamlMapping Surroundings { get; init; } = Yaml.Mapping();
+
+    /// <summary>All its overrides.</summary>
+    internal YamlMapping Keys => Parameters.With(Sections);
+
+    /// <summary>The set's keys other than its name and parameters.</summary>
+    internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
+        (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State),
+        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study)).With(Counts).With("flags", RoleFlags)
+        .With(SetConfigFormat.Name, SetConfig).With(Surroundings);
+
+    /// <summary>The set's live changes, or else the scenario's.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChangesIn(WrittenScenario scenario) =>
+        SetConfig is null ? scenario.LiveChanges : SetConfigFormat.InSet.Read(SetConfig);
+
+    /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
+    internal WrittenSet With(YamlMapping sections) => this with
+    {
+        Epoch = sections.Find(WorldFormat.Epoch.Key),
+        Protocol = sections.Find(WorldFormat.Protocol.Key),
+        Processing = sections.Find(WorldFormat.Processing.Key),
+        Pipeline = sections.Find(WorldFormat.Pipeline.Key),
+        Study = sections.Find(StudyFormat.InSet.Key),
+        Counts = CountKey.AllIn(sections),
+        Upgrade = sections.Find(OverrideLayer.Upgrade.Key),
+        Surroundings = OverrideLayer.SurroundingsIn(sections),
+    };
+
+    /// <summary>The set under a layer that takes precedence.</summary>
+    internal WrittenSet Overridden(YamlMapping upper) => With(Overrides.Merged(Sections, upper)) with
+    {
+        Parameters = Overrides.Merged(Parameters, new Values(upper).Only(ParameterFormat.Section.Fields)),
+    };
+}
+
+/// <summary>An entry of <c>sets</c>.</summary>
+public static class SetFormat
+{
+    internal const int Most = 1_000;
+
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.SetName,
+        "Unique within the scenario.", true);
+
+    internal static readonly Field<string> Description = new("description", Applies.Always, Scalars.Text,
+        "A few words that tables and charts show with the name. Changing them needs no new runs.");
+
+    public static readonly Section<WrittenSet> Section = new("a parameter set",
+        [Name, Description, .. ParameterFormat.Written.Union(OverrideLayer.Inputs)], Build)
+    {
+        Others = new(OverrideLayer.OfSet, OverrideLayer.EntryField,
+            () => $"{InputList.NamePattern}|^(nodes|parameters)$"),
+        KeyAdvice = KeyHints.InSet,
+    };
+
+    /// <summary>The name of the only set of a scenario that has neither <c>sets</c> nor <c>sweep</c>.</summary>
+    internal const string DefaultName = "base";
+
+    /// <summary>The default set's YAML, attributed to a source position.</summary>
+    internal static YamlMapping Default(Place at) =>
+        new(at, [new YamlEntry(new YamlScalar(at, Name.Key, false), new YamlScalar(at, DefaultName, false))]);
+
+    /// <summary>The descriptions by the names that sets have in the results; null if there are none.</summary>
+    internal static IReadOnlyDictionary<string, string>? Descriptions(IEnumerable<(string Name, WrittenSet Set)> all) =>
+        all.Where(one => one.Set.Description is not null).DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .ToDictionary(one => one.Name, one => ScenarioException.OneLine(one.Set.Description!.Text),
+                StringComparer.Ordinal) is { Count: > 0 } some ? some : null;
+
+    private static WrittenSet Build(Values at)
+    {
+        YamlMapping parameters = at.Only(ParameterFormat.Written);
+        ParameterFormat.Layer.Check(parameters);
+        YamlMapping surroundings = OverrideLayer.SurroundingsIn(at.Written);
+        if (surroundings.Entries.Count > 0) Section.Check(surroundings);
+        if (at.Or(OverrideLayer.State, null!) is { File: not null })
+            throw at.Error("a snapshot also changes the profile, which all sets share; write it under the scenario",
+                OverrideLayer.State);
+        return new WrittenSet(at.Get(Name), at.Placed(Name), at.Layer(WorldFormat.Epoch),
+            at.Layer(WorldFormat.Protocol), at.Layer(WorldFormat.Processing), Flags.Expand(parameters))
+        {
+            Description = at.Node(Description) is { SaysNothing: false } text
+                ? new YamlScalar(text.At, at.Get(Description), IsQuoted: true)
+                : null,
+            Notes = [.. Flags.Notes(parameters)],
+            RoleFlags = Flags.Remaining(parameters),
+            SetConfig = SetConfigFormat.Layer(at),
+            State = at.Node(OverrideLayer.State),
+            Surroundings = surroundings,
+            Counts = Yaml.Mapping([.. CountKey.All.Where(one => at.Or(one.Field, -1) >= 0)
+                .Select(one => (one.Key, (object?)at.Node(one.Field)))]),
+            Pipeline = at.Layer(WorldFormat.Pipeline),
+            Upgrade = at.Layer(OverrideLayer.Upgrade),
+            Study = at.Layer(StudyFormat.InSet),
+        };
+    }
+}

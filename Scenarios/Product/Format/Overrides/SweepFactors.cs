@@ -1,0 +1,89 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Crosses the cells of a <c>sweep</c> with the sets, and gives reports its levels.</summary>
+internal static class SweepFactors
+{
+    /// <summary>Whether every set of a scenario runs at every cell. Otherwise the cells follow the sets.</summary>
+    public static bool AreCrossed(YamlMapping scenario) => MustCross(scenario)
+        || (scenario.Find(SweepFormat.EachSet.Key) is { } word
+            && Scalars.Truth.Takes(word) && Scalars.Truth.Read(word));
+
+    public static bool MustCross(YamlMapping scenario) =>
+        scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsOfSurroundings);
+
+    /// <summary>The known inputs that a scenario sweeps.</summary>
+    public static IEnumerable<(YamlEntry Entry, InputPath Input)> In(YamlMapping scenario) =>
+        from entry in (scenario.Find(SweepFormat.Sweep.Key) as YamlMapping)?.Entries ?? []
+        let name = InputList.Spelt(entry.Key.Text)
+        where name is not null
+        select (entry, InputList.Called(name)!);
+
+    /// <summary>
+    /// Combines every parameter set with every sweep cell. Cells are sorted by their first factor if it is numeric.
+    /// </summary>
+    /// <exception cref="ScenarioException">A set has a key that the sweep would replace.</exception>
+    public static WrittenSet[] Crossed(IReadOnlyList<WrittenSet> sets, IReadOnlyList<WrittenSet> cells)
+    {
+        if (cells.Count == 0) return [.. sets];
+        if (cells.All(cell => LevelOf(cell.Levels[0]).Value is not null))
+            cells = [.. cells.OrderBy(cell => LevelOf(cell.Levels[0]).Value)];
+        return sets.Count == 0 ? [.. cells] : [.. from set in sets from cell in cells select At(set, cell, "sweep")];
+    }
+
+    /// <summary>A set's levels, after the listed set that it comes from; empty outside a sweep.</summary>
+    public static FactorLevel[] LevelsOf(ParameterSet set) =>
+    [
+        .. set.Written?.Series is { } series ? [FactorLevel.OfSeries(series)] : (FactorLevel[])[],
+        .. set.Swept.Select(LevelOf),
+    ];
+
+    public static FactorLevel LevelOf(YamlEntry level)
+    {
+        InputPath input = InputList.Called(level.Key.Text)!;
+        // Released tables have the sizes of other inputs as text.
+        double? number = input.IsOfSurroundings ? InputNumber.Of(level.Value)?.InBaseUnit : null;
+        return new FactorLevel(level.Key.Text, FlowText.Of(level.Value), number ?? NumberOf(level.Value))
+        {
+            Label = input.Label,
+            InName = SweepFormat.NameOf([level]),
+            Kind = input.IsOfEnvironment ? FactorKind.Environment
+                : input.Count is null ? FactorKind.Choice
+                : FactorKind.Size,
+            IsOfSurroundings = input.IsOfSurroundings,
+            IsHigherMilder = input.IsHigherMilder,
+        };
+    }
+
+    /// <inheritdoc cref="FactorLevel.Value"/>
+    public static double? NumberOf(YamlNode value) =>
+        Scalars.Real(double.MinValue, double.MaxValue) is var number && number.Takes(value) ? number.Read(value)
+        : RestoreFormat.Ages.Takes(value) && RestoreFormat.Ages.Read(value) is var (from, to) && from == to
+            ? from.TotalSeconds
+        : null;
+
+    /// <summary>A set at the levels of a cell.</summary>
+    /// <param name="varier">The key that gives the levels.</param>
+    public static WrittenSet At(WrittenSet set, WrittenSet cell, string varier)
+    {
+        foreach (string factor in cell.Levels.Select(level => level.Key.Text))
+        {
+            InputPath input = InputList.Called(factor)!;
+            YamlEntry? edit = OverrideLayer.EntryEdits(set.Surroundings).Entries
+                .FirstOrDefault(one => input.Overlaps(InputList.Called(one.Key.Text)!));
+            if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } own)
+                throw own.At.Error($"set '{set.Name}' fixes '{factor}', which '{varier}' varies in every set; remove "
+                    + "it from one of them");
+        }
+
+        return set.Overridden(cell.Keys) with
+        {
+            Series = set.Name,
+            Name = $"{set.Name}+{cell.Name}",
+            NameAt = cell.NameAt with { Text = $"{set.Name}+{cell.Name}" },
+            Levels = cell.Levels,
+        };
+    }
+}

@@ -1,0 +1,102 @@
+using System.Text.Json.Nodes;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>sweep</c> section: one set per combination of the values of some inputs.</summary>
+/// <remarks>Sets are named after their values; a bare number is prefixed with its parameter:
+/// <c>600ms+KI=0.06</c>.</remarks>
+public static class SweepFormat
+{
+    private const int MostValues = 100;
+
+    /// <summary>Accepts any value as text; the swept parameter validates it later.</summary>
+    public static readonly ScalarShape<string> Value = new("a value", text => text,
+        () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(((string[])["string", "number", "boolean"])
+                .Select(JsonNode? (type) => new JsonObject { ["type"] = type }).ToArray()),
+        });
+
+    /// <summary>The name of an input that takes single values.</summary>
+    internal static readonly ScalarShape<string> Parameter = new("a parameter", InputList.FactorName, () => new()
+    {
+        ["anyOf"] = new JsonArray(
+            Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one.Refusal is null)
+                .SelectMany(one => one.Names)]).Schema(isPartial: false),
+            new JsonObject { ["type"] = "string", ["pattern"] = InputList.NamePattern }),
+    });
+
+    internal static readonly ListShape<YamlScalar> Levels =
+        new("a list of values", Scalars.Placed(Value), 1, MostValues);
+
+    internal static readonly Field<bool> EachSet = new("sweep-each-set", Applies.Always, Scalars.Truth,
+        "If true, each of 'sets' runs at every combination of the 'sweep'. That is always so in an 'upgrade-study', "
+        + "and if the sweep varies the network, faults, liars or outages. Default false.");
+
+    public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep", Applies.Always,
+        new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(
+            new TableShape<IReadOnlyList<YamlScalar>>("parameters with their values", Levels, Parameter),
+            (rows, node) => SetsOf(
+                [.. rows.Select(row => (row.Item1 with { Text = Parameter.Read(row.Item1) }, row.Item2))], node.At)),
+        "Inputs, by path or short name, with up to 100 values each: { KI: [0.06, 0.6], crash.share: [0%, 10%] }. "
+        + "Every combination becomes a set that is named after its values and follows those under 'sets', unless "
+        + "'sweep-each-set' applies.");
+
+    /// <summary>The set name for a combination of sweep values.</summary>
+    internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
+        FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
+            ? text
+            : $"{level.Key.Text.Split('.').Last(step => !step.All(char.IsAsciiDigit))}={FlowText.Of(level.Value)}"));
+
+    /// <summary>Rejects two factors of which one would replace the other.</summary>
+    internal static void RefuseOverlaps(IReadOnlyList<YamlScalar> names)
+    {
+        InputPath[] inputs = [.. names.Select(name => InputList.Called(name.Text)!)];
+        foreach ((int index, InputPath input) in inputs.Index())
+        {
+            if (inputs.Take(index).FirstOrDefault(input.Overlaps) is { } other)
+                throw names[index].At.Error(
+                    $"both parameters set '{(input.Contains(other) ? input : other).Path}'; keep one, or write 'sets'");
+        }
+    }
+
+    private static IReadOnlyList<WrittenSet> SetsOf(
+        IReadOnlyList<(YamlScalar Key, IReadOnlyList<YamlScalar> Values)> rows, Place at)
+    {
+        new YamlMapping(at, [.. rows.Select(row => new YamlEntry(row.Key, row.Key))]).RefuseDuplicates();
+        RefuseOverlaps([.. rows.Select(row => row.Key)]);
+        IEnumerable<(YamlScalar Key, YamlScalar Value)[]> combinations = [[]];
+        foreach ((YamlScalar key, IReadOnlyList<YamlScalar> values) in rows)
+        {
+            if (values is [var only] && only.Text.Split("..") is [var first, var last]
+                && InputList.Called(key.Text)!.Field.Shape is var shape && !shape.Takes(only)
+                && shape.Takes(Yaml.Word(first)) && shape.Takes(Yaml.Word(last)))
+                throw only.At.Error($"a sweep takes no range; list the values, as in [{first}, {last}]");
+            combinations = [.. from left in combinations
+                               from value in values
+                               select left.Append((key, value)).ToArray()];
+        }
+
+        return [.. combinations.Select(chosen => SetOf(chosen, at))];
+    }
+
+    /// <summary>
+    /// Builds the parameter set for one combination of sweep values. It is parsed like an entry of <c>sets</c>, so that
+    /// the same checks apply.
+    /// </summary>
+    internal static WrittenSet SetOf((YamlScalar Key, YamlScalar Value)[] chosen, Place at)
+    {
+        YamlEntry[] levels = [.. chosen.Select(one => new YamlEntry(one.Key, one.Value))];
+        string name = NameOf(levels);
+        YamlMapping written = chosen.Select(one => (Input: InputList.Called(one.Key.Text)!, one.Value))
+            .OrderBy(one => one.Input.TurnsOff(one.Value))
+            .Aggregate(SetFormat.Default(at), (set, one) => one.Input.Put(set, one.Value));
+        return SetFormat.Section.Read(written) with
+        {
+            Levels = levels,
+            Name = name,
+            NameAt = new YamlScalar(chosen[^1].Value.At, name, false),
+        };
+    }
+}

@@ -1,0 +1,58 @@
+using FlowSim.HotStuff;
+using FlowSim.Network;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A complete set of parameters with its schedule.</summary>
+/// <param name="Name">Unique within the scenario.</param>
+/// <param name="At">The source position.</param>
+/// <param name="Parameters">Flags and constants.</param>
+/// <param name="Epoch">The epoch schedule, which a set may override.</param>
+/// <param name="Timeline">The epochs and stop condition of the set's runs.</param>
+public sealed record ParameterSet(
+    string Name, Place At, Parameters Parameters, EpochPlan Epoch, Timeline Timeline)
+{
+    /// <summary>Additional faults of this set, such as those of a map cell.</summary>
+    public IReadOnlyList<WrittenFault> Faults { get; init; } = [];
+
+    /// <summary>Additional Byzantine nodes of this set.</summary>
+    public IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
+
+    /// <summary>All live changes of this set, including the scenario's and the model variant's.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
+
+    internal IEnumerable<LiveValue> LiveValues => LiveChanges.SelectMany(change => change.Values);
+
+    /// <summary>This set's processing times; null for the scenario's.</summary>
+    public ProcessingSpec? Processing { get; init; }
+
+    /// <summary>The protocol in this set; null for the scenario's.</summary>
+    public WrittenProtocol? Protocol { get; init; }
+
+    /// <summary>This set's upgrade; null for the scenario's.</summary>
+    public WrittenUpgrade? Upgrade { get; init; }
+
+    /// <summary>This set's pipeline; null for the scenario's.</summary>
+    internal WrittenPipeline? Pipeline { get; init; }
+
+    /// <summary>This set's nodes and links if any set overrides a node count or the network; otherwise null.</summary>
+    internal SetPopulation? Population { get; init; }
+
+    /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>
+    internal IReadOnlyList<YamlEntry> Swept => Written?.Levels ?? [];
+
+    /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
+    internal Troubles? Troubles { get; init; }
+
+    /// <summary>The set's own keys; null if a caller made the set.</summary>
+    internal WrittenSet? Written { get; init; }
+
+    /// <inheritdoc cref="Scenario.Inherited"/>
+    internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
+}
+
+/// <summary>The nodes of one set, and the network between their regions.</summary>
+/// <param name="Written">The counts that the set itself gives.</param>
+internal sealed record SetPopulation(
+    IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written, IReadOnlyList<Place> RegionsAt);

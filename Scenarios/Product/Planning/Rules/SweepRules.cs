@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Checks that a sweep can answer what is asked of it.</summary>
+internal static class SweepRules
+{
+    /// <summary>Whether all sets get one ranking. A curve does only if release 0.8.0 could sweep its inputs, which
+    /// gave it one.</summary>
+    public static bool IsRanked(Scenario scenario) => AxisOf(scenario) is null
+        || (scenario.Sets[^1] is { Written.Series: null, Swept.Count: <= 2 }
+            && !scenario.Factors.Any(input => input.IsOfSurroundings));
+
+    /// <summary>Refuses to test a ranking that a curve does not have.</summary>
+    public static void RefuseFor(string what, Scenario scenario)
+    {
+        if (IsRanked(scenario)) return;
+        throw scenario.Sets[^1].Swept[0].Key.At.Error($"{what} needs one verdict, and a sweep of '{AxisOf(scenario)}' "
+            + "has one for each level; write the levels as 'conditions', or draw the curve under another assumption "
+            + $"with --scenario {scenario.NameInFile}@ASSUMPTION=ALTERNATIVE");
+    }
+
+    public static void Challenge(Scenario scenario)
+    {
+        if (scenario.Challenge.Count > 0) RefuseFor("'challenge'", scenario);
+    }
+
+    /// <summary>Warns if no difference can be significant, as every pair of cells takes a share of the error rate.
+    /// </summary>
+    public static IEnumerable<Note> FewSeeds(Scenario scenario)
+    {
+        if (scenario.Sets[^1].Swept is [] || !scenario.ComparesSets) yield break;
+        bool isCurve = AxisOf(scenario) is not null;
+        if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario is { Decides: [], Limits: [] }))
+            yield break;
+        long rivals = !isCurve ? scenario.Sets.Count : scenario.Sets
+            .CountBy(set => SweepCurve.PlaceOf(SweepFactors.LevelsOf(set)), StringComparer.Ordinal)
+            .Max(one => one.Value);
+        long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
+        int fewest = SequentialTest.Fewest(Family.EvidenceAmong(pairs));
+        if (pairs > 0 && scenario.Seeds.Count < fewest)
+            yield return new Note("seeds of a sweep",
+                Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {rivals:N0} ")
+                + Invariant($"different sets{(isCurve ? " at a level" : "")}, only their values; ")
+                + Invariant($"use at least {fewest}"));
+    }
+
+    /// <summary>Warns that listed sets get no line of a curve.</summary>
+    public static IEnumerable<Note> Uncrossed(Scenario scenario)
+    {
+        if (scenario.Sets is [{ Swept: [] }, { Swept: [] }, ..] && AxisOf(scenario) is { } axis)
+            yield return new Note("sets beside a sweep", $"the listed sets run only at the scenario's '{axis}'; for a "
+                + $"line per set, add '{SweepFormat.EachSet.Key}: true'");
+    }
+
+    private static string? AxisOf(Scenario scenario) => scenario.Factors.Any(input => input.IsOfEnvironment)
+        ? SweepCurve.AxisOf(scenario.Sets.SelectMany(set => set.Swept).Distinct().Select(SweepFactors.LevelOf))
+        : null;
+}

@@ -1,0 +1,119 @@
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Merges a scenario's sets, or the cells of its map or grid, with the layers below them.</summary>
+internal sealed class SetResolver
+{
+    private readonly WrittenScenario text;
+    private readonly Profile profile;
+    private readonly WorldLayers world;
+    private readonly Closure files;
+    private readonly SimDuration extension;
+    private readonly Dictionary<string, SetPopulation> populations = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = new(StringComparer.Ordinal);
+
+    public SetResolver(WrittenScenario text, Profile profile, WorldLayers world, Closure files)
+    {
+        (this.text, this.profile, this.world, this.files) = (text, profile, world, files);
+        bool mayExtend = RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source);
+        extension = mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
+        Nodes = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
+        List = Nodes.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
+        Written = text.Map is { HasInputs: true } map
+            ? [.. map.Cells(text.Sets).Select(cell => Overrides.Under(cell, world.Variants))]
+            : text.Sets;
+    }
+
+    public WrittenNodes Nodes { get; }
+
+    public NodeList? List { get; }
+
+    /// <summary>The sets, or the cells of a map that varies an input.</summary>
+    public IReadOnlyList<WrittenSet> Written { get; }
+
+    /// <summary>The notes on the tables that the sets use.</summary>
+    public IEnumerable<string> Notes => Written.SelectMany(set => NetworkOf(set).Matrix.Notes)
+        .Distinct(StringComparer.Ordinal).Concat(List?.Notes ?? []);
+
+    public IReadOnlyList<ParameterSet> All(ScenarioGrid? grid)
+    {
+        bool differ = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
+            || (Troubles.AreIn(set.Surroundings) && TwinRegions(set).Length > 0));
+        ParameterSet[] sets =
+            [.. Written.Select(set => Of(set) with { Population = differ ? PopulationOf(set) : null })];
+        if (text.Map is { } map) return new ScenarioMap(map).Cells(sets);
+        return grid?.Cells(sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade) ?? sets;
+    }
+
+    /// <summary>The swept set that has the scenario's own value of every factor; null if there is none.</summary>
+    public string? OwnCell(IReadOnlyList<ParameterSet> sets)
+    {
+        try
+        {
+            ParameterSet own = Of(SetFormat.Section.Read(SetFormat.Default(text.At)));
+            return sets.FirstOrDefault(set => set is { Swept.Count: > 0, Written.Series: null }
+                && set.Swept.Select(level => InputList.Called(level.Key.Text)!).All(input =>
+                    input.TextIn(set) is { } value && value.Equals(input.TextIn(own), StringComparison.Ordinal)))?.Name;
+        }
+        catch (ScenarioException)
+        {
+            // The scenario's values need only fit together with those of each cell.
+            return null;
+        }
+    }
+
+    public SetPopulation PopulationOf(WrittenSet set)
+    {
+        YamlScalar[] twins = TwinRegions(set);
+        string key = FlowText.Of(Yaml.List(set.Counts, OwnNetwork(set), twins));
+        if (populations.TryGetValue(key, out SetPopulation? known)) return known;
+        (WrittenNetwork network, RttMatrix matrix) = NetworkOf(set);
+        IReadOnlyList<NodeSpec> nodes =
+            Population.Of(CommitteeFormat.Resized(Nodes, set), List, network, matrix, files);
+        RttMatrix used = MatrixName.IsPath(network.Rtt.Text) ? matrix
+            : matrix.UpTo(twins.Select(matrix.IndexOf).Concat(nodes.Select(node => node.Region)).Max());
+        return populations[key] = new SetPopulation(nodes, network.Over(used), set.Counts, matrix.Places);
+    }
+
+    private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(WorldFormat.Network.Key);
+
+    private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
+        .Concat(Troubles.Of(text, profile, set, world.Variants).Liars)
+        .Select(one => one.TwinRegion).OfType<YamlScalar>()];
+
+    private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
+    {
+        string key = FlowText.Of(Yaml.List(OwnNetwork(set)));
+        if (networks.TryGetValue(key, out var known)) return known;
+        WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network, OwnNetwork(set));
+        return networks[key] = (network, Population.MatrixOf(network, files));
+    }
+
+    private ParameterSet Of(WrittenSet set)
+    {
+        EpochPlan epoch = world.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
+        {
+            State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
+        };
+        Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
+        WrittenLiveChange[] live =
+            [.. world.Variants.Aggregate(set.LiveChangesIn(text), (lower, other) => other.Over(lower))];
+        Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
+        ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
+        PlanRules.Refuse((text, made));
+        return made with
+        {
+            Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
+            Processing = set.Processing is null ? null : world.Processing(set.Processing),
+            Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
+            Pipeline = set.Pipeline is null ? null
+                : world.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
+            Troubles = Troubles.AreIn(set.Surroundings) ? Troubles.Of(text, profile, set, world.Variants) : null,
+            Written = set,
+            Inherited = world.Inherited,
+        };
+    }
+}

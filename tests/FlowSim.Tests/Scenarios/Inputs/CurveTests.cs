@@ -1,0 +1,80 @@
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Scenarios.Inputs;
+
+/// <summary>The answers and charts of sweeps.</summary>
+public sealed class CurveTests
+{
+    private const string Asked = "seeds: 1..8, decides: [wait-to-finality-p50]";
+
+    [Test]
+    public void A_slower_disk_is_not_better_but_keeps_its_released_decision()
+    {
+        ScenarioResult result = Run(Asked, "sweep: { processing.persist: [2ms, 80ms] }");
+        Assert.That(result.Decision!.Winners, Is.EqualTo(["80ms"]));
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.EqualTo(["80ms"]));
+
+        Statement statement = ResultText.Of(result);
+        Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
+        Assert.That(statement.Of(ClaimRank.Conclusion).Single().Content.Figures.Select(one => one.Value),
+            Is.EqualTo(Values("wait-to-finality-p50")));
+        Assert.That(statement.Parts.Results!.Columns.TakeLast(2)
+            .Select(one => one.Cells.Select(at => at.Figure!.Value)),
+            Is.EqualTo([Values("publication-delay-p50"), Values("finality-p50")]));
+
+        double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
+    }
+
+    [Test]
+    public void Sets_are_compared_at_each_level_as_they_would_be_alone()
+    {
+        const string Sets = "sets: [{ name: a }, { name: b, target-view-time: 600ms }]";
+        ScenarioResult curve = Run(Asked, Sets, $"faults: [{SlowLink}]", "sweep: { slow-link.extra: [0s, 50ms] }");
+        ScenarioResult alone = Run(Asked, Sets, $"faults: [{SlowLink}]");
+        Assert.That(curve.Decision, Is.Null);
+        Assert.That(curve.Curve!.Levels.SelectMany(level => level.Decision.Winners), Is.EqualTo(["b+0s", "b+50ms"]));
+        Assert.That(curve.Find("wait-to-finality-p50", "b+50ms")!.VersusBaseline! with { Set = "b", Reference = "a" },
+            Is.EqualTo(alone.Find("wait-to-finality-p50", "b")!.VersusBaseline));
+        Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
+    }
+
+    [TestCase("crash.share: [60%, 0%, 40%]", "offline share 40% (halt)")]
+    [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "uplink 2bps (halt)")]
+    public void The_first_problem_is_that_of_the_mildest_level(string sweep, string words) => Assert.That(
+        Run($"faults: [{Crash}]", "duration: 90s", $"sweep: {{ {sweep} }}").Answer,
+        Does.Contain($"The first level with a problem is {words}"));
+
+    [Test]
+    public void The_environment_is_the_axis_and_a_column_of_numbers()
+    {
+        ScenarioResult result = Run("sweep: { hotstuff-min-timeout: [2s, 3s], network.uplink: [100Mbps, 1Gbps] }");
+        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+            Is.EqualTo((double?[])[1e8, 1e9]));
+        using Tiny tiny = new(Text("sweep: { network.extra-rtt.eu-central-1: [50ms, 150ms] }"));
+        tiny.Run();
+        Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "all-runs.csv")).Select(row => row.Split(',')[3]),
+            Is.EqualTo(["network.extra-rtt.eu-central-1", "0.05", "0.15"]));
+    }
+
+    [Test]
+    public void Three_factors_give_panels_and_the_lowest_cell_without_a_verdict()
+    {
+        ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
+        string lowest = result.Sets.MinBy(set => result.Find("wait-to-finality-p50", set)!.Estimate!.Value)!;
+        Assert.That((result.Lowest!.Cell.Set, result.Lowest.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
+        Assert.That(ResultText.Of(result).Parts.Answer[0], Does.Contain(lowest).And.Contain("own values"));
+        Curves chart = new FigureCharts(result, null).Sweep[0];
+        Assert.That(chart.Facets.Select(one => (one.Title, one.Marks.Count())), Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
+        Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
+            .Points.Select(point => string.Concat(point.Place)),
+                Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
+    }
+
+    [TestCase(8, true)]
+    [TestCase(9, false)]
+    public void The_plan_says_when_the_seeds_cannot_give_a_verdict(int seeds, bool isSaid) => Assert.That(
+        SweepRules.FewSeeds(Load($"seeds: 1..{seeds}", "decides: [wait-to-finality-p50, wait-to-finality-p99]",
+            "sweep: { KP: [0.5, 1, 2, 4], KI: [0.06, 0.2, 0.6, 1.2] }").Scenarios[0]).Any(), Is.EqualTo(isSaid));
+
+    private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
+}
