@@ -15,9 +15,14 @@ internal static class LowestCellText
             lowest.Change?.Difference?.Value);
         string metric = amounts.Absolute + amounts.Called + Digits.Under(cell.Condition, result, cell.Metric);
         string ties = lowest.Ties > 0 ? $" and {Count(lowest.Ties, "other cell")}" : "";
-        Prose first = Say($"The {(lowest.IsHighest ? "highest" : "lowest")} {metric} in these runs is ")
+        Prose first = Say($"The {(lowest.IsHighest ? "highest" : "lowest")} observed {metric} is ")
             + Say($"{amounts.Text(cell.Compared)}, with {Named(result, cell.Set)}{ties}.");
-        return new Claims(Topic.Sweep) { MayLead = false, Preface = first + VersusOwn(result, lowest, amounts) };
+        Prose text = first + VersusOwn(result, lowest, amounts);
+
+        // A cell that something speaks against must not open the Answer.
+        bool isSound = result.Decision?.PlaceOf(cell.Set).IsEligible != false && !result.SymptomsOf(cell.Set).Any();
+        Claims claims = new(Topic.Sweep) { MayLead = false };
+        return isSound ? claims with { Preface = text } : claims with { Details = [text] };
     }
 
     private static Prose VersusOwn(ScenarioResult result, LowestCell lowest, Digits amounts)
@@ -27,10 +32,10 @@ internal static class LowestCellText
             return $" The scenario's own values are {(lowest.Ties > 0 ? "among them" : "that cell")}.";
         Prose value = $" The scenario's own values, {Named(result, own.Set)}, give {amounts.Text(own.Compared!)}";
         if (lowest.Change is not { Difference: not null } change) return value + ".";
-        string verdict = change.IsSignificant ? $"significant{ContrastText.InTypicalRuns(change)}"
-            : change.IsEqual ? "within the equivalence margin"
-            : "not significant";
-        return $"{value}; the difference is {verdict} ({ContrastText.Gap(change)}).";
+        string verdict = change.IsSignificant ? $"is significant{ContrastText.InTypicalRuns(change)}"
+            : change.IsEqual ? "is within the equivalence margin"
+            : $"has no verdict with {Count(result.Seeds, "seed")}";
+        return $"{value}; the difference {verdict} ({ContrastText.Gap(change)}).";
     }
 
     /// <summary>A cell with what speaks against it.</summary>

@@ -31,6 +31,10 @@ internal static class KeyHints
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
         if (CountKey.MeantBy(key) is { } count) return OfCount(count, key);
         if (key is "nodes") return $"name the count of a role: {Counts}";
+        if (key is "delay" or "latency" or "network.delay" or "network.latency" or "network-delay")
+            return "vary 'faults.slow-link.extra' for all links, or 'network.extra-rtt.REGION' for one region";
+        if (key is "offline" or "offline-share" or "offline-nodes")
+            return "vary 'faults.crash.share' or 'faults.crash.count'";
         if (InputList.WhyShared(key) is { } reason) return reason;
         if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
             return $"as for '{outer.Path}', {whole}";

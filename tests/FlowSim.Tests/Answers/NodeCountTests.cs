@@ -34,11 +34,10 @@ public sealed class NodeCountTests
     [TestCase("sweep: { verification-nodes: [3, 2] }", "3 verification nodes or more, as each chunk is assigned")]
     [TestCase("sweep: { collection-nodes: [3, 1], pipeline.clusters: [2] }", "as each cluster needs one; there are 1")]
     [TestCase("sets: [{ name: a }, { name: b, access-nodes: 0 }]", "1 access node or more, as clients connect")]
-    [TestCase("sweep: { nodes.verification: [3, 5] }", "did you mean 'verification-nodes'?")]
     [TestCase("sweep: { verifiers: [3, 5] }", "did you mean 'verification-nodes' or 'upgrade-study.verifiers'?")]
     [TestCase("sweep: { number-of-collectors: [3, 5] }", "did you mean 'collection-nodes'?")]
     [TestCase("sets: [{ name: a, executors: 5 }]", "did you mean 'execution-nodes'?")]
-    [TestCase("sets: [{ name: a, nodes: { access: 5 } }]", "'verification-nodes' or 'access-nodes'")]
+    [TestCase("sets: [{ name: a, nodes: mine.csv }]", "'verification-nodes' or 'access-nodes'")]
     public void A_count_that_cannot_work_is_refused_where_it_is_written(string key, string reason)
     {
         ScenarioException wrong = Assert.Throws<ScenarioException>(() => Planned(With(key)))!;

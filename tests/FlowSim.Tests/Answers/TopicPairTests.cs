@@ -66,6 +66,11 @@ public sealed class TopicPairTests
                     run with { Health = run.Health! with { Load = new(5, 100, 1, [8, 9], []) } })],
             })],
         }, "from assumed processing times"),
+        [Topic.Sweep] = (result => result with
+        {
+            Levels = [.. result.Sets.Append("not-run").Select((set, i) =>
+                (set, new FactorLevel("uplink", i == 0 ? "low" : "high", null) { Kind = FactorKind.Environment }))],
+        }, "level (with|had) a problem"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =

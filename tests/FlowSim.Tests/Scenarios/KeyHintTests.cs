@@ -29,8 +29,6 @@ public sealed class KeyHintTests
     [TestCase(Image + "bugs: [ { name: a, chunks-affected: 5%, effect: crash } ] } ] }", "write 'chance'")]
     [TestCase(Upgrade + "restarts: 20m }", "write 'crash-every: 20m' under 'operators'")]
     [TestCase(Upgrade + "restores: { every: 1h } }", "write it under 'operators'")]
-    [TestCase("sets: [ { name: a, parameters: { KP: 1.0 } } ]", "write 'constants: { KP: 1.0 }'")]
-    [TestCase("sets: [ { name: a, parameters: { hotstuff-min-timeout: 2s } } ]", "write 'hotstuff-min-timeout: 2s'")]
     [TestCase("decides: [finality-latency-p99]",
         "write wait-to-finality-p99 for the p99 finality latency; 'flowsim schema' lists all metrics")]
     [TestCase("processing: { build: 5ms..9ms }", "write { uniform: [5ms, 9ms] }")]
@@ -39,10 +37,12 @@ public sealed class KeyHintTests
             + $"    {SomeStudy.Small}\n    pipeline: {{ clusters: 1 }}\n    duration: {{ time: 900s }}\n    {key}\n"),
         Does.EndWith(end));
 
-    [TestCase("crash.for", "no parameter has such a path ('flowsim schema' lists all)")]
-    [TestCase("upgrade.operators.downtime", "a sweep cannot vary 'upgrade'; write one of 'sets' for each value")]
-    [TestCase("duration.time", "all sets share 'duration'; write a scenario for each value")]
-    [TestCase("duration", "all sets share 'duration'; write a scenario for each value")]
+    [TestCase("crash.for", "faults.crash.during, faults.crash.loses")]
+    [TestCase("weather.rain", "no parameter has such a path ('flowsim schema' lists all)")]
+    [TestCase("network.delay", "or 'network.extra-rtt.REGION' for one region")]
+    [TestCase("upgrade.operators.downtime", "write what differs under 'upgrade-study'")]
+    [TestCase("duration.time", "the length of a run; write a scenario for each value")]
+    [TestCase("duration", "the length of a run; write a scenario for each value")]
     [TestCase("upgrade-study.downtime", "did you mean 'upgrade-study.operators.downtime'?")]
     [TestCase("pipeline.worklaod.rat", "did you mean 'pipeline.workload.rate'?")]
     [TestCase("restores.for", "allowed: upgrade-study.restores.every, upgrade-study.restores.backup-age")]

@@ -45,7 +45,7 @@ public sealed class MistakeTests
     [TestCase("hotstuff-min-timeout: 1045ms", "hotstuffMinTimeout: 1045ms",
         "s.yaml:20:9: unknown key 'hotstuffMinTimeout' in a parameter set; write 'hotstuff-min-timeout'")]
     [TestCase("hotstuff-min-timeout: 1045ms", "targetViewTime: 1s", "s.yaml:20:9: unknown key 'targetViewTime' in a "
-        + "parameter set; it belongs under 'epoch', as 'target-view-time'")]
+        + "parameter set; write 'target-view-time'")]
     [TestCase("hotstuff-min-timeout: 1045ms", "timeout: 1s", "s.yaml:20:9: unknown key 'timeout' in a parameter set; "
         + "it belongs under 'sizes' in 'network' (or did you mean 'hotstuff-min-timeout'?)")]
     [TestCase("warmup-views: 10", "target-view-time: 1s",
@@ -54,12 +54,13 @@ public sealed class MistakeTests
         "s.yaml:17:5: unknown key 'target-view-time' in a scenario; it belongs under 'epoch'")]
     [TestCase("max: 1 }", "max: 5s }\n    target-view-time: 1s",
         "s.yaml:26:5: unknown key 'target-view-time' in a scenario; it belongs under 'epoch'")]
-    [TestCase("hotstuff-min-timeout: 1045ms", "KI: 0.6", "s.yaml:20:9: unknown key 'KI' in a parameter set; it belongs "
-        + "under 'constants' in 'parameters' or 'constants' in 'sets'")]
+    [TestCase("hotstuff-min-timeout: 1045ms", "KI: 0.6",
+        "s.yaml:20:9: 'KI' already has a value from line 21; keep one")]
     [TestCase("epochs: 1", "target-view-time: 1s",
         "s.yaml:16:17: unknown key 'target-view-time' in duration; it belongs under 'epoch'")]
     [TestCase("hotstuff-min-timeout: 1045ms", "seeds: 1..5",
-        "s.yaml:20:9: unknown key 'seeds' in a parameter set; it belongs directly under the scenario")]
+        "s.yaml:20:9: unknown key 'seeds' in a parameter set; all sets share 'seeds', as their runs are compared "
+        + "seed by seed; write a scenario for each value")]
     [TestCase("{ epochs: 1 }", "300",
         "s.yaml:16:15: expected duration, found '300'; write '300s', '{ epochs: 300 }' or '{ views: 300 }'")]
     [TestCase("800ms, behind-schedule: 0s }\n    seeds: 1..3\n    duration: { epochs: 1 }",

@@ -132,7 +132,7 @@ public sealed class TuneCommandTests
     [TestCase("900ms..3s", "hotstuff-min-timeout + 1s..2s", "'hotstuff-min-timeout' is relative to itself; ")]
     [TestCase("tune: {", "sweep: { KI: [0.06, 0.6] }\n    tune: {", "'tune' generates its own sets; ")]
     [TestCase("900ms..3s", "900..3000", "'900' has no unit; write 900ms or 900s")]
-    [TestCase("hotstuff-min-timeout:", "timeout:", "'timeout' is not a flag, a constant or a rule; ")]
+    [TestCase("hotstuff-min-timeout:", "timeout:", "'timeout' is not a parameter; did you mean ")]
     [TestCase("runs: 400", "runs: 100",
         "100 runs are too few for a search with 8 seeds and 0 conditions; write 'runs: ")]
     [TestCase("[local-timeouts]", "[mean-view-time]", "mean-view-time has no preferred direction")]

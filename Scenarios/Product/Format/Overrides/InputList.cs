@@ -96,6 +96,8 @@ internal static class InputList
     {
         if (Declared.ContainsKey(name)) return true;
         if (name.Contains('.', StringComparison.Ordinal)) return false;
+        if (input.IsScripted && InStudies.Any(one => one.Field.Synonyms.Contains(name, StringComparer.Ordinal)))
+            return true;
         if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
         return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(OtherWorldFormat.Section.Fields)
                 .Any(key => key.Key.Equals(name, StringComparison.Ordinal))

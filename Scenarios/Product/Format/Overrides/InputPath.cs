@@ -175,8 +175,8 @@ internal sealed class InputPath(Field[] chain)
         if (Field.Shape.Forms.Any(form => form.Fields.Count == 0)) return null;
         if ((Parts.FirstOrDefault(one => one.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
             ?? Parts.FirstOrDefault()) is { } part)
-                return $"it is a section; name one of its keys, such as {part.Path}";
-        return "it is a list; write one of 'sets' for each value";
+            return $"it is a section; name one of its keys, such as {part.Path}";
+        return "it is a list or table; write one of 'sets' for each value";
     }
 
     private (YamlNode? Node, bool IsOwn) Walk(YamlNode? node, Func<Field, YamlNode?> otherwise)

@@ -8,11 +8,12 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Unit">The heading's unit, which applies to the cells without one; empty for none.</param>
 internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, string Unit)
 {
-    public const string OfNames = "name";
+    public const string OfNames = "name", OfDescriptions = "description";
 
     private static readonly string[] ForName = [OfNames, "set", "set name", "parameter set", "option", "label"];
 
-    private static readonly string[] ForDescription = ["description", "note", "notes", "comment", "comments"];
+    private static readonly string[] ForDescription =
+        [OfDescriptions, "note", "notes", "comment", "comments", "remark", "remarks"];
 
     /// <summary>Units that only say what a plain number counts.</summary>
     private static readonly string[] Counted =
@@ -26,7 +27,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
     private static readonly Regex Number =
         new($@"^(?<digits>[-+]?{Numeral.Pattern}(?:[eE][-+]?[0-9]+)?) *(?<unit>[\p{{L}}%]*)\z");
 
-    public bool IsText => Name is OfNames or "description" or "flags";
+    public bool IsText => Name is OfNames or OfDescriptions or "flags";
 
     /// <summary>The column that a heading means; null for none.</summary>
     public static SetColumn? Find(YamlScalar heading)
@@ -77,7 +78,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
     private static SetColumn? Named(YamlScalar heading, string text, string unit)
     {
         if (Nearest.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
-        if (Nearest.Same(text, ForDescription) is not null) return new(heading, ForDescription[0], Scalars.Text, "");
+        if (Nearest.Same(text, ForDescription) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
         InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
             ? InputList.Called(name)
             : InputList.Labelled(text);

@@ -11,6 +11,8 @@ internal sealed class SetTable
     /// <summary>How many rows of titles and notes may precede the header.</summary>
     private const int MostTitles = 30;
 
+    private static readonly char[] Brackets = ['(', ')', '[', ']'];
+
     private readonly IReadOnlyList<YamlScalar> header;
     private readonly IReadOnlyList<YamlScalar>[] rows;
     private readonly SetColumn?[] columns;
@@ -24,6 +26,13 @@ internal sealed class SetTable
         header = table.Rows[start];
         rows = [.. table.Rows.Skip(start + 1).Where((row, i) => !IsNote(row, above: table.Rows[start + i]))];
         columns = ColumnsOf(header);
+        if (rows is [var units, ..] && AreUnits(units))
+        {
+            columns = [.. columns.Select((column, i) => units.ElementAtOrDefault(i) is { Text: not "" } unit
+                && column is not null ? column with { Unit = unit.Text.Trim(Brackets) } : column)];
+            rows = rows[1..];
+        }
+
         if (rows is []) throw header[0].At.Error("the table has no set; write one in each row below this header");
         if (rows.Length > SetFormat.Most)
             throw header[0].At.Error(FormattableString.Invariant(
@@ -53,12 +62,18 @@ internal sealed class SetTable
     public static YamlScalar? PathIn(YamlNode scenario) =>
         (scenario as YamlMapping)?.Find(Key) is YamlScalar path && MatrixName.IsPath(path.Text) ? path : null;
 
+    /// <summary>Whether a row has a unit below some input, and no number.</summary>
+    private bool AreUnits(IReadOnlyList<YamlScalar> row) => !row.Any(cell => cell.Text.Any(char.IsAsciiDigit))
+        && row.Zip(columns).Any(cell => cell.Second is { IsText: false }
+            && InputNumber.Of(Yaml.Word($"1{cell.First.Text.Trim(Brackets)}")) is { Unit: not ("" or "x") });
+
     private static SetColumn?[] ColumnsOf(IReadOnlyList<YamlScalar> header)
     {
         SetColumn?[] columns = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell))];
         if (columns[0] is null && !columns.Any(one => one?.Name is SetColumn.OfNames))
             columns[0] = SetColumn.Of(header[0] with { Text = SetColumn.OfNames });
-        foreach (var same in columns.OfType<SetColumn>().GroupBy(one => one.Name, StringComparer.Ordinal))
+        foreach (var same in columns.OfType<SetColumn>().Where(one => one.Name is not SetColumn.OfDescriptions)
+            .GroupBy(one => one.Name, StringComparer.Ordinal))
         {
             if (same.ToArray() is [var first, var second, ..])
                 throw second.Heading.At.Error(
@@ -68,12 +83,14 @@ internal sealed class SetTable
         return columns;
     }
 
-    /// <summary>Whether a row is a comment, the header again, or a sentence below an empty line.</summary>
+    /// <summary>Whether a row is a comment, a Markdown fence, the header again,
+    /// or a sentence below an empty line.</summary>
     private bool IsNote(IReadOnlyList<YamlScalar> row, IReadOnlyList<YamlScalar> above)
     {
         if (row[0] is { IsQuoted: false, Text: ['#', ..] and not ['#', >= '0' and <= '9', ..] }) return true;
         if (row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text), StringComparer.Ordinal))
             return true;
+        if (row is [{ Text: ['`', ..] }]) return true;
         if (row is not [var only] || header.Count == 1) return false;
         bool isApart = only.At.Line > above[^1].At.Line + 1;
         return isApart && (only.Text.Split(' ').Length > 3 || only.Text.Contains(": ", StringComparison.Ordinal));
@@ -84,19 +101,21 @@ internal sealed class SetTable
     private YamlMapping SetOf(IReadOnlyList<YamlScalar> row, int index)
     {
         YamlScalar unnamed = new(row[0].At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
-        YamlMapping set = new YamlMapping(row[0].At, []).With(SetColumn.OfNames, unnamed);
+        YamlMapping set = new(row[0].At, []);
+        if (index > 0 && Nearest.Same(row[0].Text, ["total", "totals", "sum", "average", "mean"]) is not null)
+            throw row[0].At.Error($"'{row[0].Text}' seems to sum up the rows above; remove or rename this row");
         foreach ((int place, YamlScalar cell) in row.Index())
         {
             if (Keyboard.Typed(cell.Text) is "" or "-") continue;
             if (columns.ElementAtOrDefault(place) is { } column)
-                set = set.With(column.Name, column.ValueOf(cell, sign));
+                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, sign));
             // A first column without a heading numbers the rows.
             else if (place > 0)
                 throw cell.At.Error(FormattableString.Invariant($"row {cell.At.Line}, column {place + 1}: ")
                     + $"'{cell.Text}' has no heading; add one, or put quotes around a cell that has a comma");
         }
 
-        return set;
+        return Yaml.Mapping((SetColumn.OfNames, unnamed)).With(set) with { At = set.At };
     }
 
     private sealed class ListOrPath(ListShape<WrittenSet> list) : Shape<IReadOnlyList<WrittenSet>>

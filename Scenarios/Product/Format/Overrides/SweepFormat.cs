@@ -22,8 +22,8 @@ public static class SweepFormat
     internal static readonly ScalarShape<string> Parameter = new("a parameter", InputList.FactorName, () => new()
     {
         ["anyOf"] = new JsonArray(
-            Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one.Refusal is null)
-                .SelectMany(one => one.Names)]).Schema(isPartial: false),
+            Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one is { Refusal: null, IsCopy: false })
+                .Select(one => one.Names[0])]).Schema(isPartial: false),
             new JsonObject { ["type"] = "string", ["pattern"] = InputList.NamePattern }),
     });
 

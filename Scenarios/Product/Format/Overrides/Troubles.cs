@@ -22,6 +22,10 @@ internal sealed record Troubles(
         YamlMapping lists = ListsOf(text, set, variants);
         YamlNode? outages = OutagesOf(profile,
             [text.Source, .. variants.Select(one => one.World), set?.Surroundings]);
+        if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
+            throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
+                + "consensus }, every: 20m, for: 1m }'" + (text.Expanded is null ? ""
+                    : $", or sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'"));
         return new Troubles(lists.With(OverrideLayer.Outages.Key, outages),
             [.. Entries(lists, OverrideLayer.Faults).Select(FaultFormat.Shape.Read)],
             [.. Entries(lists, OverrideLayer.Liars).Select(LiarFormat.Shape.Read)],

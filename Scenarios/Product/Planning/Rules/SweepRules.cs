@@ -35,8 +35,7 @@ internal static class SweepRules
     {
         if (scenario.Sets[^1].Swept is [] || !scenario.ComparesSets) yield break;
         bool isCurve = AxisOf(scenario) is not null;
-        if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario is { Decides: [], Limits: [] }))
-            yield break;
+        if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario.Decides is [])) yield break;
         long rivals = !isCurve ? scenario.Sets.Count : scenario.Sets
             .CountBy(set => SweepCurve.PlaceOf(SweepFactors.LevelsOf(set)), StringComparer.Ordinal)
             .Max(one => one.Value);

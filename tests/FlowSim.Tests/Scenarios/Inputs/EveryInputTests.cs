@@ -19,7 +19,7 @@ public sealed class EveryInputTests
     private static readonly string[] Samples =
     [
         "2", "20%", "4m", "3s", "700ms", "1", "3kB", "true", "false", "reputation", "flow-go", "consensus", "us-east-1",
-        "600", "30", "8", "300000", "--chunk-workers=2", "50Mbps", "5s..9s", "1ms", "aws", "new",
+        "600", "30", "8", "300000", "--chunk-workers=2", "50Mbps", "5s..9s", "1ms", "aws", "new", "0.41.0",
     ];
 
     /// <summary>What a scenario needs before a key whose path contains the word is valid.</summary>
@@ -51,6 +51,9 @@ public sealed class EveryInputTests
             foreach ((string path, JsonNode schema) in Below(root, Schema.Value["properties"]![root]!))
             {
                 if (path is "nodes" or "parameters") continue;
+                // Dozens of times have the same distributions.
+                bool isOfDistribution = path.Split('.') is [.., "exponential"] or [.., "lognormal", _];
+                if (isOfDistribution && root is not "network" && !Sizes.AreFull) continue;
                 if (Exception(path) is { } why)
                     Assert.That(() => Load($"sweep: {{ {path}: [1] }}"), Throws.Exception.Message.EndsWith(why), path);
                 else Compare(path, schema, Base(path), (keys, value) => keys.Put(value, path.Split('.')));

@@ -10,6 +10,7 @@ public sealed class SetTableTests
     private const string Own = "parameters: { constants: { KI: 0.3 } }";
 
     [TestCase(Plain)]
+    [TestCase("name,KI,hotstuff-min-timeout,notes,remarks\n,-,[ms]\nCurrent\nOption A,0.06,1200,soft,new\n")]
     [TestCase("\uFEFFName;ki;Hotstuff Min Timeout (ms)\r\nCurrent;;\r\nOption A;0,06;1.200\r\n;;\r\n")]
     [TestCase("Our KI proposals\n\nSET\tconstants.KI\tMin timeout [s]\nCurrent\t-\nOption A\t0,06\t1,2\n")]
     [TestCase("name,KI,hotstuff_min_timeout_ms\nCurrent\n\"Option A\",6E-02,1200\n\nSource: our meeting\n")]
@@ -31,6 +32,7 @@ public sealed class SetTableTests
     [TestCase("name,KI,hotstuf-min-timeout\na,1,1s", "did you mean 'hotstuff-min-timeout'")]
     [TestCase("name,KI,constants.KI\na,1,2", "both give constants.KI")]
     [TestCase("name,KI\na,1\na,2", "two sets are called 'a'")]
+    [TestCase("name,KI\na,1\nb,2\nTotal,3", "seems to sum up the rows above")]
     [TestCase("name,KI", "the table has no set")]
     public void A_mistake_has_its_place_and_remedy(string table, string words)
     {

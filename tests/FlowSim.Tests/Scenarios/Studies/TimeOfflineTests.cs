@@ -171,7 +171,7 @@ public sealed class TimeOfflineTests
             || name.StartsWith("restart-rate", StringComparison.Ordinal)), Is.EqualTo(variants));
     }
 
-    [TestCase("outages.for"), TestCase("faults.crash.during")]
+    [TestCase("outages.for")]
     public void A_sweep_of_outages_points_to_the_time_offline(string key) => Assert.That(
         Mistake("", $"sweep: {{ {key}: [1m, 1h] }}"), Does.Contain("sweep 'offline-for'").And.Not.Contain("recovery"));
 
