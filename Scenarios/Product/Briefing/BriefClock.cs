@@ -15,7 +15,7 @@ internal sealed record BriefClock(int Factor)
     /// <summary>The longest schedule that is always simulated in real time.</summary>
     public static readonly SimDuration LongestReal = SimDuration.FromSeconds(4 * 3_600);
 
-    private static readonly SimDuration LeastDowntime = InputList.Called("downtime")!.Field.CompressedDownTo!.Value;
+    private static readonly SimDuration LeastDowntime = InputPath.Called("downtime")!.Field.CompressedDownTo!.Value;
 
     /// <summary>The largest compression at which an interval stays long against detection and a restart.</summary>
     /// <param name="length">The whole schedule.</param>

@@ -90,6 +90,9 @@ internal sealed class InputPath(Field[] chain)
 
     private string?[] ShortNames => IsScripted ? [] : [IsBare || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
 
+    /// <inheritdoc cref="InputList.Called"/>
+    public static InputPath? Called(string name) => InputList.Called(name);
+
     public static InputPath Of(EntryKey key) => new(
         [new Field<YamlNode>(key.Path, Applies.Always, new UnreadShape(key.Shape), "") { Label = key.Label }])
     { Entry = key };
