@@ -14,7 +14,7 @@ scenarios:
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
     epoch: { behind-schedule: 20s }
     seeds: 1..10                              # each set runs once per seed; a verdict needs 8 or more
-    duration: 4m                              # simulated time; the latencies include the recovery
+    duration: 4m                              # simulated time; latency is judged after the recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
       - name: defaults                        # views aim at 800 ms, with a limit of 910 ms; KI is 0.6

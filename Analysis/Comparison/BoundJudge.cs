@@ -138,9 +138,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         Limit limit = bound.Limit;
         if (IsExpectation && bound.Than is null) return limit.ValueOf(run);
-        return CensoredValues.ValuesOf(limit.Judged(run))
-            .Where(value => value.Name.Equals(limit.Metric.Name, StringComparison.Ordinal))
-            .Select(value => (Bounded?)value.Number).FirstOrDefault();
+        return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
     }
 
     private BoundValue Unmeasured(MetricDefinition metric, Measurement run)
@@ -156,7 +154,10 @@ internal sealed record BoundJudge(bool IsExpectation)
         bool isOfSchedule = metric == ScheduleDrift.OffSchedule || metric == ScheduleDrift.Drift;
         if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
-        return Hiding(metric, run) ?? UnknownCause.NotMeasured;
+        if (!RunPeriods.Has(metric.Name)) return Hiding(metric, run) ?? UnknownCause.NotMeasured;
+        if (run.Periods is null) return UnknownCause.NotStored;
+        return Hiding(metric, run)
+            ?? (run.Periods.Settling is Settling.TooShort ? UnknownCause.Censored : UnknownCause.NotMeasured);
     }
 
     /// <summary>What hides a value, other than the end of its run; null for nothing.</summary>

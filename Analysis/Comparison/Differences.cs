@@ -80,11 +80,12 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         Criterion criterion = metric.Criterion;
         Bounded[] differences = [.. pairs
             .Select(pair => criterion.Compared(pair.This).Less(criterion.Compared(pair.Other)))];
+        if (RunPeriods.Has(metric.Name)) differences = WithLacking(differences, common);
         var sample = PairedSample.Of(differences);
         PairedSample paired = sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) };
         string course = CourseOf(differences, margin ?? 0);
         int empty = rates?.Empty ?? 0;
-        Differences plain = new(null, paired, common - pairs.Count - empty, margin, course) { EmptySeeds = empty };
+        Differences plain = new(null, paired, common - paired.N - empty, margin, course) { EmptySeeds = empty };
         if (rates is not null) return plain.InWindow(pairs, rates.Least, rates.Most, metric.Unit, rates);
         if (metric.IsOfWindow)
             return plain.InWindow(pairs, -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit, null);
@@ -117,6 +118,15 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             High = bound is Bound.AtMost ? mean.High : double.PositiveInfinity,
             Unfinished = differences.Count(one => one.Bound is not Bound.None),
         };
+    }
+
+    /// <summary>Adds an unknown difference for each pair that lacks a period, unless half of them do. It counts
+    /// against any verdict, as leaving it out would favour the set that recovers later.</summary>
+    private static Bounded[] WithLacking(Bounded[] known, int common)
+    {
+        int lacking = common - known.Length;
+        if (lacking <= 0 || lacking >= known.Length) return known;
+        return [.. known, .. Enumerable.Repeat(new Bounded(Median.Of(known, "")!.Value, Bound.InPart), lacking)];
     }
 
     /// <summary>Whether the set that looks better ends halted in more runs than the other.</summary>

@@ -4,40 +4,6 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A scenario's criteria for comparing its parameter sets.</summary>
-/// <param name="Decides">The primary metrics, named in advance; may be empty.</param>
-/// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
-public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
-{
-    public static readonly Criteria Usual = new([], new Dictionary<string, Margin>(StringComparer.Ordinal));
-
-    private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
-
-    /// <summary>The node counts of each set; empty unless they differ.</summary>
-    public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
-
-    /// <summary>The timing inputs by set; null without a plan.</summary>
-    internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
-
-    /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
-    internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
-
-    private NetworkSize? SizeOf(string set) =>
-        Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.Nodes;
-
-    /// <summary>A copy of the criteria with median finality latency as the primary metric, if none is named.</summary>
-    public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
-
-    /// <summary>A metric's criterion, with the scenario's margin if it sets one.</summary>
-    public Criterion Of(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
-        ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
-        : metric.Criterion;
-
-    /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
-    public double? MarginOf(MetricComparison metric) =>
-        metric.Sets[0].Estimate is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
-}
-
 /// <summary>The verdict on one set versus another, usually the baseline, in one metric.</summary>
 /// <param name="Figure">The set's own estimate.</param>
 /// <param name="Difference">The median or mean paired difference; null without pairs.</param>
@@ -72,6 +38,9 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
 
     /// <summary>Whether they are twins, or the metric is zero by construction in both.</summary>
     internal bool CannotDiffer { get; init; }
+
+    /// <summary>Whether it compares the times during two different disturbances, and so ranks neither set.</summary>
+    internal bool IsCostOfChange { get; init; }
 
     internal WorstCaseLead AtWorst { get; init; }
 }
@@ -108,6 +77,12 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
     /// <summary>The verdict on each other set versus the baseline.</summary>
     public IReadOnlyList<Judged> Others => Against[0];
 
+    /// <summary>Whether it is a primary latency over whole runs, whose periods rank the sets instead.</summary>
+    internal bool IsPooled { get; init; }
+
+    /// <summary>Its position in files.</summary>
+    internal int Place { get; init; }
+
     /// <summary>1 if a set is significantly better than another, -1 if significantly worse, otherwise 0.</summary>
     internal int Lead(int set, int other) => set == other ? 0
         : set > other ? -Lead(other, set)
@@ -127,8 +102,10 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
 }
 
 /// <summary>A study with verdicts on its differences; the first set is the baseline.</summary>
-/// <param name="Metrics">Every metric of the catalogue, primary metrics first.</param>
-/// <param name="Decisive">The number of primary metrics.</param>
+/// <param name="Metrics">Every metric of the catalogue, and the main latencies by period. Those that rank the sets
+/// come first.</param>
+/// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
+/// periods.</param>
 /// <param name="Claims">The number of tested hypotheses.</param>
 /// <param name="FewestSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
 /// metric.</param>
@@ -150,11 +127,12 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
-        int newest = MetricCatalogue.After040.Max(MetricCatalogue.ReleasesAfter040);
+        bool isRecoveryNew = HasOnlyNewRecovery(runs);
+        int newest = MetricCatalogue.After040.Max(MetricCatalogue.ReleasesAfter040) + (isRecoveryNew ? 1 : 0);
         Family[] families =
             [.. Enumerable.Range(0, newest + 1).Select(release => FamilyOf(i => ReleaseOf(i) <= release))];
-        JudgedMetric[] judged =
-            [.. metrics.Select((metric, i) => Judge(metric, differences[i], families[ReleaseOf(i)], criteria))];
+        JudgedMetric[] judged = [.. metrics.Select((metric, i) =>
+            Judge(metric, differences[i], families[ReleaseOf(i)], criteria) with { Place = i })];
         Family family = families[0];
         return new JudgedStudy(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
             SequentialTest.Fewest(family.LeastEvidence),
@@ -164,15 +142,20 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             IsOfUpgrade = runs.Any(run => run.RuledOut is not null),
             Groups = sets,
             Criteria = criteria,
-        };
+            IsRecoveryNew = isRecoveryNew,
+        }.WithPeriods(differences);
 
         // A metric takes no share of the error rate from those that were released before it.
-        int ReleaseOf(int i) => i < decisive ? 0 : MetricCatalogue.ReleasesAfter040(metrics[i].Metric);
+        int ReleaseOf(int i)
+        {
+            if (i < decisive) return 0;
+            MetricDefinition metric = metrics[i].Metric;
+            return isRecoveryNew && Recovery.Has(metric.Name) ? newest : MetricCatalogue.ReleasesAfter040(metric);
+        }
 
-        Family FamilyOf(Predicate<int> has) => new([.. differences.Where((_, i) => has(i))
-            .Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
+        Family FamilyOf(Predicate<int> has) => Joined(differences.Where((_, i) => has(i)), decisive);
 
-        bool Decides(MetricComparison metric) => criteria.Decides.Contains(metric.Metric.Name, StringComparer.Ordinal);
+        bool Decides(MetricComparison metric) => criteria.IsPrimary(metric.Metric.Name);
     }
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
@@ -187,6 +170,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal bool IsShown(MetricDefinition metric)
     {
         if (IsOfUpgrade) return metric.IsOfWindow;
+        if (IsNew(metric.Name)) return false;
         if (metric == LossObserver.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
         return LossObserver.Kind.Metrics.Contains(metric) ? Runs.Any(run => run[metric.Name] > 0) : metric.IsHeadline;
     }
@@ -263,7 +247,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     [
         .. from metric in Metrics.Take(Decisive)
            from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
-           where !set.CannotDiffer
+           where set is { CannotDiffer: false, IsCostOfChange: false }
            where set.Claim is Claim.Undecided || (set.IsOfMost && set.Sample!.N < SequentialTest.FewestForMean)
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
@@ -295,7 +279,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
 
     private IEnumerable<Judged> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others)
-        .Where(set => !(IsOfUpgrade && set.IsUnpaired));
+        .Where(set => !(IsOfUpgrade && set.IsUnpaired) && !set.IsCostOfChange);
 
     /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
     /// </summary>
@@ -320,6 +304,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 : new Differences(null, null, 0, null, "")).ToArray()),
     ];
 
+    private static Family Joined(IEnumerable<Differences[][]> metrics, int decisive) =>
+        new([.. metrics.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
+
     private static bool AreUnranked(SetOfRuns set, SetOfRuns other, MetricDefinition metric) =>
         TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
 
@@ -334,7 +321,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             {
                 Against = [.. metric.Against.Select((others, i) => others.Select((set, k) => set with
                 {
-                    Claim = Standstill.Reserved(set.Claim, metric.Metric, longer[i][k]),
+                    Claim = Standstill.Reserved(ShortPeriods.Reserved(set, metric, sets[i + 1 + k], sets[i]),
+                        PeriodChoice.WithStalls(metric.Metric, sets[i], sets[i + 1 + k]), longer[i][k]),
+                    IsCostOfChange = !criteria.IsPrimary(metric.Metric.Name)
+                        && PeriodChoice.IsCostOfChange(metric.Metric, sets[i], sets[i + 1 + k]),
                     IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
                     IsUnpaired = set.IsUnpaired || AreUnranked(sets[i], sets[i + 1 + k], metric.Metric),
                     AreTwins = AreTwins(i, i + 1 + k),

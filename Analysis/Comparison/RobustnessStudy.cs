@@ -57,8 +57,7 @@ public sealed record SetThere(
     public static SetThere? Of(string set, MetricDefinition metric, JudgedThere world)
     {
         int at = world.Judged.Study.Sets.ToList().IndexOf(set);
-        if (at < 0) return null;
-        JudgedMetric judged = world.Judged.Metrics.First(one => one.Metric == metric);
+        if (at < 0 || world.Judged.Find(metric) is not { } judged) return null;
         SetFigure[] figures = [judged.Baseline, .. judged.Others.Select(other => other.Figure)];
         BrokenRuns broken = world.Judged.Broken[at];
         int sign = metric.Criterion.IsHigherGood is true ? -1 : 1;

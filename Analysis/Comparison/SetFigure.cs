@@ -206,7 +206,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     internal double? UnseenOutage { get; private init; }
 
     /// <summary>A metric's value in each run that measured it.</summary>
-    public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
+    public IReadOnlyList<Bounded> Values(string metric) => [.. Measured(metric).Select(one => one.Value)];
 
     /// <summary>
     /// The largest per-run value that confidence intervals assume for a metric of the observation window. Times and
@@ -237,7 +237,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
-        [.. measured[metric].Select(one => CensoredValues.AtWorst(one.Run, metric, one.Value))];
+        [.. Measured(metric).Select(one => CensoredValues.AtWorst(one.Run, metric, one.Value))];
 
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -246,9 +246,9 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     public IReadOnlyList<Pair> Pairs(SetOfRuns other, string metric)
     {
         if (RateMetrics.Has(metric)) return PairedRates.Of(this, other, metric).Pairs;
-        var bySeed = other.measured[metric].ToDictionary(one => one.Run.Key.Seed);
+        var bySeed = other.Measured(metric).ToDictionary(one => one.Run.Key.Seed);
         var pairs = new List<Pair>();
-        foreach ((Measurement run, Bounded value) in measured[metric])
+        foreach ((Measurement run, Bounded value) in Measured(metric))
         {
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, Bounded Value) paired)) continue;
             bool isSame = run.Digest is { } digest
@@ -266,6 +266,13 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
         return pairs;
     }
+
+    private IEnumerable<(Measurement Run, Bounded Value)> Measured(string metric) =>
+        !RunPeriods.Has(metric) ? measured[metric]
+        : from run in Runs
+          let value = CensoredValues.Find(run, metric)
+          where value is not null
+          select (run, value.Value);
 
     private static string TwiceText(RunKey key) => string.Create(
         CultureInfo.InvariantCulture, $"Set {key.Set} has two runs under seed {key.Seed}.");

@@ -18,7 +18,8 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
     /// <param name="there">The runs under the variant; null for the assumed model.</param>
     public AnswerThere In(JudgedStudy judged, IReadOnlyList<Measurement> assumed, OtherRuns? there)
     {
-        JudgedMetric metric = judged.Metrics.First(one => one.Metric == Metric);
+        if (judged.Find(Metric) is not { } metric)
+            return new AnswerThere(there?.Assumption ?? "as assumed", there?.Instead ?? "", null, null, null);
         Judged? set = metric.Others.FirstOrDefault(one => IsCalled(one.Figure.Set, Set));
         return new AnswerThere(there?.Assumption ?? "as assumed", there?.Instead ?? "",
             set is null ? metric.Baseline.Estimate : set.Difference, set?.Claim,
@@ -73,8 +74,7 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
         Measurement[] own = [.. runs.Where(run => IsCalled(run.Key.Set, set) && run.Find(Metric.Name) is not null)];
         return IsRate
             ? RateTerms.Of(own, Metric.Name).Terms.ToDictionary(one => one.Seed, one => one.Value)
-            : own.ToDictionary(run => run.Key.Seed,
-                run => CensoredValues.ValuesOf(run).First(value => IsCalled(value.Name, Metric.Name)).Number);
+            : own.ToDictionary(run => run.Key.Seed, run => CensoredValues.Find(run, Metric.Name)!.Value);
     }
 
     private static bool IsCalled(string name, string wanted) => string.Equals(name, wanted, StringComparison.Ordinal);
@@ -224,10 +224,14 @@ public sealed record SensitivityStudy(string Scenario, int Seeds, IReadOnlyList<
         var judged = others.Where(other => other.Runs.Count > 0)
             .ToDictionary(other => other, other => JudgedStudy.Of(other.Runs, deciding));
         IReadOnlyList<string> sets = assumed.Study.Sets;
+        IEnumerable<JudgedMetric> metrics =
+            JudgedStudy.DecidingIn([assumed, .. others.Where(judged.ContainsKey).Select(other => judged[other])])
+                .Select(assumed.Find).OfType<JudgedMetric>();
         return new SensitivityStudy(assumed.Study.Scenario, assumed.Study.Seeds,
         [
-            .. from metric in assumed.Metrics.Take(assumed.Decisive)
+            .. from metric in metrics
                from set in sets.Count > 1 ? sets.Skip(1) : sets
+               where sets.Count == 1 || !metric.Others[assumed.IndexOf(set) - 1].IsCostOfChange
                let question = new VariedQuestion(metric.Metric, set, sets.Count > 1 ? sets[0] : null)
                select new VariedAnswer(question, metric.Margin ?? 0, question.In(assumed, runs, null),
                [

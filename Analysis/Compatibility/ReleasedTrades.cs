@@ -13,7 +13,7 @@ public sealed partial record Trades
 
     private static Trades? Of(JudgedStudy judged, TuneResult tune, Func<string, string> told)
     {
-        JudgedMetric[] metrics = [.. judged.Metrics.Take(judged.Decisive)];
+        JudgedMetric[] metrics = [.. judged.Primary];
         string? taken = tune.Overall.Advice is TuneAdvice.Change ? tune.Overall.Set
             : tune.Overall.Advice is TuneAdvice.Keep ? tune.Today
             : null;
@@ -25,10 +25,10 @@ public sealed partial record Trades
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
                     set.Equals(taken, StringComparison.Ordinal) && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],
                     tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
-                    [.. judged.Worlds.Select(world => metrics.Select((_, metric) =>
-                        PlaceOf(world.Judged, world.Judged.Metrics[metric], set)).ToArray())])
+                    [.. judged.Worlds.Select(world => metrics.Select(metric =>
+                        PlaceOf(world.Judged, world.Judged.Find(metric.Metric)!, set)).ToArray())])
                 {
-                    IsCensored = [.. judged.Worlds.Select(world => world.Judged.Metrics.Take(metrics.Length).Any(one =>
+                    IsCensored = [.. judged.Worlds.Select(world => world.Judged.Primary.Any(one =>
                         world.Judged.FigureOf(one, set)?.Estimate is { Bound: not Bound.None }))],
                 }),
             ]);

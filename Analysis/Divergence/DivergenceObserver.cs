@@ -132,8 +132,10 @@ public sealed class DivergenceObserver : IMeter
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => DivergenceMetrics.Report(sheet, this,
-        new Denominators(starts.Processed, scene.Changes().Count(change => change.PassedAt is not null),
-            nodeSeconds / 3_600), end);
+        new Denominators(starts.Processed, Activations, nodeSeconds / 3_600), end);
+
+    /// <inheritdoc cref="Scene.Activations"/>
+    internal int Activations => scene.Activations;
 
     private void HearDecided(NetworkReference network)
     {

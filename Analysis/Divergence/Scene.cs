@@ -58,6 +58,10 @@ public sealed class Scene
     /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
     public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
+    /// <summary>How many of the <see cref="Changes"/> have activated.</summary>
+    internal int Activations =>
+        specification.Changes.Count(one => ProgressOf(one).Passed is not null && specification.IsActivation(one));
+
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
 

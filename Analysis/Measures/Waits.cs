@@ -83,6 +83,7 @@ public sealed class WaitingTimes
     /// <summary>The change in the number of overlapping latency ranges at each millisecond.</summary>
     private readonly Dictionary<long, int> changes = [];
     private long total;
+    private double doubledSum;
     private long shortestOpen = long.MaxValue;
 
     /// <summary>Adds a period of arrivals.</summary>
@@ -95,6 +96,25 @@ public sealed class WaitingTimes
         Change(low, 1);
         Change(high, -1);
         total += high - low;
+        doubledSum += (double)(high - low) * (high + low);
+    }
+
+    internal void Add(WaitingTimes other)
+    {
+        foreach ((long wait, int by) in other.changes) Change(wait, by);
+        total += other.total;
+        doubledSum += other.doubledSum;
+        shortestOpen = Math.Min(shortestOpen, other.shortestOpen);
+    }
+
+    /// <summary>The mean of some distributions in seconds, with open waits at their age; null without arrivals.
+    /// </summary>
+    internal static double? Mean(IEnumerable<WaitingTimes?> parts)
+    {
+        (double sum, long weight) = (0, 0);
+        foreach (WaitingTimes part in parts.OfType<WaitingTimes>())
+            (sum, weight) = (sum + part.doubledSum, weight + part.total);
+        return weight == 0 ? null : sum / (2 * PerSecond * weight);
     }
 
     /// <summary>Adds a period of arrivals that still wait; their latencies are lower bounds.</summary>

@@ -84,6 +84,17 @@ public sealed class ArrivalObserver : IMeter
         hasPipeline = spec.Pipeline is not null;
     }
 
+    /// <summary>Passes all waits to a log, and keeps none.</summary>
+    internal ArrivalObserver(RunSpec spec, WaitLog log)
+        : this(spec, warmupViews: 0)
+    {
+        untilFinal.Destination = (log, LatencyKind.ToFinality);
+        untilExecuted.Destination = (log, LatencyKind.ToExecution);
+        untilSealed.Destination = (log, LatencyKind.ToSeal);
+    }
+
+    internal ulong FirstView => committee.FirstView;
+
     /// <summary>The distribution of the finality latency, once the metrics are reported.</summary>
     internal IReadOnlyList<int> LatencyQuantiles { get; private set; } = [];
 
@@ -116,6 +127,15 @@ public sealed class ArrivalObserver : IMeter
         if (!hasPipeline) return;
         Put(sheet, untilExecuted, end, ExecutedP50, ExecutedP99);
         Put(sheet, untilSealed, end, SealedP50, SealedP99);
+    }
+
+    /// <summary>Passes the last waits to the log, as the run ends.</summary>
+    internal void LogPending(SimTime end)
+    {
+        untilFinal.End(end);
+        if (!hasPipeline) return;
+        untilExecuted.End(end);
+        untilSealed.End(end);
     }
 
     private static WaitingTimes Put(MetricSheet sheet, RandomArrivals arrivals, SimTime end, MetricDefinition p50,
@@ -183,6 +203,9 @@ public sealed class RandomArrivals(SimDuration patience)
     private readonly Queue<Stretch> young = new();
     private SimTime since;
 
+    /// <summary>Where the waits go; null to keep them.</summary>
+    internal (WaitLog Log, LatencyKind Kind)? Destination { get; set; }
+
     /// <summary>Discards the transactions that arrived before a warm-up block was built.</summary>
     public void Dismiss(SimTime built) => since = SimTime.Max(since, built);
 
@@ -201,11 +224,17 @@ public sealed class RandomArrivals(SimDuration patience)
         SimTime last = at - patience;
         while (young.TryDequeue(out Stretch stretch))
             if (stretch.From < last) Count(stretch with { To = SimTime.Min(stretch.To, last) });
-        if (since < last) waits.AddOpen(patience, at - since);
+        if (since < last) Count(new Stretch(since, last, at), isOpen: true);
         return waits;
     }
 
-    private void Count(Stretch stretch) => waits.Add(stretch.Served - stretch.To, stretch.Served - stretch.From);
+    private void Count(Stretch stretch, bool isOpen = false)
+    {
+        (SimTime from, SimTime to, SimTime served) = stretch;
+        if (Destination is var (log, kind)) log.AddEvenly(kind, from, to, served, isOpen);
+        else if (isOpen) waits.AddOpen(served - to, served - from);
+        else waits.Add(served - to, served - from);
+    }
 
     /// <summary>The period in which one block's transactions arrived.</summary>
     private readonly record struct Stretch(SimTime From, SimTime To, SimTime Served);

@@ -227,13 +227,14 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 public sealed class Recovery(ObservedCommittee committee)
 {
     private static readonly Requirement Disturbance = new(
-        "a fault that ends before the run does, or a 'behind-schedule' of 2s or more",
-        spec => StartOf(spec) < spec.Stop.Time);
+        "a fault that ends before the run does, a 'behind-schedule' of 2s or more, or a live change or restart of "
+            + "consensus nodes",
+        spec => StartOf(spec) < spec.Stop.Time || PlannedDisturbances.MayChangeConsensus(spec));
 
     public static readonly MetricDefinition Time = new("recovery-time", "s",
-        "Time from the end of the last fault until the epoch is back on schedule, meaning that the mean controller "
-        + "error stays within ±1.25 s for 50 consecutive views. Permanent faults are ignored. Without another "
-        + "fault, a run that starts off schedule (`behind-schedule`) is timed from its start.",
+        "Longest time from the end of a [disturbance](../periods.md) of consensus until the epoch is back on "
+        + "schedule, meaning that the mean controller error stays within ±1.25 s for 50 consecutive views. If a "
+        + "run's only disturbances are faults, it counts from the last one that ends.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
     { Needs = Disturbance, Headline = "schedule recovery time", IsOccasional = true };
 
@@ -246,7 +247,7 @@ public sealed class Recovery(ObservedCommittee committee)
     internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
         "How far the epoch ran ahead of schedule during its recovery, by the mean controller error. It counts "
         + "until the epoch has recovered and that error has had no new low for 50 views. Censored if the run ended "
-        + "first. If the only disturbance is a start ahead of schedule, it is how far the epoch fell behind.",
+        + "first. If a start or a change left the epoch ahead of schedule, it is how far the epoch fell behind.",
         Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
     { Needs = Disturbance, Label = "overshoot", IsOccasional = true, IsExtreme = true };
 
@@ -260,8 +261,9 @@ public sealed class Recovery(ObservedCommittee committee)
 
     private readonly double start = committee.RecoveryStart?.TotalSeconds ?? double.PositiveInfinity;
 
-    /// <summary>The sign of the error to recover from. An overshoot has the other one.</summary>
-    private readonly int side = committee is { StartsAhead: true, LastFaultEnd: null } ? -1 : 1;
+    /// <summary>The sign of the error to recover from. An overshoot has the other one. It is 0 until known.
+    /// </summary>
+    private int side = committee is { StartsAhead: true, LastFaultEnd: null } ? -1 : 1;
 
     private double since;
     private double overshoot;
@@ -269,13 +271,28 @@ public sealed class Recovery(ObservedCommittee committee)
     private double lowest = double.PositiveInfinity;
     private int viewsSinceLowest;
 
+    /// <summary>Times the recovery from whichever error the schedule has at a given time.</summary>
+    internal Recovery(ObservedCommittee committee, SimTime from)
+        : this(committee) => (start, side) = (from.TotalSeconds, 0);
+
+    /// <summary>When the schedule had recovered, in seconds; null if it has not.</summary>
+    internal double? RecoveredAt => views == HoldViews ? since : null;
+
     /// <summary>Whether the response to the fault is over, so that a later lead is noise. Recovery alone does not show
     /// that: a slow controller may take longer than <see cref="HoldViews"/> to cross the band.</summary>
-    private bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
+    internal bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
 
     /// <summary>When the last temporary fault ends, or else 0 if the run starts off schedule; otherwise null.</summary>
     internal static SimTime? StartOf(RunSpec spec) =>
-        ObservedCommittee.LastEnd(spec) ?? (Math.Abs(InitialDelay(spec)) > BandSeconds ? SimTime.Zero : null);
+        ObservedCommittee.LastEnd(spec) ?? (StartsOffSchedule(spec) ? SimTime.Zero : null);
+
+    internal static bool StartsOffSchedule(RunSpec spec) => Math.Abs(InitialDelay(spec)) > BandSeconds;
+
+    /// <summary>Whether a metric is one of the three of the recovery.</summary>
+    internal static bool Has(string metric) => metric is "recovery-time" or "unrecovered" or "overshoot";
+
+    /// <summary>The time in seconds until which the epoch was certainly off schedule.</summary>
+    internal double OffScheduleUntil(SimTime end) => views > 0 ? since : end.TotalSeconds;
 
     /// <summary>The seconds by which a run starts behind schedule; negative if it is ahead.</summary>
     internal static double InitialDelay(RunSpec spec) =>
@@ -287,6 +304,7 @@ public sealed class Recovery(ObservedCommittee committee)
         if (slot.Observations == 0) return;
         double at = slot.MeanObservedAt;
         if (at < start || HasSettled) return;
+        if (side == 0) side = slot.MeanError < -BandSeconds ? -1 : 1;
         double error = side * slot.MeanError;
         overshoot = Math.Max(overshoot, 0 - error);
         bool isStillBehind = views < HoldViews && error > BandSeconds && overshoot <= BandSeconds;
@@ -302,7 +320,7 @@ public sealed class Recovery(ObservedCommittee committee)
         if (!committee.MayCruise || start >= end.TotalSeconds) return;
         bool isRecovered = views == HoldViews;
         sheet.Put(Unrecovered, isRecovered ? 0 : 1);
-        double off = (views > 0 ? since : end.TotalSeconds) - start;
+        double off = OffScheduleUntil(end) - start;
         sheet.Put(Time, new Bounded(off, isRecovered ? Bound.None : Bound.AtLeast));
         sheet.Put(Overshoot, new Bounded(overshoot, HasSettled ? Bound.None : Bound.AtLeast));
     }

@@ -47,6 +47,7 @@ internal sealed class ControllerRecorder
         slot.PTermSum += config.Kp * observation.ProportionalSeconds;
         slot.ITermSum += config.Ki * observation.IntegralSeconds;
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
+        Windup.Observed(ref slot, observation.IntegralSeconds, config);
     }
 
     public void Entered(Notice.EnteredView entry)

@@ -48,6 +48,9 @@ public sealed class FinalityTimes(ObservedCommittee committee)
         Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3)
     { Label = "p99 time to first finalization" };
 
+    /// <summary>Every run ends with younger blocks in flight.</summary>
+    private static readonly SimDuration Overdue = SimDuration.FromSeconds(10);
+
     private readonly Waits first = new(new DurationHistogram());
     private readonly long[] upSince = new long[committee.Population];
     private readonly bool[] isUp = new bool[committee.Population];
@@ -55,6 +58,9 @@ public sealed class FinalityTimes(ObservedCommittee committee)
     private long untimed;
 
     public Waits Waits { get; } = new(new DurationHistogram());
+
+    /// <summary>Also gets the waits, with those of the warm-up.</summary>
+    internal WaitLog? Log { get; set; }
 
     public void Heard(int node, Notice notice, SimTime at)
     {
@@ -90,6 +96,8 @@ public sealed class FinalityTimes(ObservedCommittee committee)
             bool isFirst = slot.Finalities == 0;
             slot.Finalities++;
             slot.FinalitySum += took;
+            if (published >= upSince[node]) Log?.Add(LatencyKind.BlockFinality, new(published), new(took));
+            if (isFirst) Log?.Add(LatencyKind.FirstFinality, new(published), new(took));
             if (block.View.Value < committee.FirstCounted) return;
             if (published >= upSince[node]) Waits.Add(new SimDuration(took));
             if (isFirst) first.Add(new SimDuration(took));
@@ -112,11 +120,18 @@ public sealed class FinalityTimes(ObservedCommittee committee)
             if (slot.Publications == 0 || isAbandoned) continue;
             long published = slot.Publications > 1 ? slot.SecondPublishedAt : slot.PublishedAt;
             var age = new SimDuration(at.Nanoseconds - published);
-            if (view > final) first.AddOpen(age);
+            if (view > final) AddOpen(first, LatencyKind.FirstFinality, age);
             for (int node = 0; node < newest.Length; node++)
             {
-                if (isUp[node] && newest[node] < view && published >= upSince[node]) Waits.AddOpen(age);
+                if (isUp[node] && newest[node] < view && published >= upSince[node])
+                    AddOpen(Waits, LatencyKind.BlockFinality, age);
             }
+        }
+
+        void AddOpen(Waits waits, LatencyKind kind, SimDuration age)
+        {
+            waits.AddOpen(age);
+            if (age > Overdue) Log?.Add(kind, at - age, age, isOpen: true);
         }
     }
 

@@ -38,6 +38,12 @@ public static class MetricCatalogue
     public static readonly IReadOnlyList<MetricDefinition> Known =
         [.. All, .. WindowMetrics.All, .. RateMetrics.All, .. ExposureMetrics.Counts];
 
+    /// <summary><see cref="Known"/>, and the metrics by period.</summary>
+    internal static readonly IReadOnlyList<MetricDefinition> WithPeriods = [.. Known, .. PeriodMetrics.All];
+
+    private static readonly Dictionary<string, MetricDefinition> ByName =
+        WithPeriods.ToDictionary(metric => metric.Name, StringComparer.Ordinal);
+
     /// <summary>Whether runs have a metric only if their scenario names it.</summary>
     internal static bool IsOnRequest(string metric) => RateMetrics.Has(metric) || ExposureMetrics.IsCount(metric);
 
@@ -72,15 +78,22 @@ public static class MetricCatalogue
     }
 
     /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
-    public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
-        [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])
-        .FirstOrDefault(need => need?.IsMet(spec) == false);
+    public static Requirement? Lacking(MetricDefinition metric, RunSpec spec)
+    {
+        PeriodMetric? part = PeriodMetrics.Find(metric.Name);
+        metric = part?.Latency ?? metric;
+        Requirement?[] needs =
+        [
+            Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs,
+            PlannedDisturbances.NeedOf(part?.Period),
+        ];
+        return needs.FirstOrDefault(need => need?.IsMet(spec) == false);
+    }
 
     /// <summary>A metric by its name.</summary>
     /// <exception cref="KeyNotFoundException">No metric has this name.</exception>
     public static MetricDefinition Named(string name) =>
-        Known.FirstOrDefault(metric => string.Equals(metric.Name, name, StringComparison.Ordinal))
-            ?? throw new KeyNotFoundException(name);
+        ByName.GetValueOrDefault(PeriodMetrics.Stored(name)) ?? throw new KeyNotFoundException(name);
 }
 
 /// <summary>Measures a run by every metric of the catalogue.</summary>
@@ -109,6 +122,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             .. MetricCatalogue.Meters
                 .Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind, ChangeObserver.Kind])
                 .Where(kind => kind.Needs?.IsMet(spec) ?? true),
+            PeriodObserver.Kind,
         ];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
         listeners = new(meters, (index, type) => !filters || FrequentNotices.Hears(kinds[index].Frequent, type));
@@ -117,6 +131,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
         health = meters.OfType<HealthObserver>().Single();
         meters.OfType<LossObserver>().SingleOrDefault()?.Load = meters.OfType<LoadObserver>().SingleOrDefault();
+        meters.OfType<PeriodObserver>().Single().Use(consensus, pipeline, divergence);
         health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
     }
 
@@ -177,7 +192,11 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
         ChangeObserver? change = meters.OfType<ChangeObserver>().SingleOrDefault();
-        run = run with { Change = change?.Course(run, consensus.ParameterTimes, end) };
+        run = run with
+        {
+            Change = change?.Course(run, consensus.ParameterTimes, end),
+            Periods = meters.OfType<PeriodObserver>().Single().Periods(run, end),
+        };
         return health.Added(run.WithoutUnobservedZeros(), end, result, meters);
     }
 }

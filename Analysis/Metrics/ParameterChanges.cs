@@ -15,8 +15,8 @@ internal sealed class ParameterChanges(RunSpec spec)
 
     public List<SimTime> Times { get; } = [];
 
-    /// <summary>Takes a notice of a consensus node.</summary>
-    public void Heard(int node, Notice notice, SimTime at)
+    /// <summary>Takes a notice of a consensus node, and returns whether it is a change.</summary>
+    public bool Heard(int node, Notice notice, SimTime at)
     {
         bool isChange = notice switch
         {
@@ -29,7 +29,9 @@ internal sealed class ParameterChanges(RunSpec spec)
             _ => false,
         };
         settings.On(node, notice, at);
-        if (isChange && at != SimTime.Zero) Times.Add(at);
+        if (!isChange || at == SimTime.Zero) return false;
+        Times.Add(at);
+        return true;
     }
 
     private bool StartsWith(int node, Parameters now)

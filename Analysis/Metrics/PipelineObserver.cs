@@ -16,6 +16,10 @@ public sealed class PipelineObserver : IMeter
     private readonly ObservedCommittee committee;
     private readonly StageLoads loads = new();
     private readonly TransactionTimes transactions;
+
+    /// <summary>The transactions of the warm-up, which count only in a period after a disturbance.</summary>
+    private readonly TransactionTimes early = new(new StageLoads());
+
     private readonly SealingWatch sealing = new();
     private readonly CollectionWatch collections;
     private int emergencySeals;
@@ -60,6 +64,8 @@ public sealed class PipelineObserver : IMeter
 
     internal StageTimes Stages { get; }
 
+    internal void Use(WaitLog log) => (transactions.Log, early.Log) = (log, log);
+
     /// <inheritdoc cref="CollectionWatch.Stalls"/>
     internal IReadOnlyList<Stall> CollectionStalls => collections.Stalls;
 
@@ -69,6 +75,7 @@ public sealed class PipelineObserver : IMeter
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
         if (result is null) return;
+        early.End(end);
         transactions.Report(sheet, end);
         collections.Report(sheet, end);
         sheet.Put(PipelineMetrics.ExecutionForks, forked.Count);
@@ -128,6 +135,7 @@ public sealed class PipelineObserver : IMeter
                 break;
             case Notice.StatusChanged changed:
                 transactions.Changed(changed, at);
+                early.Changed(changed, at);
                 break;
             case Notice.Executed { Result: var result }:
                 loads.Executed(node, result.Height, at);
@@ -143,9 +151,8 @@ public sealed class PipelineObserver : IMeter
 
     private void Submitted(TransactionId transaction, SimTime at)
     {
-        if (since is null) return;
-        transactions.Submitted(transaction, at);
-        Stages.Submitted(transaction, at);
+        (since is null ? early : transactions).Submitted(transaction, at);
+        if (since is not null) Stages.Submitted(transaction, at);
     }
 
     private void Finalized(Block block, SimTime at)

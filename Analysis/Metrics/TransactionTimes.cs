@@ -44,6 +44,9 @@ public sealed class TransactionTimes(StageLoads loads)
     private long decided;
     private SimDuration? quickestSeal;
 
+    /// <summary>Also gets the waits.</summary>
+    internal WaitLog? Log { get; set; }
+
     /// <summary>How much of a period was a planned pause; null for none.</summary>
     internal Func<SimTime, SimTime, SimDuration>? Excused { get; set; }
 
@@ -94,10 +97,16 @@ public sealed class TransactionTimes(StageLoads loads)
         }
     }
 
+    /// <summary>Counts the transactions that are old enough when the run ends.</summary>
+    internal void End(SimTime at)
+    {
+        Ripen(at);
+        while (late.TryDequeue(out Life? open)) Count(open, at);
+    }
+
     public void Report(MetricSheet sheet, SimTime end)
     {
-        Ripen(end);
-        while (late.TryDequeue(out Life? open)) Count(open, end);
+        End(end);
         if (counted == 0) return;
         Put(sheet, PipelineMetrics.TimeToSubmission, submission);
         Put(sheet, PipelineMetrics.TimeToFinality, finality);
@@ -137,14 +146,22 @@ public sealed class TransactionTimes(StageLoads loads)
         bool hasFailed = life.IsRefused || IsOverdue(life, age);
         if (hasFailed) CountFailure(life);
         if (hasFailed || life.Seal is not null) decided++;
-        Count(submission, life.Submission, age);
-        Count(finality, life.Finality, age);
-        Count(execution, life.Execution, age);
-        Count(softFinality, life.SoftFinality, age);
-        Count(seal, life.Seal, age);
-        Count(toldExecuted, Told(life, life.SoftFinality), age);
-        Count(toldSealed, Told(life, life.Seal), age);
-        if (life.SoftFinality is { } executed) Count(gap, life.Seal - executed, age - executed);
+        Add(submission, LatencyKind.TxSubmission, life.Submission, age);
+        Add(finality, LatencyKind.TxFinality, life.Finality, age);
+        Add(execution, LatencyKind.TxExecution, life.Execution, age);
+        Add(softFinality, LatencyKind.TxSoftFinality, life.SoftFinality, age);
+        Add(seal, LatencyKind.TxSeal, life.Seal, age);
+        Add(toldExecuted, LatencyKind.ToldExecuted, Told(life, life.SoftFinality), age);
+        Add(toldSealed, LatencyKind.ToldSealed, Told(life, life.Seal), age);
+        if (life.SoftFinality is { } executed)
+            Add(gap, LatencyKind.SealAfterExecution, life.Seal - executed, age - executed);
+
+        void Add(Waits waits, LatencyKind kind, SimDuration? took, SimDuration soFar)
+        {
+            if (took is { } over) waits.Add(over);
+            else waits.AddOpen(soFar);
+            Log?.Add(kind, now - soFar, took ?? soFar, isOpen: took is null);
+        }
     }
 
     private void CountFailure(Life life)
@@ -167,12 +184,6 @@ public sealed class TransactionTimes(StageLoads loads)
         life is { Submission: { } accepted, Finality: { } final, SoftFinality: { } executed } && status is { } since
             ? PollingClient.Told(accepted + PollingClient.Phase(life.Id), final, executed, since)
             : null;
-
-    private static void Count(Waits waits, SimDuration? took, SimDuration age)
-    {
-        if (took is { } over) waits.Add(over);
-        else waits.AddOpen(age);
-    }
 
     private static void Put(MetricSheet sheet, IReadOnlyList<MetricDefinition> metrics, Waits times)
     {

@@ -175,6 +175,7 @@ public struct ViewSlot
     internal double PTermSum;
     internal double ITermSum;
     internal double DTermSum;
+    internal double IntegralMin, IntegralMax, Ki, IntegratorSamples;
     internal int Timeouts;
     internal int Offline;
     internal bool EndedByTc;

@@ -23,6 +23,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal bool IsOfWindow { get; init; }
 
+    /// <inheritdoc cref="JudgedMetric.IsPooled"/>
+    internal bool IsPooled { get; init; }
+
+    /// <inheritdoc cref="Judged.IsCostOfChange"/>
+    internal bool IsCostOfChange { get; init; }
+
     public double? SetValue { get; init; }
 
     public double? ReferenceValue { get; init; }
@@ -193,6 +199,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
+            IsPooled = metric.IsPooled,
+            IsCostOfChange = judged.IsCostOfChange,
             IsMeanUnknown = judged.IsMeanUnknown,
             IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not Bound.None },
             AreTwins = judged.AreTwins,
@@ -212,6 +220,6 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         let other = there.Judged.IndexOf(reference)
         from metric in metrics(there.Judged)
         select Of(there, metric, at, other) into contrast
-        where contrast is { Verdict: not Claim.NotMeasured }
+        where contrast is { Verdict: not Claim.NotMeasured, IsCostOfChange: false }
         select contrast;
 }

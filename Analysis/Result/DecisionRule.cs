@@ -47,7 +47,7 @@ internal sealed class DecisionRule
             {
                 Contrast[] aims = Aims(set, other);
                 if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect)
-                    && !FailsMore(set, other))
+                    && !FailsMore(set, other) && !SettlesLater(set, other))
                     beats.Add((set, other));
             }
         }
@@ -126,6 +126,7 @@ internal sealed class DecisionRule
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
         if (front.All(set => eligible.Any(other => beats.Contains((set, other))))) return DecisionOutcome.Winner;
+        if (front.Any(set => worlds.Any(there => there.Judged.LacksPeriod(set)))) return DecisionOutcome.Inconclusive;
         if (pairs.All(AreEqual)) return DecisionOutcome.Equivalent;
         return pairs.Any(aims => aims.Any(IsUndirected))
             && pairs.All(aims => aims.All(aim => aim.IsEqual || aim.IsHigherBetter is null))
@@ -160,6 +161,10 @@ internal sealed class DecisionRule
 
     private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
 
+    /// <summary>Whether a set lacks a period that the other has. It might be worse there.</summary>
+    private bool SettlesLater(string set, string other) =>
+        worlds.Any(there => there.Judged.LacksPeriod(set) && !there.Judged.LacksPeriod(other));
+
     private bool IsUntested(string set) => worlds.Any(there => there.Judged.IsUntested(set));
 
     private static bool IsCutShort(JudgedThere there, string set) =>
@@ -174,11 +179,14 @@ internal sealed class DecisionRule
             && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
         .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 
+    /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
     private IEnumerable<string> Unmeasured() =>
-        from metric in worlds.SelectMany(there => there.Judged.Metrics.Take(there.Judged.Decisive))
-        group metric by metric.Metric into same
+        from there in worlds
+        from metric in there.Judged.Deciding
+        let name = metric.Metric.Name
+        group metric by there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name) into same
         where same.All(one => one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null))
-        select same.Key.Name;
+        select same.First().Metric.Name;
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
 
@@ -238,7 +246,7 @@ internal sealed class DecisionRule
     /// lower is better.
     /// </summary>
     private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
-        .Sum(metric => Behind(there, metric, set)));
+        .Where(metric => !metric.Others.Any(other => other.IsCostOfChange)).Sum(metric => Behind(there, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
     /// others.</summary>

@@ -69,17 +69,28 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         SetTiming? other = criteria.Timings?.GetValueOrDefault(reference);
         foreach (Contrast contrast in Contrast.Between([there], set, reference, Tested))
         {
-            bool isPrimary = criteria.Decides.Contains(contrast.Metric, StringComparer.Ordinal);
+            bool isPrimary = criteria.IsPrimary(PeriodMetrics.Plain(contrast.Metric));
             DrawbackKind? kind = isPrimary ? KindOf(contrast) : KindBeyondInputs(contrast, own, other);
             if (kind is { } found) yield return new Drawback(found, contrast);
         }
     }
 
-    private static IEnumerable<JudgedMetric> Tested(JudgedStudy judged) =>
-        judged.Metrics.Where((metric, i) => i < judged.Decisive
-            || (metric.Metric == BlockShares.Min && !judged.IsOfUpgrade)
+    private static IEnumerable<JudgedMetric> Tested(JudgedStudy judged)
+    {
+        bool isByPeriod = judged.Deciding.Any(one => PeriodMetrics.Find(one.Metric.Name) is not null)
+            && judged.Runs.Any(run => run.IsDisturbed);
+        return judged.Metrics.Where((metric, i) => i < judged.Decisive || IsTested(metric.Metric));
+
+        bool IsTested(MetricDefinition metric)
+        {
+            if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
+            if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
+                return judged.IsShown(part.Latency);
             // Interventions are only a part of the operators' actions.
-            || (judged.IsShown(metric.Metric) && metric.Metric != WindowMetrics.Operators));
+            return (metric == BlockShares.Min && !judged.IsOfUpgrade)
+                || (judged.IsShown(metric) && metric != WindowMetrics.Operators);
+        }
+    }
 
     /// <summary>A metric that only restates the sets' inputs is no drawback. Their consequences are.</summary>
     private static DrawbackKind? KindBeyondInputs(Contrast contrast, SetTiming? own, SetTiming? other)

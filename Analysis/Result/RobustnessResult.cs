@@ -52,11 +52,11 @@ public sealed record RobustnessResult(
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among) => new(tested,
         [.. worlds.Select(world => RobustnessCase.Of(world, among))],
         [
-            .. from metric in worlds[0].Judged.Metrics.Take(worlds[0].Judged.Decisive)
+            .. from metric in JudgedStudy.DecidingIn([.. worlds.Select(world => world.Judged)])
                where metric.Criterion.IsHigherGood is not null
-               from set in RobustnessStudy.Of(metric.Metric, worlds).Sets
-               where among.Contains(set.Set, StringComparer.Ordinal)
-               select WorstCase.Of(set, metric.Metric),
+               from set in RobustnessStudy.Of(metric, worlds).Sets
+               where among.Contains(set.Set, StringComparer.Ordinal) && set.There.Count > 0
+               select WorstCase.Of(set, metric),
         ]);
 }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
@@ -99,10 +100,18 @@ public sealed record ScenarioResult
 
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
 
-    /// <summary>The primary metrics in the order in which the scenario names them.</summary>
+    /// <summary>The metrics that rank the sets: the primary ones, but in disturbed runs a latency's periods.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string> RankingMetrics
+    {
+        get => field is [] || PrimaryMetrics is [] ? PrimaryMetrics : field;
+        init;
+    } = [];
+
+    /// <summary>The <see cref="RankingMetrics"/> in the order in which the scenario names them.</summary>
     internal IReadOnlyList<string> Decides
     {
-        get => [.. field.Concat(PrimaryMetrics).Intersect(PrimaryMetrics, StringComparer.Ordinal)];
+        get => [.. field.Select(RankedAs).Concat(RankingMetrics).Intersect(RankingMetrics, StringComparer.Ordinal)];
         init;
     } = [];
 
@@ -141,6 +150,9 @@ public sealed record ScenarioResult
     /// The paired differences in the primary metrics: each set vs the baseline, and the best set vs every other.
     /// </summary>
     public IReadOnlyList<Contrast> Contrasts { get; init; } = [];
+
+    /// <summary>Those of the <see cref="Contrasts"/> that rank the sets.</summary>
+    internal IEnumerable<Contrast> Verdicts => Contrasts.Where(one => !one.IsPooled);
 
     /// <summary>The arms of an upgrade study, in the order of its sets; empty for other scenarios.</summary>
     public IReadOnlyList<StudyArm> Arms { get; init; } = [];
@@ -259,6 +271,10 @@ public sealed record ScenarioResult
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<ChangeLatency>? ChangeLatencies => ChangeLatency.All(this) is [_, ..] all ? all : null;
 
+    /// <summary>The periods of each disturbed set, by condition; null without one.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<SamplePeriods>? Periods => SamplePeriods.All(this) is [_, ..] all ? all : null;
+
     /// <summary>The risk of an exposed start by its time behind; null without such starts.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<RiskCurveSummary>? RiskCurves =>
@@ -315,7 +331,19 @@ public sealed record ScenarioResult
 
     /// <summary>The metrics in which a set differs significantly from the baseline, the largest effect first.</summary>
     internal string[] DifferingMetrics() => [.. Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
+        .Where(one => !RunPeriods.Has(one.Metric))
         .OrderByDescending(one => one.VersusBaseline!.Size).Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Whether some run has a disturbance, under any condition.</summary>
+    internal bool IsDisturbed => Estimates.Count > 0 && RunPeriods.Has(Estimates[^1].Metric)
+        && Samples.Any(sample => sample.Runs.Any(run => run.IsDisturbed));
+
+    /// <summary>The metric that stands for another: in disturbed runs, a latency's value after the recovery, unless
+    /// the whole run decides.</summary>
+    internal string RankedAs(string metric) =>
+        PeriodMetrics.IsLatency(metric) && !RankingMetrics.Contains(metric, StringComparer.Ordinal) && IsDisturbed
+            ? PeriodMetrics.In(metric, Period.After).Name
+            : metric;
 
     /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
     internal bool IsInFlowGo(string set) => ByName.IndexOf(SetsWithRules, set) < 0

@@ -17,7 +17,7 @@ public static class SetEvaluation
         if (hasDefault) judged = judged.WithDefaultMetric();
         IReadOnlyList<JudgedThere> worlds = judged.Worlds;
         IReadOnlyList<string> sets = judged.Study.Sets;
-        string[] primary = [.. Primary(judged).Select(metric => metric.Metric.Name)];
+        string[] primary = [.. judged.Primary.Select(metric => metric.Metric.Name)];
         // Problems counts the symptoms.
         string[] limited = [.. judged.Shortlist?.Limits.Select(limit => limit.Limit)
             .Where(limit => !limit.IsOnSymptoms()).Select(limit => limit.Metric.Name) ?? []];
@@ -31,6 +31,10 @@ public static class SetEvaluation
         string[] key = [.. cruise.Union([.. primary, .. limited, .. load], StringComparer.Ordinal)];
         HashSet<string> wanted = new([.. named ?? [], .. key,
             .. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []], StringComparer.Ordinal);
+        wanted.UnionWith([.. wanted.Select(PeriodMetrics.Plain)]);
+        IEnumerable<MetricDefinition> estimated = InOrder(judged, wanted).Select(one => one.Metric)
+            .Where(metric => !RunPeriods.Has(metric.Name)).Concat(PeriodMetrics.All.Intersect(
+                worlds.SelectMany(there => there.Judged.Metrics, (_, one) => one.Metric)));
         CommitteeResult[]? committees = CommitteeResult.Of(judged);
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         if (isOfCruise && decision is not null)
@@ -51,6 +55,8 @@ public static class SetEvaluation
             Samples = [.. worlds.SelectMany((there, i) =>
                 ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
             PrimaryMetrics = primary,
+            RankingMetrics =
+                [.. JudgedStudy.DecidingIn([.. worlds.Select(there => there.Judged)]).Select(metric => metric.Name)],
             Decides = judged.Criteria.Decides,
             KeyMetrics = key,
             IsOfCruiseControl = isOfCruise,
@@ -59,7 +65,7 @@ public static class SetEvaluation
             Committees = committees,
             Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
             Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
-            Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],
+            Estimates = [.. estimated.SelectMany(metric => EstimatesOf(worlds, metric))],
             ClientFinality = wanted.Any(ClientLatencies.Has)
                 ? [.. EstimatesOf(worlds, ClientLatencies.Finality).Select(one => one with { VersusBaseline = null })]
                 : [],
@@ -84,17 +90,17 @@ public static class SetEvaluation
             .Select(decision => decision.Ranking[0].Set)];
         // For a sweep, also compare each series' last level with its first.
         IEnumerable<Contrast> ends = StudyArm.Lines(arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
-            .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
+            .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Contrasted));
         result = result with
         {
             Kind = StudyKind.Divergence,
             Arms = arms,
             BestInFlowGo = best,
             // When downtime is primary, the report recommends flow-go's best arm, so list its drawbacks first.
-            Drawbacks = best is null || Primary(judged).All(one => one.Metric != WindowMetrics.Downtime)
+            Drawbacks = best is null || judged.Primary.All(one => one.Metric != WindowMetrics.Downtime)
                 ? result.Drawbacks
                 : [.. DrawbacksOf(judged.Worlds, best), .. result.Drawbacks],
-            Contrasts = [.. ends.Union(ContrastsOf(judged.Worlds, leaders, result.Sets))],
+            Contrasts = [.. ends.Union(ContrastsOf(judged.Worlds, leaders, result.Sets)).OrderBy(IsOfPeriod)],
         };
         return result with { Downtime = DowntimeResult.Of(result, judged) };
     }
@@ -104,16 +110,19 @@ public static class SetEvaluation
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> leaders, IReadOnlyList<string> sets) =>
         sets.Select(set => (Set: set, Reference: sets[0]))
             .Union(leaders.SelectMany(leader => sets.Select(other => (Set: leader, Reference: other))))
-            .SelectMany(pair => Contrast.Between(worlds, pair.Set, pair.Reference, Primary));
+            .SelectMany(pair => Contrast.Between(worlds, pair.Set, pair.Reference, Contrasted)).OrderBy(IsOfPeriod);
 
-    private static IEnumerable<JudgedMetric> Primary(JudgedStudy judged) => judged.Metrics.Take(judged.Decisive);
+    private static IEnumerable<JudgedMetric> Contrasted(JudgedStudy judged) => judged.Primary.Union(judged.Deciding);
+
+    private static bool IsOfPeriod(Contrast contrast) => RunPeriods.Has(contrast.Metric);
 
     /// <summary>
     /// Selects and orders a report's metrics: primary ones, then those in <c>named</c>, then headline metrics that have
     /// a value. Except in upgrade studies, each group starts with the largest differences (for a single set, failures).
     /// </summary>
     internal static IEnumerable<JudgedMetric> InOrder(JudgedStudy judged, IReadOnlySet<string> named) =>
-        judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive))
+        judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive || metric.IsPooled))
+            .OrderBy(one => one.Metric.Place)
             .Where(one => one.Decides || named.Contains(one.Metric.Metric.Name)
                 || (judged.IsShown(one.Metric.Metric) && IsMeasured(one.Metric)))
             .OrderBy(one => one.Decides ? 0 : named.Contains(one.Metric.Metric.Name) ? 1 : 2)
@@ -140,8 +149,7 @@ public static class SetEvaluation
         foreach (JudgedThere there in worlds)
         {
             // A rate that only an expectation names is measured only in the base case.
-            if (there.Judged.Metrics.FirstOrDefault(one => ReferenceEquals(one.Metric, metric)) is not { } judged)
-                continue;
+            if (there.Judged.Find(metric) is not { } judged) continue;
             int baseline = there.Judged.IndexOf(calm[0].Name);
             foreach (SetOfRuns set in calm)
             {

@@ -27,7 +27,8 @@ internal static class FilesPage
             seconds and in shares from 0 to 1. A column that is empty in every row is left out, so select columns by
             name. Under time compression, factors and `finalization-stall` are real times, and the other metrics are
             simulated ones.
-            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.Last, .. AllRunsCsv.OfExposure]);
+            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.Last, .. AllRunsCsv.OfExposure,
+                .. PeriodColumns.Last]);
         page.Line("These columns depend on the scenario:");
         page.Table(["columns", "meaning"],
         [

@@ -255,6 +255,9 @@ internal static class MetricsPage
             + "[image and state](../divergence.md#image-and-state), append these, as in "
             + "`diverged-per-restore-new-image-old-state`. Without an activation, append only the image.");
         if (others.Count > 0) Write(page, "Others", others);
+        Write(page, "Periods", [PeriodMetrics.RecoveryLength]);
+        page.Line("Every quantile of a latency also has a value in each [period](../periods.md). Append `:before`, "
+            + "`:during`, `:recovery` or `:after` to its name, as in `wait-to-finality-p99:after`.");
         page.Heading("Classes of starts");
         page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.Classes);
         return page.ToString();

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Prose;
@@ -22,12 +23,23 @@ internal static class DrawbackSummary
         return firm is [] ? (Sentences(result, all), ClaimPlace.Details) : (Sentences(result, firm), ClaimPlace.Answer);
     }
 
+    /// <summary>Beside a verdict by period, those that include the disturbance have a sentence of their own.</summary>
     public static Prose Sentences(ScenarioResult result, Drawback[] all) => Prose.Join(" ",
+        all.GroupBy(one => IsPooled(result, one)).OrderBy(same => same.Key)
+            .Select(same => Sentences(result, [.. same], same.Key ? " over the whole run" : "")));
+
+    private static bool IsPooled(ScenarioResult result, Drawback one) => result.RankingMetrics.Any(RunPeriods.Has)
+        && one.Kind is not DrawbackKind.MoreBlocks && !one.IsOffSchedule
+        && !RunPeriods.Has(one.Contrast.Metric) && !Recovery.Has(one.Contrast.Metric)
+        && SamplePeriods.Of(result, one.Contrast.Set, one.Contrast.Condition) is { IsDisturbed: true };
+
+    private static Prose Sentences(ScenarioResult result, Drawback[] all, string over) => Prose.Join(" ",
         all.OrderBy(one => (one.Kind, !one.IsOffSchedule, !one.IsSerious))
             .GroupBy(one => Phrase(result, one), one => one.Contrast.Set)
             .GroupBy(same => Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same => same.Key,
                 StringComparer.Ordinal)
-            .Select(sets => Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}: {Prose.Join("; ", sets)}.")));
+            .Select(sets =>
+                Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}{over}: {Prose.Join("; ", sets)}.")));
 
     private static bool IsShown(Drawback one) =>
         one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse or DrawbackKind.MoreBlocks

@@ -15,7 +15,11 @@ internal static class NextSteps
             result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
-        if (levels.Append(result).Max(SeedsToDecide) is { } most)
+        if (ShortRuns.Duration(result) is { } duration)
+        {
+            yield return new LabelledLine("lengthen", $"write {duration} in {context.File}");
+        }
+        else if (levels.Append(result).Max(SeedsToDecide) is { } most)
         {
             string compare = Command("compare", result.Scenario, context.Seeds);
             yield return new LabelledLine("decide", Invariant($"{compare} --until-decided {most}"));

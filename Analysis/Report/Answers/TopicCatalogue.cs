@@ -37,7 +37,7 @@ internal static class TopicCatalogue
             RollbackText.Of(result),
             ExposureText.Of(result),
             StageBudget.Of(result),
-            ChangeLatencyText.Of(result),
+            PeriodClaims.Of(result),
             ExpectationText.Of(result),
             OutageText.Of(result),
             ModelText.Of(result),

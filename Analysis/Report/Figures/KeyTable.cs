@@ -32,6 +32,12 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
 
     /// <summary>Whether its cells are sentences, which may wrap.</summary>
     public bool IsText { get; init; }
+
+    /// <summary>The metric that it shows; null if it has no single one.</summary>
+    public string? Metric { get; init; }
+
+    /// <summary>The same column for another metric, such as a period of its own; null if there is none.</summary>
+    public Func<string, KeyColumn>? For { get; init; }
 }
 
 /// <summary>A row of a <see cref="KeyTable"/>.</summary>

@@ -107,7 +107,7 @@ internal static class AllRunsCsv
             + "or time compression may hide its stalls. They are separated by spaces; `none` if there are none.",
             row => row.Run is null ? null
                 : string.Join(' ', ValuesOf(row.Run).Where(value => value.Bound is not Bound.None)
-                    .Select(value => value.Name).DefaultIfEmpty("none"))),
+                    .Select(value => value.Name).Where(name => !row.Run.IsNew(name)).DefaultIfEmpty("none"))),
         new("digest", "The hash of the run's trace: equal digests mean equal runs.", row => row.Run?.Digest),
     ];
 
@@ -130,7 +130,9 @@ internal static class AllRunsCsv
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
         HashSet<string> newer = MetricsAfter070(rows);
-        ILookup<bool, Column<RunRow>> isNewer = Metrics(rows).ToLookup(column => newer.Contains(column.Name));
+        Func<string, bool> isNew = PeriodColumns.IsNewIn(rows.Select(row => row.Run).OfType<Measurement>());
+        ILookup<bool, Column<RunRow>> isNewest = Metrics(rows).ToLookup(column => isNew(column.Name));
+        ILookup<bool, Column<RunRow>> isNewer = isNewest[false].ToLookup(column => newer.Contains(column.Name));
         Column<RunRow>[] rest =
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept))
@@ -146,6 +148,7 @@ internal static class AllRunsCsv
         [
             .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name, StringComparer.Ordinal),
+            .. isNewest[true], .. PeriodColumns.Of(rows),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 

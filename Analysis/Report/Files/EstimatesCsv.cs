@@ -43,7 +43,9 @@ internal static class EstimatesCsv
     {
         var factors = runs.DistinctBy(run => run.Key.Set, StringComparer.Ordinal)
             .ToDictionary(run => run.Key.Set, run => run.Factors, StringComparer.Ordinal);
-        Row[] rows = [.. RowsOf(result).Select(row => new Row(result, row))];
+        Func<string, bool> isNew = PeriodColumns.IsNewIn(result.Samples.SelectMany(sample => sample.Runs));
+        Row[] rows =
+            [.. RowsOf(result).OrderBy(row => isNew(row.Source?.Name ?? "")).Select(row => new Row(result, row))];
         CsvFormat.WriteQualified(text,
             [.. First, .. FactorColumns.Of(rows, row => factors.GetValueOrDefault(row.Of.Set, []),
                 [.. First.Concat(Last).Select(column => column.Name), "qualifiers"]), .. Last],

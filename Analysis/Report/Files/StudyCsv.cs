@@ -57,7 +57,7 @@ public static class CompareCsv
 
     public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.WriteQualified(text,
         Columns, (Released, Columns.Count),
-        from metric in judged.Metrics
+        from metric in judged.InFileOrder
         from set in metric.Others.Prepend(null)
         select (In: judged.Study, Of: metric, Figure: set?.Figure ?? metric.Baseline, Set: (Judged?)set),
         row => new Estimated(row.Figure.Set, judged.Condition, row.Figure.Estimate?.Bound, row.Of.Metric),

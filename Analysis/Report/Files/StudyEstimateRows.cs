@@ -47,7 +47,8 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         if (one is { SkewedMean: { } mean, Estimate: { } median })
             yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
         yield return row.Share("runs-with-any", one.RunsWithAny);
-        if (result.KeyMetrics.Contains(one.Metric, StringComparer.Ordinal))
+        if (result.KeyMetrics.Select(PeriodMetrics.Plain)
+            .Contains(PeriodMetrics.Plain(one.Metric), StringComparer.Ordinal))
             yield return row.Part(VsBaseline, one.VersusBaseline?.Difference);
         if (row.Source != ScheduleDrift.Drift) yield break;
 

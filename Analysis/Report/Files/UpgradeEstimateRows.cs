@@ -20,7 +20,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.HaltRisk?.Estimated.SelectMany(HaltRisks) ?? [],
         .. result.RuleRollouts?.SelectMany(Outcomes) ?? [],
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
-        .. PhaseColumns.IsSubject(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
+        .. LatencySubject.IsOf(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
     ];
 
     private IEnumerable<EstimateRow> OfArm(string set, string condition)

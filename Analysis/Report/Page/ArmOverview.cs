@@ -14,7 +14,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private readonly string metric = result switch
     {
         { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
-        { PrimaryMetrics: [] } => Prices[0],
+        { RankingMetrics: [] } => Prices[0],
         _ => ArmText.MainMetric(result),
     };
 
@@ -139,7 +139,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals? Differences() => DifferenceChart.Of(result, "Verdict", result.PrimaryMetrics);
+    private Intervals? Differences() => DifferenceChart.Of(result, "Verdict", result.RankingMetrics);
 
     private Intervals? Price() => DifferenceChart.Of(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);

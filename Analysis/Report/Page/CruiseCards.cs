@@ -49,7 +49,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     };
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
-    private KeyNumber? Latency(string metric) => Measured(metric) is not [var first, .. var others] ? null
+    private KeyNumber? Latency(string metric) =>
+        Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
         : Compared(first, [Versus(first), .. others.Select(one => $"{one.Condition}: {Judged(one)}"), Limit(metric)]);
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
@@ -80,10 +81,13 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     }
 
     private KeyNumber Card(MetricEstimate one, string value, params string?[] notes) => new(
-        KeyMetricText.Heading(one.Metric)!,
+        KeyMetricText.Heading(PeriodMetrics.Plain(one.Metric)) + (IsAfterDisturbance(one) ? " after recovery" : ""),
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
         string.Join('\n', notes.OfType<string>()))
     { Set = set };
+
+    private bool IsAfterDisturbance(MetricEstimate one) =>
+        PeriodMetrics.Find(one.Metric) is not null && RunsOf(one).Any(run => run.IsDisturbed);
 
     private static string? Versus(MetricEstimate one) => one.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";

@@ -84,7 +84,7 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
 }
 
 /// <summary>A labelled period on the node timeline, in seconds.</summary>
-internal sealed record Period(string Label, string Story, double From, double Until)
+internal sealed record DrawnPeriod(string Label, string Story, double From, double Until)
 {
     /// <summary>Whether the period marks a failure.</summary>
     public bool IsBad { get; init; }
@@ -97,8 +97,8 @@ internal sealed record Period(string Label, string Story, double From, double Un
 /// <param name="Switchovers">When new epochs began.</param>
 /// <param name="Rollouts">The waves of each rollout. Simultaneous rollouts of different roles are merged.</param>
 /// <param name="Divergences">All divergences, in the window or not.</param>
-internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<double> Switchovers,
-    IReadOnlyList<IReadOnlyList<Period>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
+internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyList<double> Switchovers,
+    IReadOnlyList<IReadOnlyList<DrawnPeriod>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
 {
     public static RunEvents Of(PlayedRun run)
     {
@@ -110,7 +110,7 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
             [.. (log?.Cases ?? []).Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
     }
 
-    private static Period PhaseOf(EpochPeriod one, SimTime until) =>
+    private static DrawnPeriod PhaseOf(EpochPeriod one, SimTime until) =>
         new(one.Label, one.Text, Short(one.From)!.Value, Short(until)!.Value)
         {
             IsBad = one.Phase is EpochPhase.Fallback,
@@ -120,10 +120,10 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
     /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so its rollout may
     /// start at a later wave.
     /// </summary>
-    private static IEnumerable<IReadOnlyList<Period>> RolloutsOf(DivergenceLog log, SimTime end)
+    private static IEnumerable<IReadOnlyList<DrawnPeriod>> RolloutsOf(DivergenceLog log, SimTime end)
     {
-        List<Period[]> drawn = [];
-        foreach (Period[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
+        List<DrawnPeriod[]> drawn = [];
+        foreach (DrawnPeriod[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
             .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
         {
             if (!drawn.Any(other => waves[^1].Until <= other[^1].Until + Slack(other[^1])
@@ -133,13 +133,13 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
 
         return drawn.OrderBy(waves => waves[0].From);
 
-        static double Slack(Period wave) => (wave.Until - wave.From) / 10;
+        static double Slack(DrawnPeriod wave) => (wave.Until - wave.From) / 10;
     }
 
-    private static Period WaveOf(WavePeriod wave, SimTime end)
+    private static DrawnPeriod WaveOf(WavePeriod wave, SimTime end)
     {
         string number = (wave.Wave + 1).ToString(CultureInfo.InvariantCulture), name = $"wave {number}";
-        return new Period(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value)
+        return new DrawnPeriod(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value)
         { Narrow = number };
     }
 }

@@ -15,7 +15,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     private readonly string metric = result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, asked) : asked;
 
-    private readonly double? step = !Same(asked, result.PrimaryMetrics.FirstOrDefault()) ? null
+    private readonly double? step = !Same(asked, result.RankingMetrics.FirstOrDefault()) ? null
         : ResultTables.SmallestGap(result.Estimates.Where(one => Same(one.Metric, asked)));
 
     public string Called => (IsAbsolute ? Names.Absolute : "") + Names.Called;

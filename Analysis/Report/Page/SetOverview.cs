@@ -51,14 +51,15 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         .. ((string?[])
         [
             .. LoadText.Leads(result) ? LoadObserver.Shown : [],
-            result.Sets.Count > 1 ? Basis.FirstOrDefault()?.Metric
-                : result is { PrimaryMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
+            result.Sets.Count > 1 ? Basis.Select(one => result.RankedAs(one.Metric)).FirstOrDefault()
+                : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
-            .. result.PrimaryMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
+            .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
             .. result.Expectations.Select(one => one.Metric),
             .. result.KeyMetrics.Intersect(LoadObserver.Shown, StringComparer.Ordinal),
-            result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null, ArrivalObserver.FinalP50.Name,
-            ArrivalObserver.FinalP99.Name, ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
+            result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null,
+            result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
+            ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
         ]).OfType<string>().Distinct(StringComparer.Ordinal)
             .Where(metric => result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate is not null)),
     ];
@@ -106,7 +107,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     {
         foreach (string metric in Metrics)
         {
-            if (!result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
+            if (!result.RankingMetrics.Contains(metric, StringComparer.Ordinal)
                 && LimitChart.Number(result, judged, metric, set) is { } limited)
             {
                 yield return limited with { Set = set };

@@ -14,7 +14,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
     public static SubjectText? Of(ScenarioResult result, JudgedStudy judged, Overview overview, string? leader)
     {
         Contrast[] shown = [.. overview.Numbers.Select(one => one.Contrast).OfType<Contrast>()
-            .OrderByDescending(one => result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal))];
+            .OrderByDescending(one => result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal))];
         if (result.Sets.Count <= 2 || shown is not [var first, ..]
             || first.Set.Equals(leader, StringComparison.Ordinal)) return null;
         ArmLabels labels = new(result);

@@ -1,4 +1,4 @@
-// The latency of each set around an upgrade or a live change, by simulated time.
+// The latency of each set around the disturbances, by simulated time.
 
 /**
  * @typedef {{ set: string, series: Series, seconds: number, values: (number | null)[] }} ChangeCurve
@@ -45,8 +45,8 @@ kinds.changechart = (panel, scenario) => {
     const room = roomIn(host, selector('Condition', names, chosen, at => { scenario.state.change = names[at]; }),
       ...isCrowded ? [selector('Set', labels, single, at => { scenario.state.changeSet = labels[at]; })] : []);
     const legend = legendOf([...shown.map(({ series }) => styleKey(series.name, `curve ${colourClass(series.colour)}`)),
-      styleKey('change', 'target'),
-      ...steps.some(([start, end]) => end > start) ? [styleKey('nodes are changing', 'fault')] : []], room.width);
+      styleKey('disturbance', 'target'),
+      ...steps.some(([start, end]) => end > start) ? [styleKey('while it lasts', 'fault')] : []], room.width);
     const each = isNarrow() ? lowest : Math.max(lowest, (room.height - legend.height - axisHeight) / facets.length);
     const bottom = legend.height + each * facets.length;
     const ends = [...curves.map(one => one.seconds * one.values.length), ...steps.map(([, end]) => end)];
@@ -64,5 +64,5 @@ kinds.changechart = (panel, scenario) => {
   };
 
   return [{ title: 'Over time', heading: panel.title, draw,
-    hint: 'Each point is the mean over the blocks or transactions that completed then. In a gap, none did.' }];
+    hint: 'Each point covers the waits of a few seconds. In a gap, there were none.' }];
 };

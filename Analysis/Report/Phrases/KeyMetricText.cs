@@ -47,7 +47,8 @@ internal static class KeyMetricText
         if (SamplesOf(result, set, condition).SelectMany(one => one.Symptoms)
             .FirstOrDefault(one => one.Kind is SymptomKind.OffSchedule) is { } symptom)
             return Invariant($"{Side(symptom.Worst.Size?.Value)} in {symptom.Each.Count} of {runs.Length}");
-        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
+        // After a change, the drift already tells whether the run was long enough.
+        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0 && !run.IsNew(Recovery.Time.Name));
         return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");
 
         static string Side(double? lateness) => lateness < 0 ? "early" : "late";

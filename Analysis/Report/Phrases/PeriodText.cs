@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Prose;
@@ -19,7 +20,7 @@ internal static partial class PeriodText
     /// <summary>The periods behind a metric; none unless it is a latency.</summary>
     /// <param name="condition">Null for all conditions.</param>
     public static FaultPeriod[] Of(ScenarioResult result, string metric, string? condition = null) =>
-        result.FaultPeriods is { } all && Latency().IsMatch(metric)
+        result.FaultPeriods is { } all && Latency().IsMatch(metric) && !RunPeriods.Has(metric)
             ? [.. all.Where(one => one.Condition.Equals(condition ?? one.Condition, StringComparison.Ordinal))]
             : [];
 
@@ -27,11 +28,22 @@ internal static partial class PeriodText
     public static string Over(ScenarioResult result, string metric, string? condition = null)
     {
         if (Of(result, metric, condition) is [_, ..] some) return $" over {Length(some)}";
+        if (PeriodMetrics.IsLatency(metric)) return OverWholeRun(result, metric, condition);
         if (result.Divergence is not { } rates) return "";
         if (RateMetrics.Find(metric) is { DependsOnWindow: true }) return $" in a window of {Length(rates)}";
         if (!CountsDivergedNodes(metric)) return "";
         return Over(rates, condition is null ? rates.Arms
             : result.Sets.Select(set => PrintedRates.ArmOf(result, set, condition)));
+    }
+
+    /// <summary>Marks a latency that pools the periods of disturbed runs; empty for any other value.</summary>
+    /// <param name="condition">Null for all conditions.</param>
+    public static string OverWholeRun(ScenarioResult result, string metric, string? condition)
+    {
+        bool isPooled = PeriodMetrics.IsLatency(metric) && result.IsDisturbed && result.Samples.Any(sample =>
+            (condition is null || Strings.Same(condition, sample.Scope.Condition ?? result.Conditions[0]))
+            && sample.Runs.Any(run => run.IsDisturbed));
+        return isPooled ? " over the whole run" : "";
     }
 
     /// <summary>The phrase that names the period and the condition of one set's value.</summary>
@@ -65,7 +77,7 @@ internal static partial class PeriodText
     public static IEnumerable<Prose> Notes(
         ScenarioResult result, IEnumerable<string> metrics, string? condition = null) =>
         metrics.SelectMany(metric => Of(result, metric, condition)).Distinct().Select(one =>
-            Say($"Latencies{Digits.Under(one.Condition, result)} cover runs of {Length([one])}, with a fault from "
+            Say($"Whole-run latencies{Digits.Under(one.Condition, result)} cover {Length([one])}, with a fault from "
             + $"{Notation.Seconds.Range(one.FromSeconds, one.UntilSeconds)}; longer runs would dilute it."));
 
     private static bool CountsDivergedNodes(string metric) => ExposureMetrics.IsCount(metric)

@@ -2,26 +2,27 @@ using FlowSim.Analysis.Report.Page;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Latencies over time around a change, with a panel for each measure and condition.</summary>
+/// <summary>Latencies over time around the disturbances, with a panel for each measure and condition.</summary>
 internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
 {
     internal override IEnumerable<string> Footnotes =>
-        ["▼ and shading mark the change. A line has a gap where nothing completed, or cruise control was off."];
+        ["▼ and shading mark the disturbances. A line has a gap where there was nothing to time."];
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        const double Wide = (Across - Gap) / 2;
         double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
         foreach (ChangeCondition condition in Chart.Conditions)
         {
             if (Chart.Conditions is not [{ Name: "base case" }]) y = canvas.Paragraph(condition.Name, Edge, y, Across);
             ChangeCurve[] all = [.. condition.Facets.SelectMany(facet => facet.Curves)];
             y = DrawLegend(canvas, all.Select(curve => curve.Series).Distinct(), y, hasLines: true);
-            double end = all.Select(curve => (double)curve.Seconds * curve.Values.Count).DefaultIfEmpty().Max();
+            double end = all.Select(curve => (double)curve.Seconds * curve.Values.Count)
+                .Concat(condition.Steps.Select(step => step[1])).Max();
+            double wide = condition.Facets.Count == 1 ? Across : (Across - Gap) / 2;
             foreach (ChangeFacet[] row in condition.Facets.Chunk(2))
             {
                 y = 8 + row.Select((facet, i) =>
-                    DrawPanel(canvas, facet, condition.Steps, end, (Edge + i * (Wide + Gap), y + 16, Wide))).Max();
+                    DrawPanel(canvas, facet, condition.Steps, end, (Edge + i * (wide + Gap), y + 16, wide))).Max();
             }
         }
 

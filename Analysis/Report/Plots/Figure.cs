@@ -19,6 +19,9 @@ public sealed record CurvePlot(
     /// <summary>An optional horizontal reference line.</summary>
     public double? Reference { get; init; }
 
+    /// <summary>The start and end of each temporary disturbance.</summary>
+    internal IReadOnlyList<double[]> Shaded { get; init; } = [];
+
     protected override string Mended(string svg) => SvgDashes.Restore(svg, Curves.Count);
 
     protected override Plot Draw(bool isSvg) => Draw(isSvg ? SvgDashes.StyleOf : SetStyle.Of);
@@ -26,6 +29,8 @@ public sealed record CurvePlot(
     private Plot Draw(Func<int, SetStyle> styleOf)
     {
         Plot plot = PlotFrame.Empty();
+        foreach (double[] span in Shaded)
+            plot.Add.HorizontalSpan(span[0], span[1], NodeGlyphs.Warn.WithAlpha(0.18)).EnableAutoscale = false;
         if (Reference is { } level) plot.Add.HorizontalLine(level, 2, Colors.Gray).EnableAutoscale = true;
         for (int i = 0; i < Curves.Count; i++) DrawBand(plot, Curves[i], styleOf(i));
         for (int i = 0; i < Curves.Count; i++) DrawCurve(plot, Curves[i], i, styleOf(i));

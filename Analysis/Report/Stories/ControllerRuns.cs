@@ -88,6 +88,8 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     {
         get
         {
+            // After a change, the rest of the run shows what the new settings do.
+            if (run.Periods is { } periods && !RecoveryTimes.HasOneStart(periods.Disturbances)) return null;
             if (spec is null || Recovery.StartOf(spec)?.TotalSeconds + run[Recovery.Time.Name] is not { } at)
                 return null;
             ulong view = ViewAt(at) + Recovery.HoldViews;

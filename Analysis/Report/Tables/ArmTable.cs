@@ -19,7 +19,7 @@ internal static class ArmTable
     /// <param name="isExplained">Whether a later table's notes explain the mark on lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
-        string[] shown = [.. result.PrimaryMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
+        string[] shown = [.. result.RankingMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
             .Where(metric => !Digits.IsWeighted(result, metric))];
         string main = shown[0];
         string[] others = [.. shown.Skip(1)
@@ -35,7 +35,7 @@ internal static class ArmTable
             (main.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal)
                 ? $"Means per upgrade{Digits.Under(null, result, main)}; expected downtime with its 95% CI"
                 : "Execution nodes that diverged, runs that halted, and the mean price per upgrade")
-                + (result.PrimaryMetrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? ""
+                + (result.RankingMetrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? ""
                     : "; other metrics are medians"),
             ["", Heading(main), .. isPaired ? [$"vs {result.Sets[0]}, paired ({level} CI)"] : (string[])[],
                 .. others.Select(Heading), .. recovery.Select(column => column.Heading)],
@@ -46,7 +46,7 @@ internal static class ArmTable
                 WideCell(result, main, row.Set, row.Condition),
                 .. isPaired ? [Difference(result.Find(main, row.Set, row.Condition)?.VersusBaseline)] : (Prose[])[],
                 .. others.Select(metric => WideCell(result, metric, row.Set, row.Condition)
-                    + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
+                    + (result.RankingMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
                 .. recovery.Select(column =>
                     ArmOf(result, row.Set, row.Condition)?.Recovery is { } own ? column.Cell(own) : "-"),

@@ -44,9 +44,11 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     /// <param name="overall">The values that hold under all conditions.</param>
     public KeyTable Table(string caption, Func<string, string?> describe, KeyColumn[] overall, KeyColumn[] values)
     {
-        PhaseColumns phases = new(result);
-        values = [.. values.Concat(phases.Of(this)).Where(HasText)];
-        bool isGrouped = result.Conditions.Count > 1 && values.Length > 1 && overall is [];
+        PeriodRows periods = new(result, this);
+        bool isSplit = periods.Split(values);
+        if (isSplit) (overall, values) = ([], [.. overall.Select(UnderFirstCondition), .. values]);
+        values = [.. values.Where(IsShown)];
+        bool isGrouped = result.Conditions.Count > 1 && (values.Length > 1 || isSplit) && overall is [];
         (string Set, string Condition)[] rows = isGrouped ? All : All[..Shown.Length];
         KeyColumn[] columns =
         [
@@ -59,9 +61,18 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo)
                 + (!isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Aside(Standing(row.Set)) : ""))
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
-        return new KeyTable(caption, [.. labels], [.. columns.Where(HasText)], [.. Notes(describe), .. phases.Notes])
+        KeyTable table = new(caption, [.. labels], [.. columns.Where(IsShown)], Notes(describe))
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
+        return isSplit ? periods.Of(table) : table;
+
+        bool IsShown(KeyColumn column) => HasText(column) || (isSplit && PeriodRows.IsLatency(column));
     }
+
+    private KeyColumn UnderFirstCondition(KeyColumn overall) => overall with
+    {
+        Heading = $"{overall.Heading}, over all conditions",
+        Cells = [.. All.Select((_, row) => overall.Cells.ElementAtOrDefault(row) ?? new KeyCell(""))],
+    };
 
     private List<string> Notes(Func<string, string?> describe)
     {

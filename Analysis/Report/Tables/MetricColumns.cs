@@ -18,8 +18,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     public KeyTable Table(SetDescriptions descriptions)
     {
-        string[] asked = [.. result.KeyMetrics];
-        string[] expected = [.. result.Expectations.Select(one => one.Metric)
+        string[] asked = [.. result.KeyMetrics.Select(PeriodMetrics.Plain).Distinct(StringComparer.Ordinal)];
+        string[] expected = [.. result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric))
             .Except([.. asked, HealthObserver.Symptoms.Name], StringComparer.Ordinal)];
         // Without a primary metric, the conclusion may name the metric that differs most.
         string[] differing = asked.Length > 0 ? [] : [.. result.DifferingMetrics().Take(1)];
@@ -30,9 +30,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
                 : BlockFinality)
             .Intersect(result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric), StringComparer.Ordinal)
             .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
-        string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
+        string main = PeriodMetrics.Plain(result.PrimaryMetrics.Concat(metrics).FirstOrDefault(""));
         List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
-        if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null) columns.Insert(1, Paired(metrics[0]));
+        if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null)
+            columns.Insert(1, Paired(result, rows, metrics[0]));
         columns.AddRange(result.Causes.Select(one => one.Metric).Except(metrics, StringComparer.Ordinal)
             .Select(cause => Of(result, rows, cause, hasBar: false)));
         return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
@@ -52,7 +53,14 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         MetricCatalogue.Named(metric) is { IsOfWindow: true } or { CountsCases: true };
 
     /// <summary>A metric's estimates.</summary>
-    public static KeyColumn Of(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
+    public static KeyColumn Of(ScenarioResult result, KeyRows rows, string metric, bool hasBar) =>
+        Estimates(result, rows, metric, hasBar) with
+        {
+            Metric = metric,
+            For = other => Estimates(result, rows, other, hasBar),
+        };
+
+    private static KeyColumn Estimates(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
     {
         MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
             .OfType<MetricEstimate>()];
@@ -63,7 +71,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))
             ?? (isCompared ? names.ComparedLabel : names.Label);
         bool hasInterval = hasBar || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
-            .Concat(result.Expectations.Select(one => one.Metric)).Contains(metric, StringComparer.Ordinal);
+            .Concat(result.Expectations.Select(one => one.Metric)).Select(PeriodMetrics.Plain)
+            .Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
         if (IsSchedule(metric))
             return rows.Column(heading, (set, condition) => new(KeyMetricText.Schedule(result, set, condition)));
 
@@ -92,7 +101,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             : null;
 
     /// <summary>The differences from the baseline, as the conclusion quotes them.</summary>
-    private KeyColumn Paired(string metric) => rows.Column(
+    public static KeyColumn Paired(ScenarioResult result, KeyRows rows, string metric) =>
+        Changes(result, rows, metric) with { Metric = metric, For = other => Changes(result, rows, other) };
+
+    private static KeyColumn Changes(ScenarioResult result, KeyRows rows, string metric) => rows.Column(
         ResultTables.Change,
         (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
             ? new KeyCell(new Digits(change).Paired(change.Difference)

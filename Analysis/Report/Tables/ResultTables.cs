@@ -27,13 +27,13 @@ internal static class ResultTables
     public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
         + "it starts once the transaction's collection is ready for inclusion in a block.";
 
-    public static bool IsAboutTransactions(ScenarioResult result) => result.PrimaryMetrics.Any(ClientLatencies.Has);
+    public static bool IsAboutTransactions(ScenarioResult result) => result.RankingMetrics.Any(ClientLatencies.Has);
 
     public static IReadOnlyList<SummaryTable> Of(ScenarioResult result)
     {
         if (result.Sets.Count <= 2) return [ByMetric(result)];
-        if (result.PrimaryMetrics.Count > 0)
-            return [.. result.PrimaryMetrics.Select(metric => BySet(result, metric))];
+        if (result.RankingMetrics.Count > 0)
+            return [.. result.RankingMetrics.Select(metric => BySet(result, metric))];
         string first = result.Estimates[0].Metric;
         SummaryTable others = Ranges(result, first);
         return [BySet(result, first), .. others.Rows.Count > 0 ? [others] : (SummaryTable[])[]];
@@ -43,7 +43,7 @@ internal static class ResultTables
     private static SummaryTable Ranges(ScenarioResult result, string except)
     {
         MetricEstimate[][] metrics = [.. result.Estimates
-            .Where(one => one.Estimate is not null && !Same(one.Metric, except)
+            .Where(one => one.Estimate is not null && !Same(one.Metric, except) && !RunPeriods.Has(one.Metric)
                 && Same(one.Condition, result.Conditions[0]))
             .GroupBy(one => one.Metric, one => AsCompared(one)!, StringComparer.Ordinal).Select(sets => sets.ToArray())
             .Where(sets => Size(sets) > 1).OrderByDescending(Size).Take(MostRows)];
@@ -89,9 +89,9 @@ internal static class ResultTables
         };
 
         // Without a primary metric, use finality latency to show what the conditions change.
-        bool IsPrimary(MetricEstimate one) => result is { PrimaryMetrics.Count: 0, Conditions.Count: > 1 }
+        bool IsPrimary(MetricEstimate one) => result is { RankingMetrics.Count: 0, Conditions.Count: > 1 }
             ? Same(one.Metric, ArrivalObserver.FinalP50.Name)
-            : result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal);
+            : result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal);
 
         Prose[] Row(MetricEstimate one)
         {
@@ -99,7 +99,8 @@ internal static class ResultTables
             if (!isSingle) (one, baseline) = (AsCompared(one)!, AsCompared(baseline));
             Digits amounts = new(one.Metric, [one.Estimate?.Value, baseline?.Estimate?.Value],
                 one.VersusBaseline?.Difference?.Value);
-            string name = isSingle ? amounts.Label : amounts.ComparedLabel;
+            string name = (isSingle ? amounts.Label : amounts.ComparedLabel)
+                + PeriodText.OverWholeRun(result, one.Metric, one.Condition);
             string label = !hasConditions ? name
                 : IsPrimary(one) ? name + PlainTable.GroupMark + Digits.Heading(one.Condition)
                 : Digits.Heading(one.Condition) + PlainTable.GroupMark + name;
@@ -268,7 +269,7 @@ internal static class ResultTables
     /// <summary>Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
     /// </summary>
     public static bool IsCompared(ScenarioResult result, string metric) =>
-        result.Sets.Count > 1 || !result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
+        result.Sets.Count > 1 || !result.RankingMetrics.Contains(metric, StringComparer.Ordinal);
 
     /// <summary>The smallest significant difference from the baseline, which the values' digits must show.</summary>
     public static double? SmallestGap(IEnumerable<MetricEstimate> all) => all

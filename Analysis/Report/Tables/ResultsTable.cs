@@ -24,29 +24,34 @@ internal static class ResultsTable
             AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune =>
                 new MetricColumns(result, statement).Table(descriptions),
             AnswerSubject.Price => new UpgradeColumns(result, statement).Price(descriptions),
+            AnswerSubject.Impact => new UpgradeColumns(result, statement).Impact(descriptions),
             var subject when subject.IsOfUpgrade() => new UpgradeColumns(result, statement).Table(descriptions),
             _ => Of(statement.Tables[0], descriptions),
         };
         if (statement.Context.Story is not { } story) return values;
-        IEnumerable<KeyColumn> metrics = HasOwnMetric(result) ? values.Columns.Where(one => one.Group is "") : [];
-        return Timeline(story, metrics, new PhaseColumns(result));
+        IEnumerable<KeyColumn> metrics = values.Columns
+            .Where(one => HasOwnMetric(result) && one is { Group: "" or PeriodRows.WholeRun, IsLabel: false })
+            .Where(one => !result.IsDisturbed || !PeriodRows.IsLatency(one));
+        return Timeline(story, metrics, PeriodClaims.OfOneRun(result));
     }
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary, StringComparer.Ordinal).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, PhaseColumns phases)
+    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, IEnumerable<Prose> latencies)
     {
         (string Time, string Text)[] events =
         [
             .. story.Timeline(),
-            .. values.Select(column => ("in all", $"{Digits.Capitalized(column.Heading)}: {column.Cells[0].Text}")),
-            .. phases.Sentence is { } latency ? [("in all", latency)] : ((string, string)[])[],
+            .. values.Select(column => ("in all", $"{Digits.Capitalized(column.Heading)}: {ValueIn(column)}")),
+            .. latencies.Select(latency => ("in all", latency.Text)),
         ];
         return new KeyTable("one run", [.. events.Select(one => new KeyRow(one.Time))],
             [new KeyColumn("", [.. events.Select(one => new KeyCell(one.Text))]) { IsText = true }],
-            [.. phases.Notes.Prepend(story.TimeNote).OfType<string>()]);
+            story.TimeNote is { } note ? [note] : []);
+
+        static string? ValueIn(KeyColumn column) => column.Cells.FirstOrDefault(cell => cell.Text is not "")?.Text;
     }
 
     private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)

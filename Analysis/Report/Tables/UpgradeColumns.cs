@@ -29,12 +29,14 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         MetricDefinition[] covered =
             isMain ? [WindowMetrics.Diverged, WindowMetrics.Halted, .. ExposureMetrics.All] : [];
         ILookup<bool, MetricDefinition> weighted = result.PrimaryMetrics
-            .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal).Select(MetricCatalogue.Named)
-            .Except(covered)
+            .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal).Select(PeriodMetrics.Plain)
+            .Select(MetricCatalogue.Named).Except(covered)
             .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
         KeyColumn[] overall =
             [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
         KeyColumn[] named = [.. weighted[false].Select(Column)];
+        if (named is [{ Metric: { } latency }] && ShortRuns.Matter(result))
+            named = [.. named, MetricColumns.Paired(result, rows, latency)];
         if (!isMain) return Table(descriptions, overall, named);
         return WithKinds(Table(descriptions, overall, [Nodes(hasBar: true), .. Causes(), .. named]));
     }
@@ -43,13 +45,18 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     public KeyTable Price(SetDescriptions descriptions) => Table(descriptions, [],
         [.. PriceText.Metrics(result).Select(MetricCatalogue.Named).Select(Column)]);
 
+    /// <summary>The table of a release that may change speed.</summary>
+    public KeyTable Impact(SetDescriptions descriptions) => !result.IsDisturbed ? Table(descriptions)
+        : Table(descriptions, [], [.. LatencySubject.Latencies(result).Select(MetricCatalogue.Named).Select(Column)]);
+
     private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
         Caption([.. overall, .. values]), set => descriptions.Of(set) ?? Meaning(set), overall, values);
 
     private string Caption(KeyColumn[] columns)
     {
         string runs = Count(rates.Arms.Max(arm => arm.Runs), "run");
-        if (columns.All(column => column.Heading.Contains(OfMedianRun, StringComparison.Ordinal))) return runs;
+        if (columns.All(column => column.Heading is ResultTables.Change
+            || column.Heading.Contains(OfMedianRun, StringComparison.Ordinal))) return runs;
         return (result.Seeds > 1 ? "means of " : "") + runs + (columns.Any(HasInterval) ? " (95% CI)" : "");
     }
 
@@ -129,7 +136,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
         {
             string level = metric.CountsCases || result.Seeds == 1 ? "" : OfMedianRun + ResultTables.Interval(result);
-            return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) + level };
+            string over = new PeriodRows(result, rows).Split([median]) ? "" : PeriodText.Over(result, metric.Name);
+            return median with { Heading = median.Heading + over + level };
         }
 
         if (RateMetrics.Find(metric.Name) is { } rate) return Cases(rate);
@@ -139,7 +147,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     }
 
     private bool IsMain(MetricDefinition metric) =>
-        metric.Name.Equals(result.PrimaryMetrics.FirstOrDefault(), StringComparison.Ordinal);
+        Same(metric.Name, result.PrimaryMetrics.Select(PeriodMetrics.Plain).FirstOrDefault());
 
     private KeyCell Mean(MetricDefinition metric, string set, string? condition)
     {

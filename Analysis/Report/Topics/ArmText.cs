@@ -29,7 +29,7 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether the report states each strategy's divergence rate when no difference is significant.</summary>
     private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
 
-    public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
+    public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
     private SweepText? Sweep { get; } = new SweepText(result) is { HasLines: true } lines ? lines : null;
 
@@ -59,7 +59,7 @@ internal sealed class ArmText(ScenarioResult result)
             };
         }
 
-        bool hasOpening = Sweep is null && result.PrimaryMetrics.Any(ExposureText.CountsDivergence)
+        bool hasOpening = Sweep is null && result.RankingMetrics.Any(ExposureText.CountsDivergence)
             && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
         claims = claims with
         {
@@ -113,7 +113,7 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>The only arm's primary metric; null if the conclusion gives it.</summary>
     private Prose? AskedValue()
     {
-        if (result.PrimaryMetrics is not [var metric, ..] || Same(metric, WindowMetrics.Diverged.Name)) return null;
+        if (result.RankingMetrics is not [var metric, ..] || Same(metric, WindowMetrics.Diverged.Name)) return null;
         if (Same(metric, WindowMetrics.Downtime.Name) && RecoveryText.Answer(divergence) is not null) return null;
         var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
@@ -190,7 +190,7 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (IsRankedAsUsual(decision)) return DecisionText.Answer(result, decision);
         string leader = DecisionText.Improvement(result, decision)?.Set ?? decision.Ranking[0].Set;
-        Contrast? gain = result.Contrasts.Where(one => Same(one.Set, leader) && one.IsGain)
+        Contrast? gain = result.Verdicts.Where(one => Same(one.Set, leader) && one.IsGain)
             .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
             .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
         if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
@@ -281,7 +281,7 @@ internal sealed class ArmText(ScenarioResult result)
         contrast.Verdict is Claim.Incomplete && InconclusiveText.HasHalts(result, contrast);
 
     /// <summary>Whether no seed can separate the sets in the main metric, and none did in another.</summary>
-    private bool IsMainMetricFixed => result.Contrasts.Count > 0 && result.Contrasts.All(one =>
+    private bool IsMainMetricFixed => result.Verdicts.Any() && result.Verdicts.All(one =>
         Same(one.Metric, MainMetric(result)) ? one.CannotDiffer : one.Higher + one.Lower == 0);
 
     private string Advice() => result.Decision! switch
@@ -300,14 +300,14 @@ internal sealed class ArmText(ScenarioResult result)
             + "whatever the seed.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
         _ when Unconfirmed().FirstOrDefault() is { } why => why,
-        _ when result.Contrasts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
+        _ when result.Verdicts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
             $"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them."),
         _ => "Rare differences need more seeds to show.",
     };
 
     /// <summary>Explains why a difference from the baseline has no verdict although its CI excludes 0.</summary>
     private IEnumerable<string> Unconfirmed() =>
-        from contrast in result.Contrasts.Where(one => Same(one.Reference, result.Sets[0]) && one.IsOpenOffZero)
+        from contrast in result.Verdicts.Where(one => Same(one.Reference, result.Sets[0]) && one.IsOpenOffZero)
             .OrderByDescending(one => one.Size).Take(1)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
@@ -329,9 +329,9 @@ internal sealed class ArmText(ScenarioResult result)
     {
         string leader = decision.Ranking[0].Set;
         IReadOnlyList<string> ruledOut = decision.At(SetPlace.SealsIncorrectly);
-        Contrast? loss = result.Contrasts.Concat(result.Contrasts.Select(one => one.Reversed))
+        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(one => one.Reversed))
             .Where(one => Same(one.Set, leader) && ruledOut.Contains(one.Reference, StringComparer.Ordinal))
-            .Where(one => one.IsCost && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal))
+            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal))
             .MaxBy(one => one.Size);
         if (loss is null) return null;
         string harm = Same(loss.Metric, WindowMetrics.Halted.Name) ? "halts more often"
@@ -373,7 +373,7 @@ internal sealed class ArmText(ScenarioResult result)
                 + (CompressionText.Hidden(result, MainMetric(result)) is { } why ? $" Also, {why}." : "");
         }
 
-        if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
+        if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
         {
             yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "

@@ -37,7 +37,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     {
         get
         {
-            string[] named = [.. result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name)
+            string[] named = [.. result.RankingMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name)
                 .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal)];
             return [.. named.Union(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
                 .Take(Math.Max(2, named.Length))];

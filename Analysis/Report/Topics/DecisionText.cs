@@ -116,7 +116,7 @@ internal static class DecisionText
     /// </summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
-            ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
+            ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
                 .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
             : null;
 
@@ -146,7 +146,7 @@ internal static class DecisionText
             + baseline;
         if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : none;
         string[] tied = [.. decision.Winners.Where(set => !Same(set, baseline))];
-        Contrast? loss = result.Contrasts
+        Contrast? loss = result.Verdicts
             .Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
             .MaxBy(one => one.Size);
         return $"{none}: {Capped(tied, "and")} {(tied.Length == 1 ? "is" : "are")} "
@@ -259,7 +259,7 @@ internal static class DecisionText
         if (rivals.Length > 0)
         {
             string start = $"{isBest} within the limits";
-            bool isTypical = result.Seeds < SequentialTest.FewestForMean || result.Contrasts.Any(one =>
+            bool isTypical = result.Seeds < SequentialTest.FewestForMean || result.Verdicts.Any(one =>
                 one.IsOfMostRuns && rivals.Any(rival => Same(rival, one.Set) || Same(rival, one.Reference)));
             string rest = $"{Capped(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
                 + $"{(isTypical ? "typically " : "")}better but may break one";
@@ -297,8 +297,8 @@ internal static class DecisionText
 
     /// <summary>A set's primary metric, as in <c> (median finality latency 1.97 s vs 2.75 s with today)</c>.</summary>
     private static Prose ValueOf(ScenarioResult result, string set, bool hasBaseline = false) =>
-        result.PrimaryMetrics is [var metric] && result.Find(metric, set)?.Estimate is { } estimate
-            && new Digits(metric, [estimate.Value]) is var amounts
+        result.PrimaryMetrics is [_] && SingleSetText.MainMetric(result) is var metric
+            && result.Find(metric, set)?.Estimate is { } estimate && new Digits(metric, [estimate.Value]) is var amounts
             ? Say($" ({amounts.Called} {amounts.Text(estimate)}")
                 + (hasBaseline && result.Find(metric, result.Sets[0])?.Estimate is { } baseline
                     ? Say($" vs {amounts.Text(baseline)} with {result.Sets[0]}")
@@ -336,11 +336,11 @@ internal static class DecisionText
     {
         IReadOnlyList<string> sets = [.. result.Sets.Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal)];
         bool isIdentical = sets.Count == result.Sets.Count && result.Estimates.All(one =>
-            !result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
+            !result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal)
             || one.VersusBaseline is null or { Verdict: Claim.Identical or Claim.NotMeasured });
         string what = isIdentical ? Invariant($"identical in all {result.Seeds} paired runs") : "equivalent";
         string metrics =
-            result.PrimaryMetrics is [var only] ? MetricCatalogue.Named(only).Called : "all primary metrics";
+            result.RankingMetrics is [var only] ? MetricCatalogue.Named(only).Called : "all primary metrics";
         return $"{Capped(sets, "and")} are {what}, in {metrics}";
     }
 

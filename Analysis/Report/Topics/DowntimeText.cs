@@ -66,7 +66,7 @@ internal sealed class DowntimeText(ScenarioResult result)
 
         string? changed = result.Decision!.Ranking.Where(one => one.IsEligible).Select(one => one.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
-        if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
+        if (result.Verdicts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
         yield return change.MeanGain > 0
             ? Say($"The change to flow-go with the lowest estimate is {changed}, "

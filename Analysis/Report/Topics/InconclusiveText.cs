@@ -1,10 +1,11 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
 using static FlowSim.Analysis.Report.ContrastText;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -70,7 +71,7 @@ internal static class InconclusiveText
     public static string? OfLeader(ScenarioResult result, Decision decision)
     {
         if (result.Divergence is not null || decision.Winners is not [var leader, ..]) return null;
-        Contrast? open = result.Contrasts.FirstOrDefault(one => Same(one.Set, leader)
+        Contrast? open = result.Verdicts.FirstOrDefault(one => Same(one.Set, leader)
             && one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None }
             && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
             && decision.Ranking.Any(rival => rival.IsEligible && Same(rival.Set, one.Reference)));
@@ -106,6 +107,8 @@ internal static class InconclusiveText
         if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "runs halted or ended first";
+        if (PeriodMetrics.Find(contrast.Metric) is { Period: Period.After })
+            return "that period is too short; lengthen 'duration'";
         return result.Divergence is null ? "runs ended first; lengthen them" : "runs ended first";
     }
 
@@ -123,6 +126,7 @@ internal static class InconclusiveText
     {
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
             return $"{partial} lacks some of the runs that other sets have";
+        if (ShortRuns.Obstacle(result) is { } tooShort) return tooShort;
         if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(unmeasured);
         if (decision.Leader is null) return $"no set is shown to meet the limits; {LimitText.Advice(result)}";
         if (decision.Open is not [var largest, ..])

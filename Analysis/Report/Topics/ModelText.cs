@@ -19,7 +19,7 @@ internal static class ModelText
 
         // The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
-            : [.. result.Estimates.SelectMany(estimate => PeriodText.Of(result, estimate.Metric))];
+            : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Of(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
         return new Claims(Topic.Model)
         {

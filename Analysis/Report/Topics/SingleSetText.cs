@@ -14,7 +14,7 @@ internal static class SingleSetText
     public static Claims Of(ScenarioResult result) => new(Topic.Study)
     {
         Conclusion = AfterHalt(result) ?? Limits(result) ?? ExpectationText.Answer(result) ?? Value(result),
-        Qualifiers = [result.PrimaryMetrics.Count == 0 && result.SymptomsOf(result.Sets[0]).Any(one =>
+        Qualifiers = [result.RankingMetrics.Count == 0 && result.SymptomsOf(result.Sets[0]).Any(one =>
             !one.Symptom.IsConsequence
             && one.Symptom.Kind is SymptomKind.CollectionStall or SymptomKind.UnsealedTransactions
                 or SymptomKind.Overload)
@@ -71,6 +71,7 @@ internal static class SingleSetText
 
         Digits amounts = new(main.Metric, [estimate.Value]);
         Prose start = $"{Digits.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
+        start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
         Prose remark = main switch
         {
             { RunsWithAny: { } any } => Invariant($" (any in {any.Events} of {Count(any.Total, "run")})"),
@@ -89,8 +90,17 @@ internal static class SingleSetText
         ? "The runs are too short to judge the schedule."
         : $"No run measured {metric}; name another metric under 'decides'.";
 
+    /// <summary>The first primary metric as the base case has it: with a period only if that is disturbed.</summary>
+    public static string MainMetric(ScenarioResult result) =>
+        SamplePeriods.All(result).Any(one => Same(one.Condition, result.Conditions[0]))
+            ? result.RankingMetrics[0]
+            : result.PrimaryMetrics[0];
+
+    private static bool IsReached(ScenarioResult result) =>
+        SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };
+
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
-    public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics is [var first, ..]
-        ? result.Find(first, result.Sets[0])
+    public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics.Count > 0
+        ? result.Find(IsReached(result) ? result.RankingMetrics[0] : result.PrimaryMetrics[0], result.Sets[0])
         : result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
 }

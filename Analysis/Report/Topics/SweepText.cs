@@ -79,7 +79,7 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
     private Contrast? OfSets => Ends(Steepest) is not { IsSignificant: false, Difference.Value: var trend } ends ? null
-        : (from gap in result.Contrasts
+        : (from gap in result.Verdicts
            where (gap.Metric, gap.Condition) == (metric, ends.Condition)
            let arm = ArmText.ArmOf(result, gap.Set)
            let other = ArmText.ArmOf(result, gap.Reference)
@@ -229,7 +229,7 @@ internal sealed class SweepText(ScenarioResult result)
     private Contrast? Ends(StudyArm[] line) =>
         AllEnds(line).MaxBy(one => (one.IsSignificant, Math.Abs(one.Difference?.Value ?? 0), !one.IsEqual));
 
-    private IEnumerable<Contrast> AllEnds(StudyArm[] line) => result.Contrasts
+    private IEnumerable<Contrast> AllEnds(StudyArm[] line) => result.Verdicts
         .Where(one => (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set))
         .Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue);
 }

@@ -42,9 +42,13 @@ public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, 
             Files = others.Length == 0 ? tonight.Files : Files,
             Runs = [.. others, .. tonight.Runs],
             Metrics = others.Length == 0 ? tonight.Metrics
-                : [.. Metrics.Union(tonight.Metrics.Where(MetricCatalogue.IsOnRequest), StringComparer.Ordinal)],
+                : [.. Metrics.Union(tonight.Metrics.Where(IsOnRequest), StringComparer.Ordinal)],
         };
     }
+
+    /// <summary>Whether a baseline has a metric only if a scenario names it.</summary>
+    internal static bool IsOnRequest(string metric) =>
+        MetricCatalogue.IsOnRequest(metric) || PeriodMetrics.Find(metric) is not null;
 }
 
 /// <summary>The baseline file format, readable and suited to git diffs: a row per run with the headline metrics, then a
@@ -332,6 +336,14 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) =>
         Of(run, record, plan, [.. WrongRun.Unmet(run, record).Select(one => one.Expectation)]);
 
+    /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
+    private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
+        from metric in planned.Scenario.NamedMetrics.Where(one => PeriodMetrics.Find(one.Name) is not null)
+            .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
+        let value = run.Find(metric.Name)
+        where value is not null
+        select new MetricValue(metric.Name, value.Value.Value, value.Value.Bound));
+
     /// <inheritdoc cref="Of(PlannedRun, RunRecord, IReadOnlyList{string})"/>
     /// <param name="unmet">The expectations that the run does not meet, as a part of its set.</param>
     internal static RunLine Of(
@@ -339,7 +351,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         run.Key, Build.ShortOf(run.Asked), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
         [.. WrongRun.Words(run, record, unmet)],
-        record.Measurement.Values.Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
+        ValuesOf(run, record.Measurement).Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
             value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
         {
             Planned = run,

@@ -28,7 +28,7 @@ internal sealed class ChangeTests
         Family family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
             pairs.Count(one => one.IsPrimary));
         judged = [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
-        var places = MetricCatalogue.Known.Index().ToDictionary(one => one.Item, one => one.Index);
+        var places = MetricCatalogue.WithPeriods.Index().ToDictionary(one => one.Item, one => one.Index);
         Moved =
         [
             .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
@@ -69,7 +69,7 @@ internal sealed class ChangeTests
         int longer = Pairs.Of(set[0].Key, before, now, Standstill.Tells, criteria, 0) is { Differences: var waits }
             ? Standstill.Longer(waits)
             : 0;
-        Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
+        Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
             .Where(metric => metric != HealthObserver.Symptoms
                 || criteria.Decides.Contains(metric.Name, StringComparer.Ordinal))
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];

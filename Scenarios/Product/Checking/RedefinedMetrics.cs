@@ -20,6 +20,9 @@ internal static class RedefinedMetrics
     {
         if (WasUnobservedZero(metric, before, now)) return true;
 
+        // Naming a period, or no longer naming it, changes no run.
+        bool isInBoth = before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric);
+        if (RunPeriods.Has(metric) && !isInBoth) return true;
         // Clients polled at a fixed phase.
         bool isBefore050 = !known.Contains(CollectionWatch.Longest.Name);
         if (isBefore050 && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
@@ -32,6 +35,10 @@ internal static class RedefinedMetrics
             // These needed load steps, or a fault that ends.
             if (!before.Figures.ContainsKey(metric) && IsAmong([.. MetricCatalogue.After070(spec)])) return true;
 
+            // The recovery counted only from the last fault.
+            bool isBefore090 = !known.Contains(RunPeriods.RecoveryLength);
+            if (isBefore090 && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
+                || !RecoveryTimes.HasOneStart(PlannedDisturbances.Of(spec)))) return true;
             // Without clients, unsealed governance transactions were a symptom.
             if (IsAmong([HealthObserver.Symptoms]) && !Requirement.Transactions.IsMet(spec)
                 && ValueOf(before, PipelineMetrics.Unsealed.Name) > 0

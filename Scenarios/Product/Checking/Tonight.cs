@@ -46,8 +46,8 @@ internal sealed class Tonight(
     /// <summary>The current results in baseline form.</summary>
     public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
-        [.. MetricCatalogue.Known.Select(metric => metric.Name)
-            .Where(metric => !MetricCatalogue.IsOnRequest(metric)
+        [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name)
+            .Where(metric => !Baseline.IsOnRequest(metric)
                 || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>

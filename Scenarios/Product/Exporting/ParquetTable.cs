@@ -36,7 +36,7 @@ public sealed class ParquetTable<TRow>(string name, IReadOnlyList<Column<TRow>> 
         return written;
     }
 
-    private static string NameOf(Column<TRow> column) => column.Name.Split(" [")[0].Replace('-', '_');
+    private static string NameOf(Column<TRow> column) => column.Name.Split(" [")[0].Replace('-', '_').Replace(':', '_');
 
     private static DataField FieldOf(Column<TRow> column) =>
         column.Whole is not null ? new DataField<long>(NameOf(column))

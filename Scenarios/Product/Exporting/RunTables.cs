@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
@@ -14,9 +15,13 @@ public static class RunTables
     [
         .. WithWorld([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
-            + "at least (>=) or at most (<=) the one given, or unknown (?).", BoundsOf),
+            + "at least (>=) or at most (<=) the one given, or unknown (?).",
+            run => BoundsOf(run.Values.Where(value => !run.IsNew(value.Name)))),
         .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020),
         Compression<Measurement>(run => run),
+        new("bounds-by-period", "Like bounds, for the metrics by period and the recovery from a change.",
+            run => BoundsOf(run.NewBounds()))
+        { IsAfter040 = true },
     ]));
 
     /// <summary>A row for each view of a run.</summary>
@@ -40,8 +45,9 @@ public static class RunTables
         .. columns.Skip(1),
     ];
 
-    private static string BoundsOf(Measurement run) => string.Join(' ', run.Values
-        .Where(value => value.Bound != Bound.None).Select(value => value.Name.Replace('-', '_') + value.Bound switch
+    private static string BoundsOf(IEnumerable<MetricValue> values) => string.Join(' ', values
+        .Where(value => value.Bound != Bound.None)
+        .Select(value => value.Name.Replace('-', '_').Replace(RunPeriods.Separator, '_') + value.Bound switch
         {
             Bound.AtLeast => ">=",
             Bound.AtMost => "<=",

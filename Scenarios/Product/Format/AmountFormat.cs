@@ -60,10 +60,17 @@ public static class AmountFormat
     private static readonly string Pattern =
         $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
 
-    public static readonly ScalarShape<string> Metric =
-        Scalars.OneOf("a metric", [.. MetricCatalogue.Known.Select(metric => metric.Name)],
-            [.. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
-                .Where(name => FirstNames.MetricNow(name) is not null)], MeantBy);
+    private static readonly ScalarShape<string> WholeMetric = Scalars.OneOf("a metric",
+        [.. MetricCatalogue.Known.Append(PeriodMetrics.RecoveryLength).Select(metric => metric.Name)],
+        [
+            .. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
+                .Where(name => FirstNames.MetricNow(name) is not null),
+            .. PeriodFormat.Names,
+        ], MeantBy);
+
+    public static readonly ScalarShape<string> Metric = new("a metric",
+        text => PeriodFormat.Parse(text, WholeMetric.Parse), () => WholeMetric.Schema(isPartial: false),
+        write: name => name);
 
     /// <summary>Parses a duration, a number or a percentage.</summary>
     public static readonly ScalarShape<Amount> WithShare = new("an amount such as 20ms, 0.5 or 1%",

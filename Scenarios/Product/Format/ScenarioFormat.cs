@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -145,7 +146,8 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Decides = new("decides", Applies.Always,
         new ListShape<YamlScalar>("a list of metrics", Scalars.Placed(AmountFormat.Metric), 0, 10),
-        "The primary metrics, which answer the question. They are tested first and need fewer seeds.");
+        "The primary metrics, which answer the question. They are tested first and need fewer seeds. In disturbed "
+        + "runs, a latency is judged by period, unless its name ends with `:run`.");
 
     private static readonly Field<IReadOnlyDictionary<string, Margin>> Margins = new("margins", Applies.Always,
         MarginFormat.Shape,
@@ -255,8 +257,9 @@ public static class ScenarioFormat
             Tags = at.Or(Tags, []),
             Decides = at.Or(Decides, []),
             Criteria = new Criteria(
-                [.. at.Or(Decides, []).Select(metric => metric.Text).Distinct(StringComparer.Ordinal)],
-                at.Or(Margins, Criteria.Usual.Margins)),
+                [.. at.Or(Decides, []).Select(one => PeriodMetrics.Stored(one.Text)).Distinct(StringComparer.Ordinal)],
+                at.Or(Margins, Criteria.Usual.Margins))
+            { Written = [.. at.Or(Decides, []).Select(metric => metric.Text)] },
             Map = at.Or(Map, null!),
             Grid = at.Or(Grid, null!),
             DivergenceWindow = at.Or(DivergenceWindowFormat.Key, null!),

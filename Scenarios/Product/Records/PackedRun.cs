@@ -33,6 +33,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Gaps = "gaps";
     private const string Health = "health";
     private const string Change = "change";
+    private const string Periods = "periods";
     private const string Names = "names";
 
     /// <summary>Encodes a record as Brotli-compressed JSON.</summary>
@@ -88,6 +89,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             ChangeGaps = ChangeGaps.Of(Integers(root, Gaps)),
             Health = HealthJson.Read(root.TryGetProperty(Health, out JsonElement health) ? health : null, ended),
             Change = ChangeJson.Read(root.TryGetProperty(Change, out JsonElement change) ? change : null),
+            Periods = PeriodJson.Read(root.TryGetProperty(Periods, out JsonElement periods) ? periods : null),
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -130,6 +132,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (run.ChangeGaps is { } gaps) text[Gaps] = new JsonArray([.. gaps.Numbers.Select(one => (JsonNode)one)]);
         if (HealthJson.Of(run.Health) is { } health) text[Health] = health;
         if (ChangeJson.Of(run.Change) is { } change) text[Change] = change;
+        if (PeriodJson.Of(run.Periods, hasCurves: false) is { } periods) text[Periods] = periods;
         if (record.Names.Count > 0)
             text[Names] = new JsonArray(
                 [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);

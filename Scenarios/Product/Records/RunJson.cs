@@ -45,6 +45,7 @@ internal sealed class RunJson
     public byte[]? Course { get; init; }
     public JsonElement? Health { get; init; }
     public JsonElement? Change { get; init; }
+    public JsonElement? Periods { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -85,6 +86,7 @@ internal sealed class RunJson
             Course = run.Course,
             Health = Element(HealthJson.Of(run.Health)),
             Change = Element(ChangeJson.Of(run.Change)),
+            Periods = Element(PeriodJson.Of(run.Periods, hasCurves: true)),
         };
     }
 
@@ -114,6 +116,7 @@ internal sealed class RunJson
             ChangeGaps = ChangeGaps.Of(Gaps),
             Course = Course,
             Change = ChangeJson.Read(Change),
+            Periods = PeriodJson.Read(Periods),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
         }.WithoutUnobservedZeros());
 

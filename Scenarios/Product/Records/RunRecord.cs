@@ -51,6 +51,8 @@ public sealed record RunRecord(
             Finality = new DurationHistogram(),
             Views = new ViewSeries(1, []),
             Course = keepsCourse ? Measurement.Course : null,
+            Periods = keepsCourse || Measurement.Periods is null ? Measurement.Periods
+                : Measurement.Periods with { Curves = null },
         },
     };
 }

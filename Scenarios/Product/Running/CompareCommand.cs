@@ -28,7 +28,7 @@ public sealed class CompareCommand(
 
     /// <summary>The metrics to show, with names from earlier releases translated to current ones.</summary>
     private readonly IReadOnlyList<string>? metrics =
-        compare.Metrics is { } named ? [.. named.Select(name => FirstNames.MetricNow(name) ?? name)] : null;
+        compare.Metrics?.Select(name => FirstNames.MetricNow(name) ?? PeriodMetrics.Stored(name)).ToArray();
 
     /// <summary>Runs the comparison.</summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
@@ -141,7 +141,7 @@ public sealed class CompareCommand(
     /// <param name="on">The runs of the compared sets.</param>
     private ScenarioOutcome Compared(OnRecord all, OnRecord on)
     {
-        JudgedStudy judged = on.Judged;
+        JudgedStudy judged = on.JudgedWith(metrics ?? []);
         HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
         ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
         string state = outcome.Result.HasUntestedSet ? "More seeds cannot decide."
@@ -205,7 +205,7 @@ public sealed class CompareCommand(
 
     private static void RefuseUnknown(string metric)
     {
-        string[] all = [.. MetricCatalogue.Known.Select(known => known.Name)];
+        string[] all = [.. MetricCatalogue.WithPeriods.Select(known => known.Name)];
         if (!all.Contains(metric, StringComparer.Ordinal))
             throw new ScenarioException(
                 $"--metrics: there is no metric '{metric}'; {Nearest.Allowed(metric, all, "flowsim schema")}");

@@ -52,7 +52,8 @@ internal static class Evaluation
             Question = frame.Question,
             PlannedSubject = subject,
             // Released estimates keep their places in result.json.
-            Estimates = [.. sets.Estimates.OrderBy(one => added.Contains(one.Metric, StringComparer.Ordinal))],
+            Estimates = [.. sets.Estimates.OrderBy(one =>
+                (RunPeriods.Has(one.Metric), added.Contains(one.Metric, StringComparer.Ordinal)))],
             Descriptions = frame.Descriptions,
             SetValues = frame.SetValues,
             LargeOperators = frame.LargeOperators,

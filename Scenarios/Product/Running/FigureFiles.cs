@@ -26,6 +26,9 @@ internal sealed class FigureFiles
 
     private string[] Heading => field ??= HeadingOf(result);
 
+    /// <summary>The base case as the report's chart of the schedule has it.</summary>
+    private OverlaidCondition? Schedule => field ??= OverlaidCondition.Of("", [.. outcome.RunsWithSpecs]);
+
     /// <summary>The figures that this command answers for. One that the study does not have is null.</summary>
     private IEnumerable<(string Name, Func<Picture?> Draw)> All()
     {
@@ -43,8 +46,8 @@ internal sealed class FigureFiles
         if (outcome is { Report: ReportKind.Compare, Tables: null }) yield return ("compare", Differences);
         yield return ("controller", () => outcome.Controller is { } runs ? Partial(new ControllerPlot(runs)) : null);
         if (outcome.Report is not ReportKind.Summary) yield break;
-        yield return ("view-duration", () => OfBaseCase(ScenarioPlots.ViewDuration(outcome.Runs)));
-        yield return ("controller-error", () => OfBaseCase(ScenarioPlots.ControllerError(outcome.Runs)));
+        yield return ("view-duration", () => OfBaseCase(SchedulePlots.ViewDuration(outcome.Runs, Schedule)));
+        yield return ("controller-error", () => OfBaseCase(SchedulePlots.ControllerError(outcome.Runs, Schedule)));
         yield return ("finality", Finality);
     }
 
@@ -130,7 +133,7 @@ internal sealed class FigureFiles
     /// <summary>Adds what the estimates depend on.</summary>
     private Picture Noted(Picture picture)
     {
-        List<string> notes = [.. Periods(result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name))];
+        List<string> notes = [.. Periods(result.RankingMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name))];
         if (outcome.Judged?.Shortlist is { Limits: [_, ..] limits })
             notes.Add($"Limits: {string.Join("; ", limits.Select(TextOf))}.");
         if (result is { Decision.Outcome: DecisionOutcome.Inconclusive, Levels: [] })

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>The cached runs of one scenario, from this command and earlier ones.</summary>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Runs">The cached runs, in plan order.</param>
-public sealed record OnRecord(
+public sealed partial record OnRecord(
     Scenario Scenario, int Planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs)
 {
     /// <summary>A larger plan drops its runs' courses from memory, and reads those that it shows again.</summary>
@@ -100,7 +100,7 @@ public sealed record OnRecord(
         HashSet<string> escaping = scenario.World is null ? [] : [.. scenario.Cancelled.Select(one => one.Set)];
         runs = [.. runs.Select(run => !escaping.Contains(run.Item1.Set.Name) ? run
             : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];
-        if (scenario.ComparesSets) runs = SameRuns.Marked(runs);
+        if (scenario.ComparesSets) runs = SameRuns.Marked(SharedDisturbances.Marked(runs));
         return new OnRecord(scenario, planned.Length, runs)
         {
             Find = find,
@@ -288,92 +288,6 @@ public sealed record OnRecord(
     /// </summary>
     private Measurement[] AsCondition =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
-
-    /// <summary>The verdicts in the variants under <c>challenge</c>, from a view of their runs.</summary>
-    internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
-        Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
-            [.. In(Scenario.Challenge).Select(other =>
-                new OtherRuns(other.Scenario.World!, "", [.. other.Comparable.Select(view)]))],
-            Scenario.Criteria).Answers;
-
-    /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
-    /// </summary>
-    public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
-    {
-        Condition = Condition,
-        Violated = Violated,
-        Challenged = Challenged(run => run),
-        Assumed = [.. Scenario.Assumed.Select(one => one.Name.Text)],
-        Conditions =
-        [
-            .. from there in In(Scenario.Conditions)
-               where there.Runs.Count > 0
-               select new JudgedThere(there.Scenario.World!,
-                   JudgedStudy.Of(there.AsCondition, Scenario.Criteria.Deciding) with { Violated = there.Violated }),
-        ],
-        Shortlist = Shortlist,
-    };
-
-    /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
-    public IReadOnlyList<CostStudy> Costs => UnderConditions.Count == 0 && Limits.Count == 0 ? []
-        : CostsOf([.. Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)]);
-
-    /// <summary>How each scenario condition changes the given metrics.</summary>
-    public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
-    [
-        // Expected downtime is weighted over all conditions, so it has no value for a single one. Show halts instead,
-        // which a median downtime would hide.
-        .. metrics.Select(one => Scenario.IsWeighted && one == WindowMetrics.Downtime ? WindowMetrics.Halted : one)
-            .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
-    ];
-
-    /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
-    public RobustnessStudy Robustness => RobustnessStudy.Of(
-        MetricCatalogue.Named(Scenario.Criteria.Deciding.Decides[0]),
-        [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
-            .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
-
-    /// <summary>
-    /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
-    /// variant's condition has a probability (<c>chance</c>).
-    /// </summary>
-    private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
-    {
-        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],
-    };
-
-    /// <summary>The comparison of sets in this model variant alone.</summary>
-    private JudgedThere Sets
-    {
-        get
-        {
-            RunsThere there = AsRuns(AsCondition);
-            return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, OwnCriteria) with { Violated = Violated })
-            {
-                Instead = string.Join(", ", WorldParts.Except(Condition.Split(','), StringComparer.Ordinal)),
-                Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
-                    limit.HoldsIn(Condition) && limit.Of(set, there) is { IsShown: true }))],
-            };
-        }
-    }
-
-    /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
-    private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(
-        Limits, [Paired, .. UnderConditions], Scenario.Criteria.Deciding);
-
-    private string Condition => Scenario.Condition;
-
-    private string[] WorldParts => Scenario.World?.Split(',') ?? [];
-
-    /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
-    private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
-        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition)))];
-
-    internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
-        .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
-            : limit with { NotIn = [.. Scenario.Chances.All.Select(one => one.Condition)] });
-
-    private IReadOnlyList<RunsThere> UnderConditions => [.. In(Scenario.Conditions).Select(other => other.Paired)];
 
     /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
     public SummaryTable WithLength(SummaryTable table)

@@ -152,7 +152,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     {
         string[] lines =
         [
-            scenario.Question, .. scenario.Criteria.Decides, $"{scenario.DivergenceWindow?.From.Nanoseconds}",
+            scenario.Question, .. scenario.Criteria.Decides.Union(scenario.Criteria.Written, StringComparer.Ordinal),
+            $"{scenario.DivergenceWindow?.From.Nanoseconds}",
             $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
             .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),
             .. scenario.Expectations.Where(one => one.Than is not null || one.HasConditions)

@@ -140,7 +140,8 @@ internal static class ReportFiles
         : CompareTable.Of(judged, Listed(judged).Contains);
 
     public static HashSet<MetricDefinition> Listed(JudgedStudy judged) =>
-        [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric)];
+        [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric),
+            .. judged.Metrics.Select(one => one.Metric).Where(metric => RunPeriods.Has(metric.Name))];
 
     private static string HeadOf(ScenarioResult result, ScenarioOutcome outcome) => StatementWriter.Markdown(
         ResultText.Of(result, new AnswerContext { Story = result.Runs == 1 ? outcome.Story : null }));

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -56,13 +57,16 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
 
     /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed is
     /// shown.</summary>
-    public ControllerRuns? Controller
+    public ControllerRuns? Controller => ControllerRuns.Of(Cruise?.Recovering ?? RunsWithSpecs,
+        On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+
+    /// <summary>The runs of the base case, with their inputs if those are known.</summary>
+    public IEnumerable<(Measurement Run, RunSpec? Spec)> RunsWithSpecs
     {
         get
         {
             var specs = (On?.Runs ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
-            return ControllerRuns.Of(Cruise?.Recovering ?? Runs.Select(run => (run, specs.GetValueOrDefault(run.Key))),
-                On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+            return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
     }
 

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
@@ -73,7 +74,7 @@ internal static class VariantEvaluation
             Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
             Report = ReportKind.Robustness,
             Robustness = study,
-            Costs = on.CostsOf([study.Metric]),
+            Costs = on.CostsOf([MetricCatalogue.Named(on.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
             Complaints = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
         };
     }

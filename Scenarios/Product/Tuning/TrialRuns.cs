@@ -129,7 +129,7 @@ public sealed partial class TrialRuns
             bool isBroken = measured is null or { ForkedSince: not null } || Harm.EndsHalted(measured);
             isOut |= isBroken || Harm.Of(measured!).Any(harm => home is not null && !harm.IsIn(home))
                 || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
-            all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home, run)));
+            all.AddRange(aims.Select(aim => isBroken ? Broken : Objective(aim, measured!, home, run)));
         }
 
         return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(world => world[aim]))])
@@ -137,6 +137,21 @@ public sealed partial class TrialRuns
             ByCondition = all,
             IsMeasured = !all.Contains(Broken),
         };
+    }
+
+    /// <summary>In a disturbed run, a latency is the mean of the periods that rank, as far as the baseline has them.
+    /// </summary>
+    private double Objective(MetricDefinition aim, Measurement run, Measurement? home, PlannedRun planned)
+    {
+        if (!run.IsDisturbed || !tuned.Scenario.Criteria.Deciding.RanksByPeriod(aim.Name))
+            return InMargins(aim, run, home, planned);
+        MetricDefinition[] periods = [.. ((Period[])[Period.During, Period.After])
+            .Select(period => PeriodMetrics.In(aim.Name, period)).Where(one => (home ?? run)[one.Name] is not null)];
+        if (periods is []) return 0;
+        // A stall is thousands of margins long, and would otherwise exceed the penalty.
+        double usual = home is null ? 0 : periods.Average(one => InMargins(one, home, home, planned));
+        return periods.Any(one => run[one.Name] is null) ? Broken
+            : periods.Average(one => InMargins(one, run, home, planned)) - usual;
     }
 
     private double InMargins(MetricDefinition aim, Measurement run, Measurement? home, PlannedRun planned)

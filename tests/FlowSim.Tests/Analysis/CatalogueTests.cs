@@ -42,6 +42,6 @@ public sealed class CatalogueTests
                 .Select(field => (MetricDefinition)field.GetValue(null)!),
         ];
         Assert.That(defined, Is.Not.Empty);
-        Assert.That(defined.Except(MetricCatalogue.Known).Select(metric => metric.Name), Is.Empty);
+        Assert.That(defined.Except(MetricCatalogue.WithPeriods).Select(metric => metric.Name), Is.Empty);
     }
 }

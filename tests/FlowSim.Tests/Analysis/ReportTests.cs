@@ -14,7 +14,8 @@ public sealed class ReportTests
             Assert.That(lines, Has.Length.EqualTo(3));
             Assert.That(lines[0], Does.StartWith("scenario,set,seed,digest,")
                 .And.Contain(",mean-view-time [s],view-time-"));
-            Assert.That(lines[0].Split(','), Has.Length.EqualTo(4 + MetricCatalogue.All.Count));
+            Assert.That(lines[0].Split(','),
+                Has.Length.EqualTo(4 + MetricCatalogue.All.Count + PeriodMetrics.All.Count));
             Assert.That(lines[1], Does.StartWith("scenario,\"a, b\",18446744073709551615,00ff,")
                 .And.Contain(",,0.1,,"));
             Assert.That(lines[2], Is.Empty);

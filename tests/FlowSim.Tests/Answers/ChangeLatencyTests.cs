@@ -66,9 +66,8 @@ public sealed class ChangeLatencyTests
     {
         using Tiny study = new(Text($"set-config: [ {{ at: {at}, values: {{ {Higher} }} }} ]"));
 
-        string answer = study.AsTyped("run", "--workers", "1").Output;
+        study.AsTyped("run", "--workers", "1");
 
-        Assert.That(answer, Does.Contain($"{phase} is unmeasured").IgnoreCase);
         Assert.That(CsvRow.Read(Path.Combine(study.Results, "s", "s0"), ImpactCsv.File)
                 .Where(row => row["measure"] is "block-interval" && row.FindNumber("median") is null)
                 .Select(row => row["period"]), Is.EqualTo([phase, "change"]));
@@ -80,11 +79,11 @@ public sealed class ChangeLatencyTests
         ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
 
         ChangeCondition chart = ((ChangeChart)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
-        ChangeCurve error = chart.Facets[^1].Curves.Single();
+        ChangeCurve latency = chart.Facets[0].Curves.Single();
 
         Assert.That(chart.Steps.Single(), Is.EqualTo([100.0, 100.0]));
-        Assert.That(error.Values[100 / error.Seconds - 1], Is.EqualTo(0).Within(0.5));
-        Assert.That(error.Values[^1], Is.LessThan(-3));
+        Assert.That(latency.Values.Take(100 / latency.Seconds).Average(), Is.EqualTo(2.7).Within(0.1));
+        Assert.That(latency.Values.TakeLast(10).Average(), Is.LessThan(2.58));
     }
 
     [Test]
@@ -108,8 +107,8 @@ public sealed class ChangeLatencyTests
 
         PhaseEstimates seal = result.ChangeLatencies![0].Of(ChangeMeasure.TransactionSeal)!;
 
-        Assert.That((result.Subject, PhaseColumns.IsSubject(result)), Is.EqualTo((AnswerSubject.Risk, false)));
-        Assert.That(ChangeLatencyText.Of(result).Tables, Has.Count.EqualTo(1));
+        Assert.That((result.Subject, LatencySubject.IsOf(result)), Is.EqualTo((AnswerSubject.Risk, false)));
+        Assert.That(PeriodClaims.Of(result).Tables, Has.Count.EqualTo(1));
         Assert.That(seal.After!.Value, Is.EqualTo(seal.Before!.Value).Within(1.5));
         Assert.That(seal.During!.Value, Is.InRange(seal.Before.Value + 5, seal.Peak!.Value - 5));
     }

@@ -28,7 +28,8 @@ public sealed class UnmeasuredTests
     [TestCase("epoch-end-error", "duration: { views: 70 }", "duration: { views: 50 }",
         "a run that completes an epoch")]
     [TestCase("recovery-time", "10s..20s", "10s..",
-        "a fault that ends before the run does, or a 'behind-schedule' of 2s or more")]
+        "a fault that ends before the run does, a 'behind-schedule' of 2s or more, or a live change or restart of "
+            + "consensus nodes")]
     [TestCase("exposed-restarts", "", "", "an 'upgrade'")]
     [TestCase("epoch-switchovers", "", "", "a 'protocol'")]
     [TestCase("tx-finality-p50", "", "", null)]

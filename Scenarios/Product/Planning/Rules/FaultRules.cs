@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
 
@@ -104,9 +106,11 @@ internal static class UsualWarmup
             .Concat(Faults(faults, end)).Concat(Changes(changes)).Select(one => Before(one, view)).Append(views).Min();
     }
 
-    /// <summary>Warns about events that begin during the warm-up.</summary>
+    /// <summary>Warns about events that begin during the warm-up, unless only periods are judged, which cover them.
+    /// </summary>
     public static IEnumerable<Note> EarlyEvents(PlannedRun run)
     {
+        if (JudgesOnlyPeriods(run.Scenario)) return [];
         ulong views = run.Scenario.WarmupViews;
         return Faults(run.Met.Faults, run.Spec.Stop.Time).Concat(Upgrades(run.Met.Upgrade, run.Met.Protocol, run.Set))
             .Concat(Steps(run.Met.Pipeline)).Concat(Changes(run.Set.LiveChanges))
@@ -117,6 +121,11 @@ internal static class UsualWarmup
                 + "'warmup-views: "
                 + FormattableString.Invariant($"{Before(one, run.Set.Epoch.TargetView)}', or a later {one.Kind}")));
     }
+
+    private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
+        && criteria.Decides.All(metric => RunPeriods.Has(metric) || criteria.RanksByPeriod(metric))
+        && scenario.Expectations.Select(one => one.Limit).Concat(scenario.Limits.Select(one => one.Limit))
+            .All(limit => RunPeriods.Has(limit.Metric.Name) || limit.IsOnSymptoms());
 
     private static IEnumerable<Event> Steps(WrittenPipeline? pipeline) =>
         (pipeline?.Spec.Workload.Steps ?? []).Take(1).Select(step => new Event("step", "load step", step.During.From));

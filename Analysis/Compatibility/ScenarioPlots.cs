@@ -4,6 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Plots;
 
+// Released API, replaced by SchedulePlots and DistributionPlot.
 /// <summary>A scenario's line plots.</summary>
 public static class ScenarioPlots
 {
@@ -138,9 +139,3 @@ public static class BinnedCurves
         return runs.Length == 0 ? (0, 0) : (runs.Min(rows => rows[0].View), runs.Max(rows => rows[^1].View));
     }
 }
-
-/// <summary>A point of a curve with its confidence interval, which may not exist.</summary>
-public readonly record struct CurvePoint(double X, double Y, double Low, double High);
-
-/// <summary>One set's line in a plot.</summary>
-public sealed record Curve(string Set, IReadOnlyList<CurvePoint> Points);

@@ -1,0 +1,61 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A scenario's criteria for comparing its parameter sets.</summary>
+/// <param name="Decides">The primary metrics, named in advance; may be empty.</param>
+/// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
+public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
+{
+    public static readonly Criteria Usual = new([], new Dictionary<string, Margin>(StringComparer.Ordinal));
+
+    private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
+
+    /// <summary>The node counts of each set; empty unless they differ.</summary>
+    public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
+
+    /// <summary>The timing inputs by set; null without a plan.</summary>
+    internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
+
+    /// <summary>The primary metrics with any <c>:run</c> that the scenario gives them.</summary>
+    internal IReadOnlyList<string> Written { get; init; } = [];
+
+    /// <summary>Further metrics that bounds or the command line name.</summary>
+    internal IReadOnlyList<string> Named { get; init; } = [];
+
+    internal bool IsPrimary(string metric) => Decides.Contains(metric, StringComparer.Ordinal);
+
+    /// <summary>Whether a primary metric is a latency whose periods rank disturbed runs.</summary>
+    internal bool RanksByPeriod(string metric) => PeriodMetrics.IsLatency(metric) && IsPrimary(metric)
+        && (Written.Contains(metric, StringComparer.Ordinal) || !AsksForWholeRun(metric));
+
+    internal bool AsksForWholeRun(string metric) =>
+        Written.Contains(metric + PeriodMetrics.WholeRun, StringComparer.Ordinal);
+
+    /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
+    internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
+
+    private NetworkSize? SizeOf(string set) =>
+        Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.Nodes;
+
+    /// <summary>A copy of the criteria with median finality latency as the primary metric, if none is named.</summary>
+    public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
+
+    /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
+    /// for its periods.</summary>
+    public Criterion Of(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
+        || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out own))
+        ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
+        : metric.Criterion;
+
+    /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
+    public double? MarginOf(MetricComparison metric) =>
+        BaselineOf(metric) is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
+
+    /// <summary>If the baseline lacks a period, the other sets still need a margin between them.</summary>
+    private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.Has(metric.Metric.Name)
+        ? metric.Sets.Select(set => set.Estimate).FirstOrDefault(estimate => estimate is not null)
+        : metric.Sets[0].Estimate;
+}

@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <content>The verdicts by period.</content>
+public sealed partial record JudgedStudy
+{
+    /// <summary>The metrics that rank the sets.</summary>
+    internal IEnumerable<JudgedMetric> Deciding => Metrics.Take(Decisive);
+
+    /// <summary>The primary metrics as the scenario names them, with latencies over the whole run.</summary>
+    internal IEnumerable<JudgedMetric> Primary => Metrics
+        .Where((one, i) => Criteria.IsPrimary(one.Metric.Name) || (i < Decisive && !RunPeriods.Has(one.Metric.Name)))
+        .OrderBy(one => one.Place);
+
+    /// <summary>The metrics in the order of files, which have those by period last.</summary>
+    internal IEnumerable<JudgedMetric> InFileOrder => Metrics.OrderBy(one => one.Place);
+
+    private bool IsRecoveryNew { get; init; }
+
+    /// <summary>Whether some runs have a <c>recovery-time</c>, and none had one before release 0.9.0.</summary>
+    internal static bool HasOnlyNewRecovery(IEnumerable<Measurement> runs) =>
+        runs.Any(run => run.Periods is { HasNewRecovery: true })
+        && runs.All(run => run.Periods is { HasNewRecovery: true } || run[Recovery.Time.Name] is null);
+
+    /// <summary>The metrics that rank the sets under any of several conditions or variants. If one of those is
+    /// disturbed, a latency's periods stand for it in all.</summary>
+    internal static MetricDefinition[] DecidingIn(IReadOnlyList<JudgedStudy> studies)
+    {
+        JudgedStudy[] alike = [.. studies.Where(one => one.Criteria.Decides.SequenceEqual(
+            studies[0].Criteria.Decides, StringComparer.Ordinal))];
+        MetricDefinition[] pooled =
+            [.. alike.SelectMany(one => one.Metrics).Where(one => one.IsPooled).Select(one => one.Metric)];
+        return [.. alike.SelectMany(one => one.Deciding, (_, one) => one.Metric)
+            .Select(metric => pooled.Contains(metric) ? PeriodMetrics.In(metric.Name, Period.After) : metric)
+            .Distinct()];
+    }
+
+    /// <summary>Whether releases before 0.9.0 had no value of a metric for these runs.</summary>
+    internal bool IsNew(string metric) => RunPeriods.Has(metric) || (IsRecoveryNew && Recovery.Has(metric));
+
+    /// <summary>A metric's verdicts; null if it is not judged. Undisturbed runs have the same in every period.
+    /// </summary>
+    internal JudgedMetric? Find(MetricDefinition metric)
+    {
+        if (Metrics.FirstOrDefault(one => one.Metric == metric) is { } own) return own;
+        if (PeriodMetrics.Find(metric.Name) is not { } part || Runs.Any(run => run.IsDisturbed)) return null;
+        return Find(part.Latency) is { } whole ? whole with { Metric = metric } : null;
+    }
+
+    /// <summary>Whether at least half of a set's runs lack a period that ranks the sets.</summary>
+    internal bool LacksPeriod(string set) => Deciding.Any(metric =>
+        PeriodMetrics.Find(metric.Metric.Name) is { } part
+        && (part.Period is Period.After || Criteria.IsPrimary(metric.Metric.Name))
+        && FigureOf(metric, set) is { } figure && 2 * (figure.Estimate?.N ?? 0) <= figure.Runs);
+
+    /// <summary>Adds the verdicts by period. They have their own families, and so change no other p-value.</summary>
+    /// <param name="whole">The differences in each of the metrics so far.</param>
+    private JudgedStudy WithPeriods(Differences[][][] whole)
+    {
+        PeriodChoice choice = new(this);
+        MetricDefinition[] ranking = choice.Ranking(), told = [.. ranking.Union(choice.Told())];
+        MetricComparison[] added = [.. told.Union(choice.All())
+            .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetFigure.Of(set, metric))]))];
+        if (added is []) return this;
+
+        JudgedMetric[] metrics = [.. Metrics.Select(one => one with { IsPooled = IsPooled(one.Metric.Name) })];
+        Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
+        Differences[][][] differences = [.. added.Select((metric, i) =>
+            Between(Groups, metric, Criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];
+        int decisive = kept.Length + ranking.Length;
+        Family main = Joined([.. kept, .. differences[..told.Length]], decisive);
+        Family all = Joined([.. kept, .. differences, .. whole[Decisive..]], decisive);
+        JudgedMetric[] judged = [.. added.Select((metric, i) =>
+            Judge(metric, differences[i], i < told.Length ? main : all, Criteria) with { Place = PlaceOf(metric) })];
+        judged = Reserved(judged, Study, Groups, Criteria);
+
+        JudgedMetric[] deciding =
+            [.. metrics[..Decisive].Select(one => one.IsPooled ? After(one) : one).Union(judged[..ranking.Length])];
+        return this with
+        {
+            Metrics = [.. deciding, .. metrics.Where((one, i) => i >= Decisive || one.IsPooled),
+                .. judged[ranking.Length..]],
+            Decisive = decisive,
+            FewestSeeds = ranking is [] ? FewestSeeds : SequentialTest.Fewest(main.LeastEvidence),
+        };
+
+        bool IsPooled(string metric) =>
+            choice.Divided.Contains(metric, StringComparer.Ordinal) && !Criteria.AsksForWholeRun(metric);
+
+        JudgedMetric After(JudgedMetric latency) =>
+            judged.First(one => one.Metric == PeriodMetrics.In(latency.Metric.Name, Period.After));
+
+        int PlaceOf(MetricComparison one) =>
+            whole.Length + PeriodMetrics.All.TakeWhile(metric => metric != one.Metric).Count();
+    }
+}

@@ -1,0 +1,72 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Chooses the metrics by period that a comparison of sets judges.</summary>
+internal sealed class PeriodChoice(JudgedStudy whole)
+{
+    /// <summary>The latencies that the answer on an upgrade may show.</summary>
+    private static readonly string[] OfUpgrade =
+    [
+        ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name, ArrivalObserver.SealedP50.Name,
+        "tx-finality-p50", "tx-seal-p50",
+    ];
+
+    private readonly Criteria criteria = whole.Criteria;
+    private readonly Measurement[] disturbed = [.. whole.Runs.Where(run => run.IsDisturbed)];
+
+    /// <summary>The primary latencies that are judged by period.</summary>
+    public string[] Divided => field ??= disturbed is [] ? []
+        : [.. whole.Deciding.Select(one => one.Metric.Name).Where(criteria.RanksByPeriod)];
+
+    /// <summary>The periods that rank the sets: after, a shared during, and those that the scenario names.</summary>
+    public MetricDefinition[] Ranking()
+    {
+        bool isShared = whole.Groups.Select(PlanOf).OfType<string>().CountBy(plan => plan, StringComparer.Ordinal)
+            .Any(same => same.Value > 1);
+        return
+        [
+            .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
+                .Concat(Divided.Where(_ => isShared).Select(one => PeriodMetrics.In(one, Period.During)).Where(Occurs))
+                .Union(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named)),
+        ];
+    }
+
+    /// <summary>What the Answer may tell beside the ranking: the cost of a change, and the recovery.</summary>
+    public IEnumerable<MetricDefinition> Told() => Divided is [] ? []
+        : Divided.SelectMany(_ => (Period[])[Period.During, Period.Recovery], PeriodMetrics.In)
+            .Append(PeriodMetrics.RecoveryLength).Where(Occurs);
+
+    /// <summary>Every period of the main latencies, and of those that are named.</summary>
+    public IEnumerable<MetricDefinition> All()
+    {
+        string[] named = [.. criteria.Decides, .. criteria.Named];
+        HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain), StringComparer.Ordinal);
+        latencies.UnionWith(whole.IsOfUpgrade ? OfUpgrade
+            : PeriodMetrics.Latencies.Where(one => one.IsHeadline).Select(one => one.Name));
+        return PeriodMetrics.Quantiles.Where(one => latencies.Contains(one.Latency.Name)).Select(one => one.Metric)
+            .Append(PeriodMetrics.RecoveryLength).Where(Occurs)
+            .Union(named.Where(RunPeriods.Has).Select(MetricCatalogue.Named));
+    }
+
+    /// <inheritdoc cref="Judged.IsCostOfChange"/>
+    public static bool IsCostOfChange(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
+        PeriodMetrics.Find(metric.Name) is { Period: Period.During }
+        && PlanOf(set)?.Equals(PlanOf(other), StringComparison.Ordinal) is not true;
+
+    /// <summary>The whole-run latency if the stalls of two sets may lie in a metric's period, so that
+    /// <see cref="Standstill"/> applies; otherwise the metric itself.</summary>
+    public static MetricDefinition WithStalls(MetricDefinition metric, SetOfRuns set, SetOfRuns other)
+    {
+        if (PeriodMetrics.Find(metric.Name) is not { } part) return metric;
+        bool isCalm = part.Period is Period.After
+            && set.Runs.Concat(other.Runs).All(run => run.Periods?.Settling is Settling.Settled);
+        return isCalm ? metric : part.Latency;
+    }
+
+    private static string? PlanOf(SetOfRuns set) =>
+        set.Runs.FirstOrDefault(run => run.Periods is { HasDuring: true })?.Periods!.Plan;
+
+    private bool Occurs(MetricDefinition metric) => Array.Exists(disturbed, run => run.Find(metric.Name) is not null);
+}

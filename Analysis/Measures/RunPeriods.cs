@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The parts into which disturbances divide a run. Records store the numbers.</summary>
+internal enum Period : byte { Before, During, Recovery, After }
+
+/// <summary>Records store the numbers.</summary>
+internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
+
+/// <summary>Something that happens to a network during its run, and does not hold for the whole of it.</summary>
+/// <param name="Until">Its start if it is an instant change. It may lie beyond the run's end.</param>
+/// <param name="IsOfConsensus">Whether it can put the epoch off schedule.</param>
+internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool IsOfConsensus)
+{
+    public bool IsTemporary => Until > From;
+}
+
+/// <summary>How a run ends after its last disturbance. Records store the numbers.</summary>
+internal enum Settling : byte
+{
+    /// <summary>The backlog has cleared, and the schedule has recovered or drifts steadily.</summary>
+    Settled,
+
+    /// <summary>The network never settles, so the second half of the remaining time stands in.</summary>
+    Unsteady,
+
+    /// <summary>The run ends during a disturbance, while it catches up, or too soon afterwards.</summary>
+    TooShort,
+
+    Halted,
+}
+
+/// <summary>A run's disturbances, and its latencies in the periods between them.</summary>
+/// <param name="Disturbances">In the order of their starts; empty for an undisturbed run.</param>
+/// <param name="Values">The metrics by period. An undisturbed run stores none, as they are its whole-run values.
+/// </param>
+internal sealed record RunPeriods(
+    IReadOnlyList<Disturbance> Disturbances, SimTime End, Settling Settling, IReadOnlyList<MetricValue> Values)
+{
+    /// <summary>Stands between a metric's name and its period.</summary>
+    public const char Separator = ':';
+
+    public const string RecoveryLength = "recovery-length";
+
+    /// <summary>When the last period begins; null if the run has none, or no disturbance.</summary>
+    public SimTime? AfterFrom { get; init; }
+
+    /// <summary>For a run that is too short, a length that is likely to suffice.</summary>
+    public SimTime? NeededEnd { get; init; }
+
+    /// <summary>Whether it has a <c>recovery-time</c> that releases before 0.9.0 did not measure.</summary>
+    public bool HasNewRecovery { get; init; }
+
+    /// <summary>The packed <see cref="WaitCurve"/>s; null in shard files.</summary>
+    public byte[]? Curves { get; init; }
+
+    /// <summary>Equal for the sets that share their temporary disturbances; null unless the plan has set it.</summary>
+    public string? Plan { get; init; }
+
+    public bool IsDisturbed => Disturbances.Count > 0;
+
+    public bool HasDuring => Disturbances.Any(one => one.IsTemporary);
+
+    /// <summary>Whether a metric is one of those by period.</summary>
+    public static bool Has(string metric) =>
+        metric is RecoveryLength || metric.Contains(Separator, StringComparison.Ordinal);
+
+    /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
+    public Bounded? Find(string metric, Measurement run)
+    {
+        Bounded? undisturbed = metric is RecoveryLength ? 0 : run.Find(metric.Split(Separator)[0]);
+        if (undisturbed is null || run.Values.Count == 0) return null;
+        if (!IsDisturbed) return undisturbed;
+        foreach (MetricValue value in Values)
+        {
+            if (value.Name.Equals(metric, StringComparison.Ordinal)) return value.Number;
+        }
+
+        return null;
+    }
+}

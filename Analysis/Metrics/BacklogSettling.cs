@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds when the backlog of one kind of wait has cleared: when new waits first take as long as the last ones
+/// of the run, provided that those are no longer falling.</summary>
+internal static class BacklogSettling
+{
+    /// <summary>A mean wait is at a level if it exceeds that by at most this factor.</summary>
+    private const double Near = 1.1;
+
+    /// <summary>A mean wait is raised if it exceeds the usual one by this factor.</summary>
+    private const double Raised = 1.25;
+
+    /// <summary>The seconds by which a raised mean wait must change to be a trend.</summary>
+    private const double Trend = 1;
+
+    /// <summary>Stands in for the waits before a disturbance that begins with the run: about mainnet's time to seal.
+    /// </summary>
+    private const double UsualSeconds = 10;
+
+    /// <summary>Null if the backlog is still draining when the run ends.</summary>
+    /// <param name="start">When the last disturbance ended.</param>
+    public static SettledAt? Of(WaitLog log, LatencyKind kind, SimTime start)
+    {
+        WaitSlice[] slices = [.. log.Slices.Where(slice => slice.From >= start && Mean([slice]) is not null)];
+        if (slices is []) return new SettledAt(start.TotalSeconds);
+        SimDuration quarter = (slices[^1].From - start).Times(1, 4);
+        SimTime lastQuarter = slices[^1].From - quarter;
+        double final = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
+        double? earlier = Mean(slices.Where(slice => slice.From >= lastQuarter - quarter && slice.From < lastQuarter));
+        double usual = Mean([log.Before]) ?? UsualSeconds;
+
+        // The next block takes all that waits for finality, so that has no queue to drain.
+        if (kind is not LatencyKind.ToFinality && final > Raised * usual)
+        {
+            if (earlier - final > Trend) return null;
+            if (final - earlier > Trend) return new SettledAt(start.TotalSeconds, IsSteady: false);
+        }
+
+        return new SettledAt(slices.First(slice => Mean([slice]) <= Near * final).From.TotalSeconds);
+
+        double? Mean(IEnumerable<WaitSlice> some) => WaitingTimes.Mean(some.Select(slice => slice[kind]));
+    }
+}

@@ -1,0 +1,79 @@
+using FlowSim.Faults;
+using FlowSim.Liars;
+using FlowSim.Oracles;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Detects a safety violation: two blocks finalized at one height.</summary>
+/// <remarks>
+/// <para>A fork is a valid result only if more nodes are Byzantine, or forget what they signed, than the protocol
+/// tolerates. Otherwise it is a FlowSim bug, and the oracle <see cref="Agreement"/> ends the run. Keeps eight bytes per
+/// height, if any node is faulty.</para> <para>Finalizing a height again is also a fork, if a quorum lost its disks and
+/// no online node remembers that height. This holds even for the same block id: without a payload, the same leader
+/// builds the same block again.</para>
+/// </remarks>
+public sealed class ForkWatch
+{
+    private readonly Cast cast;
+    private readonly List<BlockId>? chain;
+    private readonly bool[] mayLie;
+    private readonly bool[] isUp;
+
+    /// <summary>Each node's highest finalized height, according to its disk.</summary>
+    private readonly Height[] known;
+
+    /// <summary>The highest height that each node finalized and then lost.</summary>
+    private readonly Height[] forgotten;
+
+    public ForkWatch(Cast cast)
+    {
+        this.cast = cast;
+        chain = cast.IsEveryoneHonest ? null : [cast.Root.Id];
+        mayLie = new bool[cast.Nodes];
+        isUp = new bool[cast.Nodes];
+        known = new Height[cast.Nodes];
+        forgotten = new Height[cast.Nodes];
+        foreach (Liar liar in cast.Spec.Liars)
+        {
+            foreach (int node in liar.Nodes.Members) mayLie[node] = true;
+        }
+    }
+
+    /// <summary>When a second block was finalized at one height; null if never.</summary>
+    public SimTime? Since { get; private set; }
+
+    public void Heard(int node, Notice notice, SimTime at)
+    {
+        if (notice is Notice.Stopped) isUp[node] = false;
+        if (notice is not Notice.Started) return;
+        isUp[node] = true;
+        if (!cast.Spec.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && fault.During.Until == at
+            && fault.Nodes.Contains(node))) return;
+        if (known[node] > forgotten[node]) forgotten[node] = known[node];
+        known[node] = cast.Root.Height;
+    }
+
+    public void Finalized(int node, Block block, SimTime at)
+    {
+        if (chain is null || Since is not null || mayLie[node]) return;
+        int height = (int)block.Height.Value;
+        if (height == chain.Count) chain.Add(block.Id);
+        else if (height < chain.Count && (chain[height] != block.Id || IsRewritten(node, block))) Since = at;
+        known[node] = block.Height;
+    }
+
+    private bool IsRewritten(int node, Block block)
+    {
+        if (block.Height > forgotten[node] || cast.CommitteeAt(block.View) is not { } committee) return false;
+        ulong unaware = 0;
+        for (int member = 0; member < committee.Size; member++)
+        {
+            int other = committee.Members[member].Index;
+            if (!isUp[other]) continue;
+            if (known[other] >= block.Height) return false;
+            unaware += committee.WeightOf(member);
+        }
+
+        return unaware >= committee.WeightToCertify;
+    }
+}

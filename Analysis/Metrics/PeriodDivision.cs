@@ -1,0 +1,104 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Divides a disturbed run into its periods, and measures the latencies in each.</summary>
+internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes recoveries, SimTime end)
+{
+    /// <summary>The seconds that a run must last beyond its recovery.</summary>
+    public const int ShortestAfter = 60;
+
+    /// <summary>With flow-go's limits, an epoch that is a second ahead needs about eight to get back.</summary>
+    private const int SecondsPerError = 10;
+
+    /// <summary>The waits that end at each queue of the pipeline.</summary>
+    private static readonly LatencyKind[] Queued = [LatencyKind.ToFinality, LatencyKind.ToSeal, LatencyKind.TxSeal];
+
+    private readonly IReadOnlyList<Disturbance> disturbances = recoveries.Disturbances;
+    private readonly SimTime lastEnd = recoveries.Disturbances.Max(one => one.Until);
+
+    private bool IsHalted => run.Halted is not null || run.UnsealedSince is not null;
+
+    private double Remaining => (end - lastEnd).TotalSeconds;
+
+    public RunPeriods Periods()
+    {
+        SettledAt? settled = IsHalted || lastEnd >= end ? null : Settled();
+        SimTime? after = settled is { } known ? AfterFrom(known) : null;
+        Settling settling = after is null ? Settling.TooShort : Settling.Settled;
+        if (after is not null && settled is { IsSteady: false }) settling = Settling.Unsteady;
+        if (IsHalted && lastEnd < end) settling = Settling.Halted;
+        return new RunPeriods(disturbances, end, settling, [.. Latencies(after), .. Length(settled, settling)])
+        {
+            AfterFrom = after,
+            NeededEnd = settling is Settling.TooShort ? NeededEnd() : null,
+        };
+    }
+
+    /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
+    private SettledAt? Settled()
+    {
+        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Of(log, kind, lastEnd))];
+        if (disturbances.Where(one => one.IsOfConsensus).MaxBy(one => one.Until) is { Until: var start })
+            parts.Add(new ScheduleSettling(run.Views, start).Find(
+                recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
+        if (parts.Contains(null)) return null;
+        return new SettledAt(parts.Max(one => one!.Value.Seconds), parts.TrueForAll(one => one!.Value.IsSteady));
+    }
+
+    /// <remarks>The first slice has the waits that the change caught in flight, so it is always of the recovery.
+    /// </remarks>
+    private SimTime? AfterFrom(SettledAt settled)
+    {
+        double from = settled.Seconds;
+        if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + Remaining / 2);
+        SimTime? first = log.Slices.FirstOrDefault(one => one.From > lastEnd && one.From.TotalSeconds >= from)?.From;
+        return (end - first)?.TotalSeconds >= ShortestAfter ? first : null;
+    }
+
+    private MetricValue[] Length(SettledAt? settled, Settling settling)
+    {
+        if (lastEnd >= end) return [];
+        double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastEnd.TotalSeconds;
+        return [new(RunPeriods.RecoveryLength, seconds, settling is Settling.Settled ? Bound.None : Bound.AtLeast)];
+    }
+
+    private IEnumerable<MetricValue> Latencies(SimTime? after)
+    {
+        WaitSlice[] periods = [.. Enum.GetValues<Period>().Select(_ => new WaitSlice(default))];
+        periods[(int)Period.Before].Add(log.Before);
+        foreach (WaitSlice slice in log.Slices) periods[(int)PeriodAt(slice.From, after)].Add(slice);
+        foreach (PeriodMetric metric in PeriodMetrics.Quantiles)
+        {
+            if (periods[(int)metric.Period][metric.Kind]?.Quantile(metric.Level) is not { } value) continue;
+            // Waits are counted to the millisecond, so further digits would only lengthen the records.
+            double seconds = Math.Round(value.Value * 1e4) / 1e4;
+            yield return new MetricValue(metric.Metric.Name, seconds, BoundOf(metric.Period, value));
+        }
+    }
+
+    /// <summary>The time between two disturbances belongs to the recovery.</summary>
+    private Period PeriodAt(SimTime time, SimTime? after)
+    {
+        if (time < disturbances[0].From) return Period.Before;
+        if (time >= after) return Period.After;
+        return disturbances.Any(one => one.From <= time && time < one.Until) ? Period.During : Period.Recovery;
+    }
+
+    /// <summary>A halted chain has no blocks to time, so the true value may be any higher one.</summary>
+    private Bound BoundOf(Period period, Bounded value)
+    {
+        if (run.Halted is not { Since: var since } || period is Period.Before) return value.Bound;
+        return period is Period.During && lastEnd < since ? value.Bound : Bound.AtLeast;
+    }
+
+    private SimTime NeededEnd()
+    {
+        const int Ample = 5 * ShortestAfter;
+        double over = lastEnd == SimTime.Never ? 2 * end.TotalSeconds : SimTime.Max(lastEnd, end).TotalSeconds;
+        double error = run.Views.Rows.Select(row => Math.Abs(row.ErrorSeconds)).LastOrDefault(double.IsFinite);
+        double more = Math.Max(Ample, lastEnd < end ? Remaining : 0) + SecondsPerError * error;
+        return new SimTime((long)Math.Min(long.MaxValue / 2.0, (over + more) * SimDuration.NanosecondsPerSecond));
+    }
+}

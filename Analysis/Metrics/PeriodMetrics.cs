@@ -1,0 +1,107 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>A latency quantile in one period.</summary>
+/// <param name="Latency">The same quantile over the whole run.</param>
+/// <param name="Level">The quantile's level, such as 0.99.</param>
+internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, double Level, Period Period)
+{
+    public MetricDefinition Metric { get; } = Latency with
+    {
+        Name = $"{Latency.Name}{RunPeriods.Separator}{PeriodMetrics.NameOf(Period)}",
+        Meaning = $"`{Latency.Name}` over the waits that began {PeriodMetrics.When(Period)}.",
+        Headline = null,
+        Label = $"{Latency.Called} {PeriodMetrics.When(Period)}",
+        IsOccasional = true,
+    };
+}
+
+/// <summary>The metrics by period. <see cref="RunPeriods"/> holds their values.</summary>
+internal static class PeriodMetrics
+{
+    /// <summary>Names a latency's whole-run value. Under <c>decides</c>, it asks for the verdict on that.</summary>
+    public const string WholeRun = ":run";
+
+    public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
+        "Time from the end of the last [disturbance](../periods.md) until the backlog has cleared, the controllers "
+        + "agree, and the schedule has recovered or drifts steadily. It is 0 without a disturbance, and censored "
+        + "unless the run settles.",
+        Recovery.Time.Criterion, Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, Label = "length of the recovery" };
+
+    public static readonly IReadOnlyList<PeriodMetric> Quantiles =
+    [
+        .. Of(LatencyKind.ToFinality, [ArrivalObserver.FinalP50, ArrivalObserver.FinalP99]),
+        .. Of(LatencyKind.ToExecution, [ArrivalObserver.ExecutedP50, ArrivalObserver.ExecutedP99]),
+        .. Of(LatencyKind.ToSeal, [ArrivalObserver.SealedP50, ArrivalObserver.SealedP99]),
+        .. Of(LatencyKind.BlockFinality, [FinalityTimes.P50, FinalityTimes.P99]),
+        .. Of(LatencyKind.FirstFinality, [FinalityTimes.FirstP50, FinalityTimes.FirstP99]),
+        .. Of(LatencyKind.TxSubmission, PipelineMetrics.TimeToSubmission),
+        .. Of(LatencyKind.TxFinality, PipelineMetrics.TimeToFinality),
+        .. Of(LatencyKind.TxExecution, PipelineMetrics.TimeToExecution),
+        .. Of(LatencyKind.TxSoftFinality, PipelineMetrics.TimeToSoftFinality),
+        .. Of(LatencyKind.TxSeal, PipelineMetrics.TimeToSeal),
+        .. Of(LatencyKind.ToldExecuted, PipelineMetrics.ToldExecuted),
+        .. Of(LatencyKind.ToldSealed, PipelineMetrics.ToldSealed),
+        .. Of(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
+    ];
+
+    public static readonly IReadOnlyList<MetricDefinition> All =
+        [.. Quantiles.Select(one => one.Metric), RecoveryLength];
+
+    private static readonly Dictionary<string, PeriodMetric> ByName =
+        Quantiles.ToDictionary(one => one.Metric.Name, StringComparer.Ordinal);
+
+    private static readonly Dictionary<(string, Period), PeriodMetric> ByLatency =
+        Quantiles.ToDictionary(one => (one.Latency.Name, one.Period));
+
+    /// <summary>The whole-run metrics that have periods.</summary>
+    public static IEnumerable<MetricDefinition> Latencies =>
+        Quantiles.Where(one => one.Period is Period.After).Select(one => one.Latency);
+
+    /// <summary>Null unless the name has a period.</summary>
+    public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);
+
+    /// <summary>Whether a name is that of one of the <see cref="Latencies"/>.</summary>
+    public static bool IsLatency(string metric) => ByLatency.ContainsKey((metric, Period.After));
+
+    /// <summary>One of the <see cref="Latencies"/> in a period.</summary>
+    public static MetricDefinition In(string latency, Period period) => ByLatency[(latency, period)].Metric;
+
+    /// <summary>A metric's name without its period.</summary>
+    public static string Plain(string metric) => metric.Split(RunPeriods.Separator)[0];
+
+    public static bool IsOfWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
+
+    /// <summary>The name under which runs have a metric that a user named.</summary>
+    public static string Stored(string metric) => IsOfWholeRun(metric) ? Plain(metric) : metric;
+
+    /// <summary>Whether releases before 0.9.0 had no value of a metric for a run.</summary>
+    public static bool IsNew(this Measurement run, string metric) =>
+        RunPeriods.Has(metric) || (run.Periods is { HasNewRecovery: true } && Recovery.Has(metric));
+
+    /// <summary>The censored ones of those values.</summary>
+    public static IEnumerable<MetricValue> NewBounds(this Measurement run) =>
+        from name in run.Values.Select(value => value.Name).Where(run.IsNew).Concat(All.Select(metric => metric.Name))
+        let value = run.Find(name)
+        where value is { Bound: not Bound.None }
+        select new MetricValue(name, value.Value.Value, value.Value.Bound);
+
+    public static string NameOf(Period period) => period.ToString().ToLowerInvariant();
+
+    public static string When(Period period) => period switch
+    {
+        Period.Before => "before the disturbance",
+        Period.During => "during the disturbance",
+        Period.Recovery => "in the recovery",
+        _ => "after the recovery",
+    };
+
+    private static IEnumerable<PeriodMetric> Of(LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
+        from latency in latencies
+        let percent = int.Parse(latency.Name[^2..], CultureInfo.InvariantCulture)
+        from period in Enum.GetValues<Period>()
+        select new PeriodMetric(latency, kind, percent / 100.0, period);
+}

@@ -1,0 +1,123 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Keeps a run's list of disturbances, and its waits by when they began.</summary>
+internal sealed class PeriodObserver : IMeter
+{
+    public static readonly MeterKind Kind = new([], (spec, warmupViews) => new PeriodObserver(spec, warmupViews))
+    { Frequent = [typeof(Notice.Finalized)] };
+
+    private readonly RunSpec spec;
+    private readonly ulong firstCounted;
+    private readonly Disturbance[] planned;
+    private readonly List<Disturbance> activations = [];
+    private readonly UpgradeDisturbances? upgrade;
+    private readonly ParameterChanges parameters;
+    private readonly WaitLog log;
+
+    /// <summary>It has no warm-up, whose length depends on that of the run, and may hide a disturbance.</summary>
+    private readonly ArrivalObserver arrivals;
+
+    private RecoveryTimes recoveries = null!;
+    private DivergenceObserver? rules;
+    private View newestFinal;
+    private int activated;
+
+    private PeriodObserver(RunSpec spec, ulong warmupViews)
+    {
+        this.spec = spec;
+        planned = PlannedDisturbances.Of(spec);
+        log = new WaitLog(
+            planned.SelectMany(one => (SimTime[])[one.From, one.Until]), PlannedDisturbances.MayGetMore(spec));
+        upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, Cut);
+        parameters = new ParameterChanges(spec);
+        arrivals = new ArrivalObserver(spec, log);
+        firstCounted = arrivals.FirstView + warmupViews;
+    }
+
+    /// <summary>Connects the meters that time blocks, transactions and activations.</summary>
+    public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
+    {
+        (recoveries, rules) = (consensus.Recoveries, divergence);
+        foreach (Disturbance one in planned.Where(one => one.IsOfConsensus)) recoveries.Watch(one.Until);
+        consensus.FinalityTimes.Log = log;
+        // Without clients, the few transactions of governance would give a latency by chance.
+        if (Requirement.Transactions.IsMet(spec)) pipeline?.Use(log);
+    }
+
+    public void On(in TraceEvent entry)
+    {
+        int node = entry.Node.Index;
+        switch (entry.Notice)
+        {
+            case Notice.Finalized { Block.View: var view }:
+                if (view > newestFinal && spec.Nodes[node].IsParticipant) Finalized(view, in entry);
+                break;
+            case Notice.Built { Block.View.Value: var view } when spec.Nodes[node].IsParticipant:
+                if (view >= firstCounted) log.WarmedUp = SimTime.Min(log.WarmedUp, entry.At);
+                arrivals.On(in entry);
+                break;
+            case Notice.Executed:
+                arrivals.On(in entry);
+                break;
+            case Notice.ParametersAgreed or Notice.Published when spec.Nodes[node].IsParticipant:
+                if (parameters.Heard(node, entry.Notice, entry.At)) Activate(entry.At, isOfConsensus: true);
+                break;
+            default:
+                upgrade?.Heard(node, entry.Notice, entry.At);
+                break;
+        }
+    }
+
+    public void End(SimTime at)
+    {
+        arrivals.LogPending(at);
+        IEnumerable<Disturbance> passing = planned.Where(one => one.From > SimTime.Zero || one.Until < at);
+        recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.All ?? [])
+            .Where(one => one.From < at).Distinct().OrderBy(one => one.From)];
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+    }
+
+    /// <summary>The periods, once the other meters have reported.</summary>
+    public RunPeriods Periods(Measurement run, SimTime end)
+    {
+        RunPeriods periods = recoveries.Disturbances is []
+            ? new RunPeriods([], end, Settling.Settled, [])
+            : new PeriodDivision(run, log, recoveries, end).Periods();
+        return periods with
+        {
+            Curves = WaitCurve.Pack(log.Curves),
+            HasNewRecovery = run[Recovery.Time.Name] is not null && !(Recovery.StartOf(spec) < end),
+        };
+    }
+
+    private void Finalized(View view, in TraceEvent entry)
+    {
+        newestFinal = view;
+        if (rules?.Activations is { } count && count > activated)
+        {
+            activated = count;
+            Activate(entry.At, isOfConsensus: false);
+        }
+
+        arrivals.On(in entry);
+    }
+
+    private void Activate(SimTime at, bool isOfConsensus)
+    {
+        activations.Add(new Disturbance(DisturbanceKind.Activation, at, at, isOfConsensus));
+        Cut(at, isOfConsensus);
+    }
+
+    private void Cut(SimTime at, bool isOfConsensus)
+    {
+        log.Cut(at);
+        if (isOfConsensus) recoveries.Watch(at);
+    }
+}

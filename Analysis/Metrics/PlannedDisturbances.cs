@@ -1,0 +1,60 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>The disturbances whose times a run's inputs give.</summary>
+/// <remarks>Byzantine nodes and random outages hold for the whole run, and so are none.</remarks>
+internal static class PlannedDisturbances
+{
+    public static Disturbance[] Of(RunSpec spec) =>
+    [
+        .. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
+            .Where(one => one.From > SimTime.Zero || (one.IsTemporary && one.Until < spec.Stop.Time)),
+        .. Recovery.StartsOffSchedule(spec)
+            ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, IsOfConsensus: true)]
+            : (Disturbance[])[],
+    ];
+
+    /// <summary>What a disturbed run needs to have a period; null for nothing but time.</summary>
+    public static Requirement? NeedOf(Period? period) => period switch
+    {
+        Period.Before => new("a run that is undisturbed at its start",
+            spec => Array.TrueForAll(Of(spec), one => one.From > SimTime.Zero)),
+        Period.During => new("a disturbance that ends, and not only an instant change",
+            spec => spec.Upgrade is not null || Of(spec) is [] || Array.Exists(Of(spec), one => one.IsTemporary)),
+        _ => null,
+    };
+
+    /// <summary>Whether the run may have further disturbances, whose times only its course gives.</summary>
+    public static bool MayGetMore(RunSpec spec) => spec.Upgrade is not null || spec.AgreedParameters.Count > 0;
+
+    /// <summary>Whether operators or governance may disturb consensus.</summary>
+    public static bool MayChangeConsensus(RunSpec spec)
+    {
+        if (spec.AgreedParameters.Count > 0) return true;
+        if (LiveChanges(spec).Any(one => one.IsOfConsensus && one.Until > SimTime.Zero)) return true;
+        if (spec.Upgrade is not { } upgrade) return false;
+        if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
+        return upgrade.Rollouts.Select(one => one.Nodes).Concat(upgrade.Acts.Select(one => one.Nodes))
+            .Append(upgrade.Operators.Restarts is { MeanUptime: null } once ? once.Nodes : null).OfType<NodeSet>()
+            .Any(nodes => nodes.Members.ToArray().Any(node => spec.Nodes[node].IsParticipant));
+    }
+
+    private static IEnumerable<Disturbance> Faults(RunSpec spec) => spec.NodeFaults.Select(fault => fault.During)
+        .Concat(spec.LinkFaults.Select(fault => fault.During)).Distinct()
+        .Select(during => Over(DisturbanceKind.Fault, during, isOfConsensus: true));
+
+    private static IEnumerable<Disturbance> LoadSteps(RunSpec spec) =>
+        from step in spec.Pipeline?.Workload.Steps ?? []
+        where step.CallsPerThousandSeconds != spec.Pipeline!.Workload.CallsPerThousandSeconds
+        select Over(DisturbanceKind.LoadStep, step.During, isOfConsensus: false);
+
+    private static IEnumerable<Disturbance> LiveChanges(RunSpec spec) => spec.LiveChanges.Select(change =>
+        new Disturbance(DisturbanceKind.LiveChange, change.At, change.Until, change.ChangesCruiseControl));
+
+    /// <summary>What never ends is an instant change.</summary>
+    private static Disturbance Over(DisturbanceKind kind, Window during, bool isOfConsensus) =>
+        new(kind, during.From, during.Until == SimTime.Never ? during.From : during.Until, isOfConsensus);
+}

@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Times the schedule's recovery after each disturbance of consensus, and reports the longest.</summary>
+internal sealed class RecoveryTimes(ObservedCommittee committee)
+{
+    private readonly Recovery afterLastFault = new(committee);
+    private readonly Dictionary<SimTime, Watched> byStart = [];
+    private readonly PriorityQueue<Watched, double> waiting = new();
+    private readonly List<Watched> running = [];
+
+    /// <summary>The run's disturbances, once it has ended.</summary>
+    public IReadOnlyList<Disturbance> Disturbances { get; set; } = [];
+
+    /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
+    public static bool HasOneStart(IEnumerable<Disturbance> all) =>
+        all.Where(one => one.IsOfConsensus).Select(one => one.Kind).Distinct().ToArray()
+            is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
+
+    /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
+    public void Watch(SimTime start)
+    {
+        Watched recovery = new(new Recovery(committee, start), new Windup(start));
+        if (byStart.TryAdd(start, recovery)) waiting.Enqueue(recovery, start.TotalSeconds);
+    }
+
+    /// <summary>When the schedule had recovered after a watched time, in seconds; null if it never did.</summary>
+    public double? RecoveredAt(SimTime start) => byStart[start].Schedule.RecoveredAt;
+
+    /// <inheritdoc cref="Windup.OverAt"/>
+    public double? UnwoundAt(SimTime start) => byStart[start].Windup.OverAt;
+
+    /// <inheritdoc cref="Recovery.Take"/>
+    public void Take(in ViewSlot slot)
+    {
+        afterLastFault.Take(in slot);
+        while (waiting.TryPeek(out _, out double start) && start <= slot.MeanObservedAt) running.Add(waiting.Dequeue());
+        foreach ((Recovery schedule, Windup windup) in running)
+        {
+            schedule.Take(in slot);
+            windup.Take(in slot);
+        }
+
+        running.RemoveAll(one => one.Schedule.HasSettled && one.Windup.IsOver);
+    }
+
+    public void Report(MetricSheet sheet, SimTime end)
+    {
+        if (HasOneStart(Disturbances))
+        {
+            afterLastFault.Report(sheet, end);
+            return;
+        }
+
+        Disturbance[] all = [.. Disturbances.Where(one => one.IsOfConsensus)];
+        SimTime last = all.Max(one => one.Until);
+        if (!committee.MayCruise || last >= end) return;
+        Disturbance worst = all.MaxBy(one => Seconds(one, all, end))!;
+        bool isRecovered = RecoveredAt(last) is not null;
+        byStart[worst.Until].Schedule.Report(sheet, end);
+        sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
+        sheet.Put(Recovery.Time, new Bounded(Seconds(worst, all, end), isRecovered ? Bound.None : Bound.AtLeast));
+    }
+
+    /// <summary>The length of one recovery. It ends early if a temporary disturbance takes over.</summary>
+    private double Seconds(Disturbance ended, Disturbance[] all, SimTime end)
+    {
+        double until = byStart[ended.Until].Schedule.OffScheduleUntil(end);
+        Disturbance[] later = [.. all.Where(one => one.Until > ended.Until && one.From.TotalSeconds < until)];
+        if (IsTrial(ended)) return 0;
+        until = later.Where(one => one.IsTemporary || IsTrial(one)).Select(one => one.From.TotalSeconds)
+            .Append(until).Min();
+        return Math.Max(0, until - ended.Until.TotalSeconds);
+
+        // A setting that stays off schedule until operators replace it is like a temporary disturbance.
+        bool IsTrial(Disturbance one) => one.Kind is DisturbanceKind.LiveChange
+            && later.Any(next => next.Kind == one.Kind && next.Until > one.Until);
+    }
+
+    private sealed record Watched(Recovery Schedule, Windup Windup);
+}

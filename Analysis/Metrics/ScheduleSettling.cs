@@ -1,0 +1,126 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>When a quantity has got over a disturbance, in seconds.</summary>
+/// <param name="IsSteady">False if it keeps fluctuating or growing, so that no moment marks the end.</param>
+internal readonly record struct SettledAt(double Seconds, bool IsSteady = true);
+
+/// <summary>Finds when cruise control has got over the last disturbance of consensus.</summary>
+/// <remarks>The controller first makes up the error, and then its overshoot. Each ends with a change of sign.</remarks>
+internal sealed class ScheduleSettling
+{
+    /// <summary>A network that is off schedule in a larger share of its views has not settled.</summary>
+    private const double RareShare = 0.05;
+
+    /// <summary>The seconds by which a mean error must change to be a trend.</summary>
+    private const double Trend = Recovery.BandSeconds / 5;
+
+    /// <summary>The views after a disturbance in which the error that it caused shows.</summary>
+    private const int FirstViews = 10;
+
+    /// <summary>A network that loses a larger share of its views is knocked off schedule again and again.</summary>
+    private const double LostShare = 0.02;
+
+    private readonly double start;
+    private readonly ViewRow[] views;
+    private readonly bool isControlled, losesViews;
+
+    /// <summary>The largest error that the controller's integrator remembers when the disturbance is over.</summary>
+    private readonly double initial;
+
+    /// <summary>The indices of the views whose error has another sign than the one before.</summary>
+    private readonly int[] crossings;
+
+    /// <param name="start">When the disturbance ended.</param>
+    public ScheduleSettling(ViewSeries series, SimTime start)
+    {
+        this.start = start.TotalSeconds;
+        ViewRow[] all = [.. series.Rows.Where(row => double.IsFinite(row.PublishedSeconds + row.ErrorSeconds))];
+        views = [.. all.Where(row => row.PublishedSeconds >= this.start)];
+        isControlled = double.IsFinite(series.Rows.LastOrDefault(row => row.Finalized).ErrorSeconds);
+        losesViews = views is [_, ..] && LosesViews(series, views[views.Length / 4].View);
+        ulong first = views.FirstOrDefault().View;
+        initial = all.Where(row => row.View + Recovery.HoldViews >= first && row.View <= first + FirstViews)
+            .Select(Size).DefaultIfEmpty().Max();
+        crossings = [.. Enumerable.Range(0, views.Length).Skip(1)
+            .Where(i => views[i].ErrorSeconds < 0 != views[i - 1].ErrorSeconds < 0)];
+    }
+
+    /// <summary>Null if the controller is still catching up when the run ends.</summary>
+    /// <param name="recoveredAt">When the schedule recovered; null if it never did.</param>
+    /// <param name="unwoundAt">When the controllers agreed again; null if they never did.</param>
+    public SettledAt? Find(double? recoveredAt, double? unwoundAt)
+    {
+        if (!isControlled) return new SettledAt(start);
+        if (views is [] || unwoundAt is not { } unwound) return null;
+        if (OfMeanError(recoveredAt < unwound ? unwound : recoveredAt) is not { } settled) return null;
+        return new SettledAt(Math.Max(settled.Seconds, unwound), settled.IsSteady && !losesViews);
+    }
+
+    private SettledAt? OfMeanError(double? recoveredAt)
+    {
+        ViewRow[] lastLeg = views[crossings.LastOrDefault()..];
+        // Such a network holds its schedule only by luck, and perhaps late.
+        if (losesViews && CaughtUpAt(lastLeg) is { } early && !(recoveredAt < early)) return new SettledAt(early);
+        if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(at);
+        if (Drifts(lastLeg) && (crossings.Length != 1 || initial <= Recovery.BandSeconds || OutlastsOvershoot(lastLeg)))
+            return DriftFrom(lastLeg);
+        if ((CaughtUpAt(lastLeg) ?? recoveredAt) is not { } caughtUp) return null;
+        // Without lost views, the oscillation may just be dying down.
+        ulong since = views[^1].View - views.FirstOrDefault(row => row.PublishedSeconds >= caughtUp, views[^1]).View;
+        return losesViews || since >= 2 * DriftPeriods.JudgedViews ? new SettledAt(caughtUp, IsSteady: false) : null;
+    }
+
+    private static bool LosesViews(ViewSeries series, ulong from)
+    {
+        ulong decided = series.Rows.LastOrDefault(row => row.Finalized).View;
+        ViewRow[] later = [.. series.Rows.Where(row => row.View >= from && row.View <= decided)];
+        return later.Count(row => !row.Finalized) > Math.Max(2, LostShare * later.Length);
+    }
+
+    private static double Size(ViewRow row) => Math.Abs(row.ErrorSeconds);
+
+    private bool StaysOnSchedule(double from)
+    {
+        ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= from)];
+        return later.Count(row => Size(row) > Recovery.BandSeconds) <= RareShare * later.Length;
+    }
+
+    private static bool IsLong(ViewRow[] leg) =>
+        leg.Length >= 4 && leg[^1].View - leg[0].View >= DriftPeriods.JudgedViews;
+
+    /// <summary>By how much the error's size grows from the third quarter of some views to the last.</summary>
+    private static double Growth(ViewRow[] leg)
+    {
+        int quarter = leg.Length / 4;
+        return leg[^quarter..].Average(Size) - leg[^(2 * quarter)..^quarter].Average(Size);
+    }
+
+    private static bool Drifts(ViewRow[] leg) =>
+        IsLong(leg) && Size(leg[^1]) > Recovery.BandSeconds && Growth(leg) > Trend;
+
+    /// <summary>An overshoot grows too, but it turns, and it stays below the error that caused it.</summary>
+    private bool OutlastsOvershoot(ViewRow[] leg) =>
+        Size(leg[^1]) > initial || leg[^1].View - leg[0].View >= 2 * DriftPeriods.JudgedViews;
+
+    /// <summary>A drift is steady once the integrator has forgotten the views before it.</summary>
+    private SettledAt DriftFrom(ViewRow[] leg)
+    {
+        double from = leg.First(row => row.View >= leg[0].View + Recovery.HoldViews).PublishedSeconds;
+        // In a fluctuating network, a late stretch can look like a drift.
+        bool isLate = crossings.Length > 2 && leg.Length < views.Length / 2;
+        return isLate ? new SettledAt(CaughtUpAt(leg)!.Value, IsSteady: false) : new SettledAt(from);
+    }
+
+    private double? CaughtUpAt(ViewRow[] lastLeg)
+    {
+        if (initial <= Recovery.BandSeconds) return start;
+        if (crossings.Length >= 2) return views[crossings[1]].PublishedSeconds;
+        if (!IsLong(lastLeg)) return null;
+        // An error that stays as it is, or ends larger than it began, is not being made up.
+        if (Size(lastLeg[^1]) > initial) return lastLeg[0].PublishedSeconds;
+        bool isConstant = Math.Abs(Growth(lastLeg)) <= Trend && (crossings is [] || OutlastsOvershoot(lastLeg));
+        return isConstant ? lastLeg[lastLeg.Length / 2].PublishedSeconds : null;
+    }
+}

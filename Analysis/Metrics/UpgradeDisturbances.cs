@@ -1,0 +1,101 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds the rollouts and single restarts of a run, as its operators carry them out.</summary>
+/// <remarks>A rollout lasts from the first stop of a node that gets its image until the last one is back. Random
+/// crashes and restores hold for the whole run, and count only if they change a node's image.</remarks>
+/// <param name="cut">Hears when a disturbance may begin or end, and whether at a consensus node.</param>
+internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Action<SimTime, bool> cut)
+{
+    private readonly int?[] images = new int?[spec.Nodes.Count];
+    private readonly (SimTime At, StopCause Cause)?[] stops = new (SimTime, StopCause)?[spec.Nodes.Count];
+    private readonly List<Disturbance> restarts = [];
+
+    /// <summary>Each image's rollout among all nodes, and among the consensus nodes.</summary>
+    private readonly SortedDictionary<(int Image, bool IsOfConsensus), Disturbance> rollouts = [];
+
+    /// <summary>The outdated nodes that were still to get a release when the run ended.</summary>
+    private readonly HashSet<int> awaited = [];
+
+    public IEnumerable<Disturbance> All => [.. rollouts.Values, .. restarts, .. StillStopped()];
+
+    public void Heard(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.Ending { Cause: var cause } when stops[node] is null && IsPlanned(node, cause, at):
+                stops[node] = (at, cause);
+                cut(at, IsOfConsensus(node));
+                break;
+            case Notice.Installed when stops[node] is { } stop:
+                stops[node] = stop with { Cause = StopCause.Plan };
+                break;
+            case Notice.Runs runs:
+                Started(node, runs.Image, at);
+                break;
+            case Notice.Skipped { Reason: SkipReason.RunEnded or SkipReason.OfflineLimit, Action: var action }:
+                LeftOpen(node, action);
+                break;
+        }
+    }
+
+    private bool IsOfConsensus(int node) => spec.Nodes[node].IsParticipant;
+
+    private bool IsPlanned(int node, StopCause cause, SimTime at)
+    {
+        if (cause is StopCause.Fault or StopCause.Failure) return false;
+        if (cause is StopCause.Outdated || upgrade.Acts.Any(act => act.At == at && act.Nodes.Contains(node)))
+            return true;
+        if (cause is StopCause.Outage) return upgrade.Operators.Restarts is { MeanUptime: null };
+        if (cause is StopCause.Crash) return false;
+        // A random restore stops a node as a rollout does.
+        return upgrade.Operators.Restores is null
+            || upgrade.Rollouts.Any(one => one.From <= at && one.Nodes.Contains(node) && one.Image > images[node]);
+    }
+
+    private void Started(int node, int image, SimTime at)
+    {
+        bool isNew = (images[node] ?? image) != image;
+        images[node] = image;
+        // An outdated node that starts unchanged only exits again.
+        if (!isNew && stops[node] is null or { Cause: StopCause.Outdated }) return;
+        SimTime since = stops[node]?.At ?? at;
+        stops[node] = null;
+        cut(at, IsOfConsensus(node));
+        if (isNew) Extend(image, node, since, at);
+        else restarts.Add(new Disturbance(DisturbanceKind.Restart, since, at, IsOfConsensus(node)));
+    }
+
+    private void LeftOpen(int node, OperatorAction action)
+    {
+        if (action.Kind is ActionKind.Release) awaited.Add(node);
+        if (action.Kind is not ActionKind.RolloutStep) return;
+        int image = upgrade.Rollouts[action.Entry].Image;
+        if (rollouts.TryGetValue((image, false), out Disturbance? begun))
+            Extend(image, node, begun.From, SimTime.Never);
+    }
+
+    private void Extend(int image, int node, SimTime from, SimTime until)
+    {
+        foreach (bool isOfConsensus in (bool[])[false, IsOfConsensus(node)])
+        {
+            SimTime first = SimTime.Min(from, rollouts.GetValueOrDefault((image, isOfConsensus))?.From ?? from);
+            rollouts[(image, isOfConsensus)] = new Disturbance(DisturbanceKind.Rollout, first, until, isOfConsensus);
+        }
+    }
+
+    /// <summary>The loss of an outdated node that nobody upgrades is an instant change.</summary>
+    private IEnumerable<Disturbance> StillStopped()
+    {
+        for (int node = 0; node < stops.Length; node++)
+        {
+            if (stops[node] is not var (at, cause)) continue;
+            yield return cause is StopCause.Outdated && !awaited.Contains(node)
+                ? new Disturbance(DisturbanceKind.Activation, at, at, IsOfConsensus(node))
+                : new Disturbance(DisturbanceKind.Restart, at, SimTime.Never, IsOfConsensus(node));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Keeps a run's waits by when they began, until its end shows where its periods lie.</summary>
+/// <remarks>The time between two cuts lies in one period, and so is one slice. Only the time since the last cut has
+/// finer slices. They widen with their distance from it, so that a year has fewer than 300.</remarks>
+internal sealed class WaitLog
+{
+    public static readonly int Kinds = Enum.GetValues<LatencyKind>().Length;
+
+    /// <summary>A slice takes at most this part of the time since the last cut, but at least a second.</summary>
+    private const int SlicesPerSpan = 16;
+
+    private static readonly SimDuration Narrowest = SimDuration.FromSeconds(1);
+    private static readonly SimDuration Resolution = SimDuration.FromMilliseconds(1);
+
+    private readonly CurveRecorder?[] curves = new CurveRecorder?[Kinds];
+    private readonly List<WaitSlice> slices = [];
+    private readonly Queue<SimTime> planned;
+    private readonly bool mayBeDisturbed;
+    private SimTime firstCut;
+
+    /// <summary>The index of the slice that begins at the last cut.</summary>
+    private int lastCut;
+
+    /// <param name="cuts">When the planned disturbances begin and end.</param>
+    /// <param name="mayGetMore">Whether the run may add cuts. Without any, only the curves are recorded.</param>
+    public WaitLog(IEnumerable<SimTime> cuts, bool mayGetMore)
+    {
+        planned = new Queue<SimTime>(cuts.Distinct().Order());
+        firstCut = planned.FirstOrDefault(SimTime.Never);
+        mayBeDisturbed = mayGetMore || planned.Count > 0;
+    }
+
+    /// <summary>When the warm-up ends. It shortens only the time before the first cut.</summary>
+    public SimTime WarmedUp { get; set; } = SimTime.Never;
+
+    public WaitSlice Before { get; } = new(SimTime.Zero);
+
+    /// <summary>The slices from the first cut on. Each lasts until the next.</summary>
+    public IReadOnlyList<WaitSlice> Slices => slices;
+
+    public IEnumerable<WaitCurve> Curves => curves.OfType<CurveRecorder>().Select(one => one.Curve);
+
+    /// <summary>Ends the current slice, as a disturbance begins or ends now.</summary>
+    public void Cut(SimTime now)
+    {
+        ReachCuts(now);
+        firstCut = SimTime.Min(firstCut, now);
+        Begin(now);
+    }
+
+    /// <param name="isOpen">Whether the wait goes on, so that its time is a lower bound.</param>
+    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false)
+    {
+        CurveOf(kind).Add(began, took);
+        if (mayBeDisturbed) SliceOf(began, began + took).Slice?.Add(kind, took, took + Resolution, isOpen);
+    }
+
+    /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
+    public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime served, bool isOpen)
+    {
+        CurveOf(kind).AddEvenly(from, until, served);
+        while (mayBeDisturbed && from < until)
+        {
+            (WaitSlice? slice, SimTime limit) = SliceOf(from, served);
+            SimTime next = SimTime.Min(until, limit);
+            slice?.Add(kind, served - next, served - from, isOpen);
+            from = next;
+        }
+    }
+
+    private CurveRecorder CurveOf(LatencyKind kind) => curves[(int)kind] ??= new CurveRecorder(kind);
+
+    /// <summary>The slice of a wait, which is null in the warm-up, and until when later waits go there too.</summary>
+    /// <remarks>A wait that the first disturbance catches in flight counts with that. Otherwise, the last seconds
+    /// before an outage would give their period the p99 of the outage.</remarks>
+    private (WaitSlice? Slice, SimTime Until) SliceOf(SimTime began, SimTime ended)
+    {
+        SimTime caughtFrom = ended > firstCut ? firstCut - TransactionTimes.Horizon : firstCut;
+        if (began < caughtFrom)
+            return began < WarmedUp ? (null, SimTime.Min(WarmedUp, caughtFrom)) : (Before, caughtFrom);
+        began = SimTime.Max(began, firstCut);
+        ReachCuts(began);
+        while (NextSlice <= began) slices.Add(new WaitSlice(NextSlice));
+        int index = slices.Count - 1;
+        while (slices[index].From > began) index--;
+        if (index < slices.Count - 1) return (slices[index], slices[index + 1].From);
+        return (slices[index], planned.TryPeek(out SimTime cut) ? SimTime.Min(cut, NextSlice) : NextSlice);
+    }
+
+    private SimTime NextSlice
+    {
+        get
+        {
+            SimDuration elapsed = slices[^1].From - slices[lastCut].From;
+            return slices[^1].From + SimDuration.Max(Narrowest, new SimDuration(elapsed.Nanoseconds / SlicesPerSpan));
+        }
+    }
+
+    private void ReachCuts(SimTime time)
+    {
+        while (planned.TryPeek(out SimTime cut) && cut <= time) Begin(planned.Dequeue());
+    }
+
+    private void Begin(SimTime cut)
+    {
+        if (slices.Count > 0 && slices[lastCut].From == cut) return;
+        while (slices.Count > lastCut + 1)
+        {
+            slices[lastCut].Add(slices[^1]);
+            slices.RemoveAt(slices.Count - 1);
+        }
+
+        lastCut = slices.Count;
+        slices.Add(new WaitSlice(cut));
+    }
+}
+
+/// <summary>The distribution of each kind of wait in one part of a run.</summary>
+internal sealed class WaitSlice(SimTime from)
+{
+    private readonly WaitingTimes?[] waits = new WaitingTimes?[WaitLog.Kinds];
+
+    public SimTime From => from;
+
+    /// <summary>Null if no such wait began here.</summary>
+    public WaitingTimes? this[LatencyKind kind] => waits[(int)kind];
+
+    public void Add(LatencyKind kind, SimDuration shortest, SimDuration longest, bool isOpen)
+    {
+        WaitingTimes own = waits[(int)kind] ??= new WaitingTimes();
+        if (isOpen) own.AddOpen(shortest, longest);
+        else own.Add(shortest, longest);
+    }
+
+    public void Add(WaitSlice other)
+    {
+        for (int kind = 0; kind < waits.Length; kind++)
+        {
+            if (other.waits[kind] is { } more) (waits[kind] ??= new WaitingTimes()).Add(more);
+        }
+    }
+}

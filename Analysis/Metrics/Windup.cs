@@ -1,0 +1,52 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds when the controllers agree again after a disturbance.</summary>
+/// <remarks>A node that returns takes the age of the blocks that it missed for an error, and integrates that. It then
+/// leads too short views and the others too long ones, while their mean stays on schedule. The gap between the
+/// integrators leaks away by 1/N_itg per block, whatever else happens.</remarks>
+internal sealed class Windup(SimTime start)
+{
+    /// <summary>The blocks within which returning nodes have caught up.</summary>
+    private const int ReturnBlocks = 2 * Recovery.HoldViews;
+
+    /// <summary>A smaller gap between the controllers' outputs, in seconds, changes no latency by its margin.</summary>
+    private const double Negligible = 0.05;
+
+    /// <summary>The weight of the newest block in the usual range of the errors.</summary>
+    private const double Smoothing = 0.1;
+
+    private double gap;
+    private double? errorRange;
+    private double lastWoundUp = start.TotalSeconds;
+    private int blocks;
+
+    public bool IsOver => blocks >= ReturnBlocks && gap == 0;
+
+    /// <summary>The time in seconds from which the controllers agree; null if they do not yet.</summary>
+    public double? OverAt => gap == 0 ? lastWoundUp : null;
+
+    /// <summary>Adds an observation that the slot has already counted.</summary>
+    public static void Observed(ref ViewSlot slot, double integral, CruiseControlConfig config)
+    {
+        bool isFirst = slot.Observations == 1;
+        if (isFirst || integral < slot.IntegralMin) slot.IntegralMin = integral;
+        if (isFirst || integral > slot.IntegralMax) (slot.IntegralMax, slot.Ki) = (integral, config.Ki);
+        slot.IntegratorSamples = config.IntegratorSamples;
+    }
+
+    /// <inheritdoc cref="Recovery.Take"/>
+    public void Take(in ViewSlot slot)
+    {
+        if (slot.Observations == 0) return;
+        double range = slot.ErrorMax - slot.ErrorMin, found = slot.IntegralMax - slot.IntegralMin;
+        errorRange = (1 - Smoothing) * (errorRange ?? range) + Smoothing * range;
+        // Network delays alone keep the integrators up to this far apart.
+        double usual = slot.IntegratorSamples * errorRange.Value;
+        gap -= gap / slot.IntegratorSamples;
+        if (blocks++ < ReturnBlocks && found > 2 * usual) gap = Math.Max(gap, found);
+        if (gap <= usual / 2 || slot.Ki * gap <= Negligible) gap = 0;
+        else lastWoundUp = slot.MeanObservedAt;
+    }
+}

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The columns that end <c>all-runs.csv</c> if a run is disturbed.</summary>
+internal static class PeriodColumns
+{
+    /// <summary>The columns after those of the metrics by period.</summary>
+    public static readonly IReadOnlyList<Column<RunRow>> Last =
+    [
+        new("settling", "How the run ends after its last [disturbance](../periods.md): `settled`, `unsteady`, "
+            + "`too-short` or `halted`; `undisturbed` without one.", row => row.Run?.Periods switch
+            {
+                null => null,
+                { IsDisturbed: false } => "undisturbed",
+                var periods => Strings.NameOf(periods.Settling),
+            }),
+        new("after-from", "When the period `after` begins, in simulated seconds.",
+            row => row.Run?.Periods?.AfterFrom?.TotalSeconds),
+        new("censored-by-period", "Like `censored`, for the metrics by period and the recovery from a change.",
+            row => row.Run is null ? null
+                : string.Join(' ', row.Run.NewBounds().Select(value => value.Name).DefaultIfEmpty("none"))),
+    ];
+
+    public static IEnumerable<Column<RunRow>> Of(IReadOnlyList<RunRow> rows)
+    {
+        Measurement[] disturbed = [.. rows.Select(row => row.Run).OfType<Measurement>().Where(run => run.IsDisturbed)];
+        if (disturbed is []) return [];
+        HashSet<string> measured = [.. disturbed.SelectMany(run => run.Values, (_, value) => value.Name)];
+        // A script finds a period's column even if no run has reached it.
+        return PeriodMetrics.Quantiles.Where(one => measured.Contains(one.Latency.Name)).Select(one => one.Metric)
+            .Append(PeriodMetrics.RecoveryLength)
+            .Select(metric => new Column<RunRow>(metric.Name, metric.Meaning, row => row.Run?[metric.Name]))
+            .Concat(Last);
+    }
+
+    /// <summary>Tells the metrics for which release 0.8.0 had no value in any of some runs.</summary>
+    public static Func<string, bool> IsNewIn(IEnumerable<Measurement> runs)
+    {
+        bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(runs);
+        return metric => RunPeriods.Has(metric) || (isRecoveryNew && Recovery.Has(metric));
+    }
+}

@@ -1,0 +1,36 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The latencies by period, for the details of an upgrade whose Results are about something else.</summary>
+internal static class PeriodTable
+{
+    public static SummaryTable[] Of(ScenarioResult result, SamplePeriods[] samples)
+    {
+        if (LatencySubject.Latencies(result) is not [_, ..] latencies) return [];
+        string[] notes = result.TimeCompression is null ? []
+            : ["Time is compressed, so the latency during the change is not that of the real schedule."];
+        return
+        [
+            new SummaryTable("Latency by period, median over runs",
+                ["", .. Enum.GetValues<Period>().Select(PeriodMetrics.NameOf)],
+                [.. latencies.SelectMany(_ => samples, (latency, sample) => Row(result, latency, sample))], notes),
+        ];
+    }
+
+    private static Prose[] Row(ScenarioResult result, string latency, SamplePeriods sample)
+    {
+        string name = sample.Set + (Strings.Same(sample.Condition, result.Conditions[0]) ? "" : $"@{sample.Condition}");
+        return
+        [
+            MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : ""),
+            .. Enum.GetValues<Period>().Select(period => Cell(sample.In(latency, period))),
+        ];
+
+        Prose Cell(IntervalEstimate? median) => new Digits(latency, [median?.Value]).Cell(median)
+            + (median?.Runs < sample.Runs ? Invariant($" (n={median.Runs})") : "");
+    }
+}

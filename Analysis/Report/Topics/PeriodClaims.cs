@@ -1,0 +1,151 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What an answer says of the periods that do not rank the sets, and of those that runs lack.</summary>
+internal static class PeriodClaims
+{
+    /// <summary>A shorter recovery has too few waits to compare their quantiles.</summary>
+    private const int ShortestRecovery = 10;
+
+    public static Claims Of(ScenarioResult result)
+    {
+        Claims claims = new(Topic.Impact) { MayLead = false, Caveats = [("schedule", UnjudgedSchedule(result))] };
+        if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
+        if (!ShortRuns.Matter(result))
+            return claims with { Tables = result.Subject.IsOfUpgrade() ? PeriodTable.Of(result, samples) : [] };
+        return claims with
+        {
+            Details = result.Subject is AnswerSubject.Impact ? [] : [.. Costs(result, samples), Recovering(result)],
+            Qualifiers = [ShortRuns.Sentence(result)],
+            Caveats = samples.GroupBy(one => one.Condition, StringComparer.Ordinal)
+                .Select(same => ("period", (Prose?)Times(result, [.. same]))),
+        };
+    }
+
+    /// <summary>The latencies of a single run, if they are its subject.</summary>
+    public static IEnumerable<Prose> OfOneRun(ScenarioResult result) =>
+        from sample in LatencySubject.IsOf(result) ? SamplePeriods.All(result) : []
+        from latency in LatencySubject.Latencies(result)
+        let values = Enum.GetValues<Period>().Where(period => sample.In(latency, period) is not null)
+            .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))
+        where values.Any()
+        select Say($"{Digits.Capitalized(MetricCatalogue.Named(latency).Called)}: {Joined(values, "and")}.");
+
+    public static Prose Value(string metric, IntervalEstimate value) => new Digits(metric, [value.Value]).Text(value);
+
+    /// <summary>The latency during a disturbance that the baseline does not share. Of several, it gives the leader's
+    /// and the largest.</summary>
+    private static IEnumerable<Prose> Costs(ScenarioResult result, SamplePeriods[] samples)
+    {
+        MetricEstimate[] during = [.. Estimates(result, Period.During)];
+        if (result.Sets.Count == 1)
+        {
+            return during.Where(one => samples.Any(sample => Same(sample.Condition, one.Condition)))
+                .OrderByDescending(one => one.Estimate!.Value).Take(1).Select(one => Say(
+                    $"{Opening(one)}, {Subject(one.Metric)} {Value(one.Metric, one.Estimate!)}."));
+        }
+
+        IEnumerable<MetricEstimate> costs = during.Where(one => one.VersusBaseline is { IsCostOfChange: true })
+            .Where(one => Sides(result, one).Any(side => side.HasDuring));
+        return Telling(result, costs)
+            .Select(all => Say($"{Opening(all[0])}, {Subject(all[0].Metric)} {Values(all)}."));
+
+        string Opening(MetricEstimate one) =>
+            $"During the {NameOf(Sides(result, one).SelectMany(side => side.Disturbances))}"
+            + Digits.Under(one.Condition, result);
+    }
+
+    /// <summary>The significant differences from the baseline in the recovery's length and latency; null for none.
+    /// </summary>
+    private static Prose? Recovering(ScenarioResult result)
+    {
+        // If the recovery's length ranks the sets, the verdict covers it.
+        bool isRanked = result.RankingMetrics.Any(one => one is RunPeriods.RecoveryLength or "recovery-time");
+        IEnumerable<MetricEstimate> lengths =
+            result.Estimates.Where(one => !isRanked && one.Metric is RunPeriods.RecoveryLength && IsClear(one));
+        IEnumerable<MetricEstimate> latencies = Estimates(result, Period.Recovery).Where(IsClear).Where(IsLongEnough);
+        Prose[] sentences =
+        [
+            .. Telling(result, lengths).Select(all =>
+                Say($"The recovery{Digits.Under(all[0].Condition, result)} takes {Values(all)}.")),
+            .. Telling(result, latencies).Select(all => Say(
+                $"In the recovery{Digits.Under(all[0].Condition, result)}, {Subject(all[0].Metric)} {Values(all)}.")),
+        ];
+        return sentences is [] ? null : Join(" ", sentences);
+
+        // That a control does not recover is no news, but that a change does harm in its recovery is.
+        bool IsClear(MetricEstimate one) => one.VersusBaseline is { Verdict: Claim.Better or Claim.Worse } change
+            && Sides(result, one) is [var own, var baseline] && (own.IsDisturbed || baseline.IsDisturbed)
+            && (own.IsDisturbed == baseline.IsDisturbed
+                || (one.Metric is not RunPeriods.RecoveryLength && change.IsCost == own.IsDisturbed));
+
+        bool IsLongEnough(MetricEstimate one) => Sides(result, one).Where(side => side.IsDisturbed)
+            .All(side => side is { LacksAfter: false } && side.AfterFrom - side.DisturbedUntil >= ShortestRecovery);
+    }
+
+    /// <summary>The leader's largest difference, a loss before a gain, and then the largest of any set. They share a
+    /// sentence if they have the same metric and condition.</summary>
+    private static IEnumerable<MetricEstimate[]> Telling(ScenarioResult result, IEnumerable<MetricEstimate> all)
+    {
+        MetricEstimate[] bySize = [.. all.OrderByDescending(one => one.VersusBaseline!.Size)];
+        return bySize.Where(one => Same(one.Set, result.Decision?.Leader))
+            .OrderByDescending(one => one.VersusBaseline!.IsCost).Take(1).Concat(bySize.Take(1))
+            .DistinctBy(one => one.Set, StringComparer.Ordinal)
+            .GroupBy(one => (one.Metric, one.Condition), (_, same) => same.ToArray());
+    }
+
+    /// <summary>The primary latencies in a period, unless the scenario ranks by that period itself.</summary>
+    private static IEnumerable<MetricEstimate> Estimates(ScenarioResult result, Period period)
+    {
+        HashSet<string> names = [.. LatencySubject.Deciding(result).Select(one => PeriodMetrics.In(one, period).Name)
+            .Except(result.PrimaryMetrics, StringComparer.Ordinal)];
+        return result.Estimates.Where(one => one.Estimate is not null && names.Contains(one.Metric));
+    }
+
+    /// <summary>The periods of an estimate's set, and of the baseline.</summary>
+    private static SamplePeriods[] Sides(ScenarioResult result, MetricEstimate one) =>
+        [.. ((string[])[one.Set, result.Sets[0]]).Select(set => SamplePeriods.Of(result, set, one.Condition))
+            .OfType<SamplePeriods>()];
+
+    private static string Subject(string metric) => Digits.SubjectOf(PeriodMetrics.Find(metric)!.Latency);
+
+    private static Prose Values(MetricEstimate[] sets)
+    {
+        Contrast first = sets[0].VersusBaseline!;
+        Prose own = Joined(sets.Select(one => Say($"{Value(one.Metric, one.Estimate!)} with {one.Set}")), "and");
+        if (first.Compared.Reference is not { } usual) return own;
+        return $"{own}, vs {Value(first.Metric, usual)} with {first.Reference}";
+    }
+
+    private static string NameOf(IEnumerable<Disturbance> all) =>
+        all.Where(one => one.IsTemporary).Select(one => one.Kind).Distinct().ToArray() is [var only]
+            ? Strings.NameOf(only).Replace('-', ' ')
+            : "disturbances";
+
+    /// <summary>When the periods are under one condition.</summary>
+    private static Prose Times(ScenarioResult result, SamplePeriods[] sets)
+    {
+        double from = sets.Min(one => one.DisturbedFrom)!.Value, until = sets.Max(one => one.DisturbedUntil)!.Value;
+        Prose disturbed = $"Runs{Digits.Under(sets[0].Condition, result)} are disturbed "
+            + $"{(until - from < 1 ? "at" : "from")} {Notation.Seconds.Range(from, until)}";
+        double[] lengths = [.. sets.Select(one => one.End - one.AfterFrom).OfType<double>()];
+        return lengths is [] ? Say($"{disturbed}.")
+            : Say($"{disturbed}; after covers their last {Notation.Seconds.Range(lengths.Min(), lengths.Max())}.");
+    }
+
+    private static Prose? UnjudgedSchedule(ScenarioResult result)
+    {
+        string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
+            .Select(sample => sample.Scope.Set!).Distinct(StringComparer.Ordinal)];
+        if (sets is []) return null;
+        bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
+        return $"{(isAlways ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
+            + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
+    }
+}

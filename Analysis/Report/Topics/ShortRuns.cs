@@ -1,0 +1,54 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Words on the runs that end before they have a period after the recovery.</summary>
+internal static class ShortRuns
+{
+    /// <summary>Whether the answer rests on periods.</summary>
+    public static bool Matter(ScenarioResult result) =>
+        result.Subject is AnswerSubject.Impact || result.RankingMetrics.Any(RunPeriods.Has);
+
+    /// <summary>Why no set wins on latency; null unless the leading sets' runs are too short for that.</summary>
+    public static string? Obstacle(ScenarioResult result)
+    {
+        if (result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Leader: not null } decision) return null;
+        SamplePeriods[] samples = Of(result);
+        return samples.Where(one => one.LacksAfter).Select(one => one.Set)
+            .Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal).Any()
+            ? $"{Clause(result, samples)}, so there is no winner on latency"
+            : null;
+    }
+
+    /// <summary>Null if no run is too short, or the conclusion says so.</summary>
+    public static string? Sentence(ScenarioResult result) => Of(result) is [_, ..] samples && Obstacle(result) is null
+        ? $"{Digits.Capitalized(Clause(result, samples))}."
+        : null;
+
+    /// <summary>The key that gives the runs enough time; null if they have it.</summary>
+    public static string? Duration(ScenarioResult result) => Of(result).Max(one => one.NeededSeconds) is { } seconds
+        ? UnfinishedFindings.Duration(seconds * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1))
+        : null;
+
+    private static SamplePeriods[] Of(ScenarioResult result)
+    {
+        bool needsAfter = result.Subject is AnswerSubject.Impact || result.RankingMetrics.Any(one =>
+            RunPeriods.Has(one) && PeriodMetrics.Find(one)?.Period is not (Period.Before or Period.During));
+        return [.. SamplePeriods.All(result).Where(one => needsAfter && one.TooShortRuns > 0)];
+    }
+
+    private static string Clause(ScenarioResult result, SamplePeriods[] samples)
+    {
+        (int few, int all) = (samples.Sum(one => one.TooShortRuns), samples.Sum(one => one.Runs));
+        string[] sets = [.. samples.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
+        string[] conditions = [.. samples.Select(one => one.Condition).Distinct(StringComparer.Ordinal)];
+        string runs = few < all ? Invariant($"{few} of {all} runs") : $"the run{(all == 1 ? "" : "s")}";
+        if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
+        if (conditions.Length < result.Conditions.Count)
+            runs += $" {Strings.Joined(conditions.Select(one => Digits.Under(one, result).TrimStart()), "and")}";
+        return $"{runs} ended too early to measure the latency after the recovery";
+    }
+}

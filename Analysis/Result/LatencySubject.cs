@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Says whether an answer is about latency, and about which.</summary>
+internal static class LatencySubject
+{
+    private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
+    private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
+
+    /// <summary>Whether the answer describes sets, and not a search, a map or a test of assumptions.</summary>
+    public static bool DescribesSets(ScenarioResult result) => result.Subject.IsOfUpgrade()
+        || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout;
+
+    /// <summary>Whether the answer is about latency. Time compression distorts that, unless it was asked for.</summary>
+    public static bool IsOf(ScenarioResult result)
+    {
+        if (!DescribesSets(result)) return false;
+        if (result.KeyMetrics.Any(IsDelay)) return true;
+        return result is { Subject: AnswerSubject.Rollout or AnswerSubject.Price, TimeCompression: null }
+            or { Subject: AnswerSubject.Impact } or { Subject: AnswerSubject.Metrics, KeyMetrics.Count: 0 };
+    }
+
+    /// <summary>The primary latencies, without their periods.</summary>
+    public static string[] Deciding(ScenarioResult result) => [.. result.Decides.Select(PeriodMetrics.Plain)
+        .Where(PeriodMetrics.IsLatency).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The primary latencies, or else the medians to finality and to the seal: those of clients, unless there
+    /// are none or a release changes only processing times.</summary>
+    public static string[] Latencies(ScenarioResult result)
+    {
+        if (Deciding(result) is [_, ..] named) return named;
+        bool isOfBlocks = result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
+            .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;
+        return [.. (!isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks).Where(IsMeasured)];
+
+        bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
+            .Any(run => run.Periods?.Values.Any(one => one.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
+    }
+
+    private static bool IsDelay(string metric) => PeriodMetrics.Plain(metric).Split('-')
+        is ["wait", "to", ..] or ["first", "finality", ..] or ["finality", "p50" or "p99"] or ["sealing", "lag", ..]
+        or ["view", "time", ..] || ClientLatencies.Has(metric);
+}

@@ -1,0 +1,72 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The periods of one set under one condition, in simulated seconds. Times are medians over runs.</summary>
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+internal sealed record SamplePeriods(string Set, string Condition)
+{
+    public int Runs => Measured.Count;
+
+    /// <summary>When the first disturbance begins; null without one.</summary>
+    public double? DisturbedFrom => Typical(run => run.Disturbances[0].From);
+
+    /// <summary>When the last one ends, or else the run.</summary>
+    public double? DisturbedUntil => Typical(run => SimTime.Min(run.End, run.Disturbances.Max(one => one.Until)));
+
+    /// <summary>Null if no run has that period.</summary>
+    public double? AfterFrom => Typical(run => run.AfterFrom);
+
+    public double? End => Typical(run => run.End);
+
+    public int UnsteadyRuns => Disturbed.Count(run => run.Settling is Settling.Unsteady);
+
+    public int TooShortRuns => Disturbed.Count(run => run.Settling is Settling.TooShort);
+
+    public int HaltedRuns => Disturbed.Count(run => run.Settling is Settling.Halted);
+
+    internal bool IsDisturbed => Disturbed.Any();
+
+    internal bool HasDuring => Disturbed.Any(run => run.HasDuring);
+
+    /// <summary>Whether at least half of the runs have no period after the recovery.</summary>
+    internal bool LacksAfter => 2 * (TooShortRuns + HaltedRuns) >= Runs;
+
+    /// <summary>A length of the runs that is likely to suffice for all; null if none is too short.</summary>
+    internal double? NeededSeconds => Disturbed.Max(run => run.NeededEnd?.TotalSeconds);
+
+    internal IEnumerable<Disturbance> Disturbances => Disturbed.SelectMany(run => run.Disturbances);
+
+    internal IReadOnlyList<Measurement> Measured { get; private init; } = [];
+
+    private IEnumerable<RunPeriods> Disturbed => Measured.Where(run => run.IsDisturbed).Select(run => run.Periods!);
+
+    /// <summary>The disturbed samples. A rare cause selects its seeds, so their medians would mislead.</summary>
+    public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
+    [
+        .. result.Samples.Select(sample => Of(result, sample))
+            .Where(one => one.IsDisturbed && result.Conditions.Contains(one.Condition, StringComparer.Ordinal)),
+    ];
+
+    /// <summary>Null if the set has no runs under the condition.</summary>
+    public static SamplePeriods? Of(ScenarioResult result, string set, string condition) => result.SamplesOf(set)
+        .Select(sample => Of(result, sample))
+        .FirstOrDefault(one => one.Condition.Equals(condition, StringComparison.Ordinal));
+
+    /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
+    internal IntervalEstimate? In(string latency, Period period)
+    {
+        MetricDefinition metric = PeriodMetrics.In(latency, period);
+        Bounded[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<Bounded>()];
+        return IntervalEstimate.Of(Median.Of(values, metric.Unit), metric);
+    }
+
+    private static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
+        new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measured = sample.Runs };
+
+    private double? Typical(Func<RunPeriods, SimTime?> time) =>
+        Median.Of([.. Disturbed.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;
+}

@@ -1,0 +1,39 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Parses the period in a metric's name, as in <c>wait-to-finality-p99:after</c>.</summary>
+internal static class PeriodFormat
+{
+    private static readonly string[] Periods =
+        [.. Enum.GetValues<Period>().Select(PeriodMetrics.NameOf), PeriodMetrics.WholeRun[1..]];
+
+    /// <summary>Every latency with every period.</summary>
+    public static IReadOnlyList<string> Names { get; } =
+        [.. PeriodMetrics.Latencies.SelectMany(_ => Periods, (one, period) => $"{one.Name}:{period}")];
+
+    /// <param name="parsePlain">Parses a name without a period.</param>
+    /// <exception cref="FormatException">There is no such metric.</exception>
+    public static string Parse(string text, Func<string, string> parsePlain)
+    {
+        if (text.Split(RunPeriods.Separator, 2, StringSplitOptions.TrimEntries) is not [var name, var written])
+        {
+            bool hasPeriod = Array.Exists(Periods, one => text.EndsWith(one, StringComparison.OrdinalIgnoreCase));
+            return (hasPeriod ? Nearest.Same(text, Names) : null) ?? parsePlain(text);
+        }
+
+        // A released spelling may have a colon in the place of a hyphen.
+        if (Nearest.Same(text, [.. MetricCatalogue.Known.Select(metric => metric.Name)]) is { } whole) return whole;
+        string latency = parsePlain(name);
+        if (!PeriodMetrics.IsLatency(latency))
+        {
+            throw new FormatException($"{latency} has no periods; remove ':{written}', or name a latency quantile "
+                + $"such as {PeriodMetrics.In(ArrivalObserver.FinalP99.Name, Period.After).Name}");
+        }
+
+        return Nearest.Same(written, Periods) is { } period ? $"{latency}:{period}"
+            : throw new FormatException($"'{written}' is not a period; write one of {string.Join(", ", Periods)}");
+    }
+}

@@ -1,0 +1,44 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>JSON form of a run's periods, as positional arrays.</summary>
+internal static class PeriodJson
+{
+    public static JsonArray? Of(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
+        new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
+        new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
+        periods.HasNewRecovery, hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null);
+
+    public static RunPeriods? Read(JsonElement? stored) => stored is not { } row ? null : new(
+        [.. row[0].EnumerateArray().Select(DisturbanceOf)], new SimTime(row[1].GetInt64()), (Settling)row[2].GetByte(),
+        [.. row[3].EnumerateArray().Select(ValueOf)])
+    {
+        AfterFrom = TimeOf(row[4]),
+        NeededEnd = TimeOf(row[5]),
+        HasNewRecovery = row[6].GetBoolean(),
+        Curves = row[7].ValueKind is JsonValueKind.Null ? null : row[7].GetBytesFromBase64(),
+    };
+
+    private static JsonArray Row(Disturbance one) =>
+        new((int)one.Kind, one.From.Nanoseconds, one.Until.Nanoseconds, one.IsOfConsensus);
+
+    private static JsonArray Row(MetricValue one) => new(one.Name, one.Value, (int)one.Bound);
+
+    private static Disturbance DisturbanceOf(JsonElement row) => new((DisturbanceKind)row[0].GetByte(),
+        new SimTime(row[1].GetInt64()), new SimTime(row[2].GetInt64()), row[3].GetBoolean());
+
+    /// <remarks>The runs of a study share the catalogue's copy of each name.</remarks>
+    private static MetricValue ValueOf(JsonElement row)
+    {
+        string name = row[0].GetString()!;
+        return new(PeriodMetrics.Find(name)?.Metric.Name ?? name, row[1].GetDouble(), (Bound)row[2].GetByte());
+    }
+
+    private static SimTime? TimeOf(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Null ? null : new SimTime(value.GetInt64());
+}
