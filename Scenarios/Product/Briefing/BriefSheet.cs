@@ -107,6 +107,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
         parts.AddRange([CommonSteps.Preparation(order), CommonSteps.AfterRestart(order), NodeScripts.Answers]);
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(order, plan, turns));
+        if (order.Playbook is BySpork) parts.Add(BySpork.Steps(order));
         HeightSteps? height = order.Playbook is ByHeight ? new(order) : null;
         parts.AddRange(height is null ? RestartText.Part(plan) : [height.Upgrade]);
         parts.AddRange([.. duties[1..], .. Activation()]);

@@ -49,7 +49,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                 new("Last check: the build", Who.Coordinator,
                     $"Run this on a test network that has activated {NewVersion(order)} with this very build, on a "
                         + "node of each role.", NodeScripts.State,
-                    $"HEALTHY, with version {order.Inventory.To} and protocol version {version}.",
+                    $"HEALTHY, with the commit of {order.Inventory.To} and protocol version {version}.",
                     "Governance sets no view. An activation cannot be cancelled."),
                 new("Last check: the nodes", Who.All,
                     $"Once every execution node has had its soak, report each node that has {NodeScripts.AdminFlag}.",
@@ -58,9 +58,9 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                         + "are outdated or offline stay within the next table.", "Governance sets no view."),
                 new("Set the view", Who.Governance, $"Name protocol version {version}, as on the test network, and a "
                         + FormattableString.Invariant($"view at least {ahead:N0} views ")
-                        + $"({Words.Time(lengths.SecondsOf(ahead))}) ahead. To postpone, send a later view, which "
-                        + "must be sealed before the first is reached.", null,
-                    "It is sealed, and nodes do not log 'invalid service event detected'.",
+                        + $"({Words.Time(lengths.SecondsOf(ahead))}) ahead. To postpone, send a later view, again "
+                        + "that far ahead. It must be sealed before the first is reached.", null,
+                    "It is sealed, and a node that logs warnings does not log 'invalid service event detected'.",
                     "If nodes ignored a view that was too near, send a later one. Never try another version."),
                 new("Check the activation", Who.All, "Check every node after that view.", NodeScripts.State,
                     $"HEALTHY, with protocol version {version}.",

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report.Page;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -41,6 +42,19 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
             $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
             NodeScripts.Passed)),
     ];
+
+    public static SheetPart Steps(BriefOrder order) => new("How to spork?", "")
+    {
+        Steps =
+        [
+            new("Stop the node", Who.All, "Do so at the time in 'Who does what?', and keep its data.", null,
+                "The node stays down.", "Turn off what restarts it."),
+            new("Announce the root snapshot", Who.Coordinator, "This runbook does not cover how to make it.", null,
+                $"It is ready {order.Clock.Text(order.Window)}.", "Announce a later time, or cancel."),
+            new("Start the node", Who.All, $"Use {order.Inventory.To} and the new root snapshot.", NodeScripts.State,
+                "HEALTHY, once most nodes have started and loaded their state.", StallSteps.WaitOrGo),
+        ],
+    };
 
     public override string CallOff(BriefOrder order) =>
         "If the root snapshot is not ready, and only before any node has started from it. All nodes then start again "

@@ -19,12 +19,17 @@ internal static class CommonSteps
             new(Checking, Who.Owner, "Report the output to the coordinator.", NodeScripts.State,
                 "HEALTHY, with the version that you started.", order.Playbook switch
                 {
-                    ByHeight => "During the pause at the height, repeat it. At other times, see the next table.",
+                    ByHeight => "Repeat it while the node starts, or during the planned pause. Then see the table.",
                     BySpork => "Repeat it until most nodes have started. Then see the next table.",
-                    _ => "See the next table.",
+                    _ => "Repeat it while the node starts. Then see the next table.",
                 }),
         ],
     };
+
+    private static SheetStep Backup => new("Back up", "execution and verification operators",
+        "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger service. "
+            + "Copy all their data, including any --triedir, and restart them with the same version.",
+        NodeScripts.State, "HEALTHY.", "No other node stops, and the upgrade waits.");
 
     private static IEnumerable<SheetStep> Before(BriefOrder order)
     {
@@ -44,15 +49,13 @@ internal static class CommonSteps
 
         // A spork stops sealing on purpose, and replaces every database.
         if (order.Playbook is BySpork) yield break;
-        yield return new("Watch sealing", Who.Coordinator, "Repeat this on a running node until the last step.",
-            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
-                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
 
         // A downgrade cannot wait a day, and might back up a diverged state.
-        if (plan.IsDowngrade) yield break;
-        yield return new("Back up", "execution and verification operators",
-            "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger "
-                + "service, copy their data with the --triedir, and restart them with the same version.",
-            NodeScripts.State, "HEALTHY.", "No other node stops, and the upgrade waits.");
+        if (!plan.IsDowngrade) yield return Backup;
+
+        // The backup's restart may be what first opens an admin port.
+        yield return new("Watch sealing", Who.Coordinator, "Repeat this until the end, on a node with --admin-addr.",
+            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
+                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
     }
 }

@@ -133,7 +133,7 @@ internal sealed class HeightSteps(BriefOrder order)
         string nodes = drains ? "access nodes" : "the nodes that have no restart script";
         yield return new("Finish the upgrade", Who.All,
             $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
-            $"HEALTHY, with {target}, once two execution nodes have loaded their state.", StallSteps.GoThere);
+            $"HEALTHY, with {target}, once two execution nodes have loaded their state.", StallSteps.WaitOrGo);
     }
 
     private IEnumerable<SheetStep> Restores()

@@ -14,7 +14,10 @@ internal static class NodeScripts
 
     public const string State = $"sh {Check} state http://{AdminAddress} {Metrics}";
     public const string Result = $"sh {Check} result http://{AdminAddress} RESULT";
-    public const string Settings = $"sh {Check} settings http://{AdminAddress} > settings.sh";
+
+    /// <summary>Saves the live settings. If that fails, those saved earlier remain.</summary>
+    public const string Settings =
+        $"sh {Check} settings http://{AdminAddress} > settings.new && mv settings.new settings.sh";
 
     public const string Passed = $"{Check} prints HEALTHY";
     public const string Untried = $"{Check} only reads. It was tested against mocks, and no real node has run it.";
@@ -32,7 +35,7 @@ internal static class NodeScripts
             ["DIVERGED", "The node's result differs from the seal", "Call at once"],
             ["STALLED", "Nothing is sealed. The node may have diverged after the last seal", "Call at once"],
             ["STUCK", "The node finalizes no block", "Call"],
-            ["UNREACHABLE or UNKNOWN", "The node was not checked", "Fix the printed cause. Call if the node exited"],
+            ["UNREACHABLE or UNKNOWN", "The node was not checked", "Correct the command, or call. Do not restart"],
         ],
     };
 

@@ -203,7 +203,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
                 + "consensus node that restarts during it gets no random beacon key. If "
                 + FormattableString.Invariant($"{100 * lengths.MayLackKeys:0} % of them do, the network enters epoch ")
                 + "fallback mode (EFM). " + (ConsensusRestarts is null
-                    ? "The plan restarts none, but a repair can restart all. Avoid that period, and the "
+                    ? "A repair can restart them all. Avoid that period, and the "
                         + $"{Words.Time(ProcedureStudy.RecordedOutage)} before it."
                     : "Avoid that period."));
         }

@@ -13,7 +13,7 @@ internal static class RepairSteps
     public const string Emergency = "seal without approvals";
     public const string FindMismatch = "util find-inconsistent-result --datadir PROTOCOL_DIR";
 
-    private const string Backup = "Restore an earlier backup instead of the rest of the rollback.";
+    private const string Backup = "Restore a backup from before the fault, and wait for 'Re-execute'.";
 
     /// <summary>The named steps, as they read without a particular upgrade.</summary>
     public static IReadOnlyList<(string Name, string Text)> Terms =>
@@ -84,10 +84,11 @@ internal static class RepairSteps
         RunbookStep.Reexecute => [new("Re-execute", Who.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
                 + $"{VersionFor("its next block", order)}.", NodeScripts.State,
-            "HEALTHY. Loading the state takes minutes: wait for it before you repeat any step.",
+            (order?.Playbook is ByHeight ? "HEALTHY, or a node on the old version stops at the height." : "HEALTHY.")
+                + " Loading the state takes minutes: wait for it before you repeat any step.",
             "After DIVERGED, copy the state of a node that matches the seal.")],
         RunbookStep.FinishUpgrade => [new("Finish", Who.All, Finishing(order), NodeScripts.State, "HEALTHY.",
-            StallSteps.GoThere)],
+            StallSteps.WaitOrGo)],
         RunbookStep.RepairInTurn => [new("Repair in turn", "execution and verification operators",
             "Roll back and re-execute each diverged node at once, also while you wait for a fix. Restart the others "
                 + "that need another version or a rollback one at a time in each role. Keep two HEALTHY execution "
@@ -99,7 +100,8 @@ internal static class RepairSteps
                 + "version for an unsealed block. Then restart one node with --emergency-sealing-active.",
             NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
-                + "Remove the flag after HEALTHY.", "Call, and restart no other consensus node.")],
+                + "Remove the flag only when all have, and that count has stopped rising.",
+            "Call, and restart no other consensus node.")],
         RunbookStep.Spork => [new("Spork", Who.Governance,
             "Restart the network from the last sealed block, with a new epoch and new keys.", NodeScripts.State,
             "HEALTHY.", StallSteps.GoThere)],
@@ -113,7 +115,8 @@ internal static class RepairSteps
                 + "results are sealed."
             : "Stop each node that diverged, or ran a wrong or faulty version for an unsealed block.";
         yield return new("Roll back: stop", Who.Execution,
-            $"{nodes} Stop its ledger service too, and copy their data. Leave both stopped until 'Re-execute'.", null,
+            $"{nodes} Stop its ledger service too, and leave both stopped until 'Re-execute'. Copy their data, but not "
+                + "over your backup.", null,
             "The node's flags do not include --enable-storehouse.", Backup);
         yield return new("Roll back: find the last good block", Who.Owner,
             "Take BLOCK_ID from the line 'block LAST_GOOD (id: BLOCK_ID) match'.", FindMismatch,
@@ -124,8 +127,8 @@ internal static class RepairSteps
             "util rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR --chunk_data_pack_dir CHUNK_DIR",
             "'executed height rolled back'.",
             "After 'expect the target height', the node has executed nothing after LAST_GOOD, and needs no rollback. "
-                + "After another error, restore an earlier backup.");
-        yield return new("Roll back: find the state", Who.Owner, "Despite its name, the tool reads Pebble.",
+                + $"After another error: {Backup}");
+        yield return new("Roll back: find the state", Who.Owner, "Run this.",
             "util read-badger commits --block-id BLOCK_ID --datadir PROTOCOL_DIR", "'commit:', and then STATE.",
             Backup);
         yield return new("Roll back: trim the ledger", Who.Owner,

@@ -7,6 +7,7 @@ internal static class StallSteps
 {
     public const string Question = "What if a node fails, or the network stalls?";
     public const string GoThere = $"Go to '{Question}'";
+    public const string WaitOrGo = $"Repeat the check while LAGGING improves, or else go to '{Question}'";
     public const string Comparing = "Compare the unsealed results";
 
     public static SheetPart[] Parts(BriefOrder order, IReadOnlyList<Outcome> outcomes) =>
@@ -17,7 +18,7 @@ internal static class StallSteps
             [
                 new("Report", Who.All, "Send each node's output to the coordinator, and say which are restarting.",
                     NodeScripts.State, "In a stall, execution nodes add their first unsealed and their newest result.",
-                    "If the node has exited, send the end of its log."),
+                    "If the node has exited or lacks --admin-addr, send the end of its log."),
                 new(Comparing, "execution operators, in a stall",
                     "The coordinator sends you every other node's 'newest result'. Use each as RESULT.",
                     NodeScripts.Result, "AGREES, or LAGGING for a block that your node has not executed.",
@@ -25,7 +26,8 @@ internal static class StallSteps
             ],
             IsOnNewSheet = true,
         },
-        new("Which repair?", "The coordinator announces each step, once all nodes have finished the previous one.")
+        new("Which repair?", "If no results differ, first wait for nodes that are still starting. The coordinator "
+            + "announces each step, once all nodes have finished the previous one.")
         {
             Table =
             [

@@ -7,13 +7,13 @@
 #       HEALTHY      0  It has caught up, and sealing is live. An execution node's result matches a new seal.
 #       DIVERGED     1  Its result for a sealed block is not the sealed one.
 #       UNKNOWN      2  The arguments, an answer or the clock cannot be used.
-#       LAGGING      3  It has not caught up, or sealing has a backlog.
+#       LAGGING      3  It has not caught up, it leaves chunks unapproved, or sealing has a backlog.
 #       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
 #       STUCK        5  It finalizes no block: it hangs or is cut off, or finalization has halted.
 #       UNREACHABLE  6  A port does not answer.
 #   sh check-node.sh result ADMIN HEIGHT:ID
 #     Compares an execution node's result with another's, as 'state' prints it in a stall: AGREES 0, or DISAGREES 1.
-#   sh check-node.sh settings ADMIN > settings.sh
+#   sh check-node.sh settings ADMIN > settings.new && mv settings.new settings.sh
 #     Prints the commands that restore the node's live settings after a restart.
 #
 # ADMIN is the node's --admin-addr, such as http://localhost:9002. Keep that port local: it has no authentication.
@@ -102,11 +102,16 @@ read_role() {
   case $mode in compare | result) [ "$role" = execution ] || unknown "$admin is not an execution node" ;; esac
 }
 
-# Sets the finalized height, the latest seal, and the height of the sealed block.
-read_seal() {
+# Sets the latest seal as of a block, and the height that it seals. Fails if the node lacks the block.
+find_seal() { # HEIGHT or "final"
   pattern='"LastSeal":{[^}]*}'
-  ask read-seals '{"block": "final"}' && last=$(printf '%s' "$answer" | grep -o "$pattern") &&
-    seal=$(identifier SealID "$last") && sealed=$(number BlockHeight "$last") &&
+  ask read-seals "{\"block\": $1}" && last=$(printf '%s' "$answer" | grep -o "$pattern") &&
+    seal=$(identifier SealID "$last") && height=$(number BlockHeight "$last")
+}
+
+# Also sets the finalized and the sealed height.
+read_seal() {
+  find_seal '"final"' && sealed=$height &&
     finalized=$(number BlockHeight "$(printf '%s\n' "$answer" | sed "s/$pattern//")") && return
   unknown "cannot read the latest seal from $admin"
 }
@@ -146,7 +151,9 @@ show() { # TITLE METRIC [LABEL]
 
 details() {
   [ -n "$page" ] || return
-  printf '%s\n' "$page" | sed -n 's/^general_node_info{key="version",value="\([0-9A-Za-z.+-]*\)"}.*/  version: \1/p'
+  for key in version commit; do
+    printf '%s\n' "$page" | sed -n "s/^general_node_info{key=\"$key\",value=\"\([0-9A-Za-z.+-]*\)\"}.*/  $key: \1/p"
+  done
   show 'protocol version' consensus_compliance_protocol_state_version
   case $(metric consensus_compliance_current_epoch_phase) in
     1) echo '  epoch phase: staking' ;;
@@ -156,36 +163,50 @@ details() {
   esac
   show 'final view' consensus_compliance_current_epoch_final_view
   show 'seals without approvals' consensus_compliance_finalized_payload_total '"emergency_seal"'
+  value=$(unapproved) && echo "  chunks not approved: $value"
+}
+
+unapproved() {
   received=$(metric verification_verifier_verifiable_chunk_received_total) &&
-    approved=$(metric verification_verifier_result_approvals_total) &&
-    echo "  chunks not approved: $((received - approved))"
+    approved=$(metric verification_verifier_result_approvals_total) && echo $((received - approved))
+}
+
+# Compares the node's result with the seal that was read last. Fails if the node has not executed that block.
+match_seal() {
+  if ! { ask read-seals "{\"seal\": \"$seal\"}" && block=$(identifier BlockID "$answer") &&
+    expected=$(identifier ResultID "$answer"); }; then
+    unknown "cannot read the seal for height $height from $admin"
+  fi
+  read_result "\"$block\"" || return
+  [ "$own" = "$expected" ] ||
+    finish DIVERGED 1 "block $block at height $height has the sealed result $expected, but this node computed $own"
+}
+
+# A node that is behind may also have diverged, so this bisects for the newest seal whose block it has executed.
+match_earlier() {
+  low=0 high=$finalized
+  while [ $((high - low)) -gt 1 ]; do
+    middle=$(((low + high) / 2))
+    if find_seal "$middle" && ! match_seal; then high=$middle; else low=$middle; fi
+  done
 }
 
 # Each role's own work. These set 'behind' to what is missing.
 
-check_execution() {
-  if ! { ask read-seals "{\"seal\": \"$seal\"}" && block=$(identifier BlockID "$answer") &&
-    expected=$(identifier ResultID "$answer"); }; then
-    unknown "cannot read the seal for height $sealed from $admin"
-  fi
-  if ! read_result "\"$block\""; then
-    behind="the node has no result for the sealed height $sealed"
-  elif [ "$own" != "$expected" ]; then
-    finish DIVERGED 1 "block $block at height $sealed has the sealed result $expected, but this node computed $own"
-  fi
-}
+check_execution() { match_seal || behind="the node has no result for the sealed height $sealed"; }
 
 # The node tells no time for its cluster's blocks. While it synchronizes, their height stays or jumps.
 check_collection() {
-  read_metrics
   now=$(metric collection_proposal_finalized_height) || now=0
   rise=$((now - ${cluster:-$now})) cluster=$now
   if [ "$rise" -gt 0 ] && [ "$rise" -lt "$SYNC_BATCH" ]; then steady=$((steady + 1)); else steady=0; fi
   [ "$steady" -ge 2 ] || behind="the height of the node's cluster does not rise steadily"
 }
 
+# A chunk that is being verified counts as unapproved for a moment, and a rejected one for good.
 check_verification() {
-  read_metrics
+  now=$(unapproved) || now=0
+  [ "$now" -le "$open" ] || behind="$((now - open)) more chunks are not approved: the node rejects them, or is too slow"
   now=$(metric verification_verifier_result_approvals_total) || now=0
   [ "$now" -gt "$approvals" ] || behind="the node has approved no chunk for $waited s"
 }
@@ -193,6 +214,7 @@ check_verification() {
 look() {
   behind=''
   read_seal
+  [ "$mode" != state ] || read_metrics
   case $role in
     execution) check_execution ;;
     collection) check_collection ;;
@@ -219,6 +241,7 @@ watch_node() {
 }
 
 explain() {
+  if [ "$role" = execution ] && [ -n "$behind" ]; then match_earlier; fi
   if [ "$role" = execution ] && [ "$sealed" -le "$start" ]; then read_unsealed; fi
   [ "$finalized" -gt "$start" ] || finish STUCK 5 "the node has finalized no block after height $start for $waited s"
   [ "$age" -le "$OLDEST" ] || finish LAGGING 3 "the node's latest block is $age s old, if this clock is right"
@@ -233,6 +256,7 @@ tell_state() {
   if approvals=$(metric verification_verifier_result_approvals_total); then
     [ "$role" = other ] || unknown "$admin and $metrics belong to different nodes"
     role=verification
+    open=$(unapproved) || unknown "$metrics has no count of received chunks"
   fi
   watch_node
 }

@@ -219,7 +219,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
     {
         Steps =
         [
-            new("Confirm the rejection", Who.Coordinator, "The node's log says why it rejected the EpochRecover event.",
+            new("Confirm the rejection", Who.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
                 NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
                 "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
             new("Retry", Who.Governance, "Generate all arguments again, as for a missed deadline if the final view is "

@@ -15,8 +15,8 @@ public sealed class CheckScriptTests
     [Test, Long]
     public async Task Each_role_has_its_states([Values] Role role)
     {
-        Assert.That(await new ScriptedNode(role).Check(), Does.Match("^0 HEALTHY: .*\n  version: v0.50.0\n  protocol "
-            + "version: 2\n  epoch phase: committed\n  seals without approvals: 4\n"));
+        Assert.That(await new ScriptedNode(role).Check(), Does.Match("^0 HEALTHY: .*\n  version: v0.50.0\n  commit: "
+            + "dd885b28\n  protocol version: 2\n  epoch phase: committed\n  seals without approvals: 4\n"));
         Assert.That(await new ScriptedNode(role) { Age = 11 }.Check(), Does.StartWith("3 LAGGING"));
         Assert.That(await new ScriptedNode(role) { Seals = 0 }.Check(), Does.StartWith("4 STALLED"));
         Assert.That(await new ScriptedNode(role) { Seals = 0, Finalizes = 0 }.Check(), Does.StartWith("5 STUCK"));
@@ -34,6 +34,28 @@ public sealed class CheckScriptTests
     public async Task A_result_that_contradicts_a_seal_has_diverged(int seals) => Assert.That(
         await new ScriptedNode(Role.Execution) { DivergesAt = FirstSealed, Seals = seals }.Check(),
         Does.StartWith("1 DIVERGED"));
+
+    [TestCase(6), TestCase(0)]
+    public async Task Lagging_does_not_hide_a_diverged_node(int seals) => Assert.That(
+        await new ScriptedNode(Role.Execution)
+        { DivergesAt = FirstSealed - 90, LastExecuted = FirstSealed - 90, Seals = seals }.Check(),
+        Does.StartWith("1 DIVERGED").And.Contain("height 139999910 "));
+
+    [Test]
+    public async Task A_verifier_that_rejects_some_chunks_is_not_healthy() => Assert.That(
+        await new ScriptedNode(Role.Verification) { Rejects = 1 }.Check(), Does.StartWith("3 LAGGING: 4 more chunks"));
+
+    [Test]
+    public async Task The_details_are_as_new_as_the_answer() => Assert.That(
+        await new ScriptedNode(Role.Consensus) { ActivatesAt = 2 }.Check(), Does.Contain("protocol version: 3"));
+
+    [Test]
+    public async Task A_failed_save_keeps_the_saved_settings()
+    {
+        string save = System.Text.RegularExpressions.Regex.Replace(NodeScripts.Settings, @"http://\S+", "$$NODE");
+        Assert.That(await MockNode.Shell(NodeScripts.Check, $"echo old > settings.sh; {save}; cat settings.sh",
+            _ => "\n"), Is.EqualTo((0, "old\n")));
+    }
 
     /// <summary>An execution fork also halts finalization, and can lie after the first unsealed block.</summary>
     [TestCase(6, 1), TestCase(0, 4), Long]

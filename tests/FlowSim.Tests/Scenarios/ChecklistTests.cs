@@ -27,6 +27,15 @@ public sealed class ChecklistTests
         Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("no real node has run it"));
     }
 
+    [TestCase("rolling", "Back up", "Watch sealing"), TestCase("spork", "Stop the node", "Start the node")]
+    [TestCase("spork", "Save the live settings", "Stop the node")]
+    public void A_step_follows_the_one_that_it_needs(string strategy, string first, string second)
+    {
+        using RunbookFleet fleet = FleetOn(strategy, "0.49.0");
+        Assert.That(fleet.Sheet.Steps().Select(step => step.Name).Intersect([first, second], StringComparer.Ordinal),
+            Is.EqualTo([first, second]));
+    }
+
     [Test]
     public void A_downgrade_in_a_stall_leads_to_a_rollback()
     {

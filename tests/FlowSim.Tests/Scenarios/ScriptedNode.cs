@@ -22,6 +22,12 @@ internal sealed class ScriptedNode(Role role)
     /// <summary>The cluster's blocks or the node's approvals, per poll.</summary>
     public int Works { get; init; } = 20;
 
+    /// <summary>The chunks that the node rejects, per poll.</summary>
+    public int Rejects { get; init; }
+
+    /// <summary>From which poll on protocol version 3 is active.</summary>
+    public int ActivatesAt { get; init; } = int.MaxValue;
+
     /// <summary>The age of the latest block, in seconds.</summary>
     public int Age { get; init; } = 3;
 
@@ -80,6 +86,8 @@ internal sealed class ScriptedNode(Role role)
         "list-commands" => """["read-results"]""",
         "read-blocks" => Invariant($$"""[{"Timestamp": {{1000 * (Now - Age)}}}]"""),
         "read-seals" when data["seal"] is { } seal => $$"""{"BlockID": "{{seal}}", "ResultID": "{{seal}}"}""",
+        "read-seals" when long.TryParse(data["block"]!.ToString(), null, out long height) =>
+            height < FirstSealed - 1_000 ? null : SealAt(height, Math.Min(height - 7, Sealed)),
         "read-seals" => NextSeal(),
         "read-results" => ResultOf(long.Parse(data["block"]!.ToString(), null)),
         "list-configs" => $"{{{string.Join(',', Settings.Select(one => $"\"{one.Key}\": {{\"type\": \"x\"}}"))}}}",
@@ -91,10 +99,12 @@ internal sealed class ScriptedNode(Role role)
     private string NextSeal()
     {
         polls++;
-        return Invariant($$"""
-            [{"BlockHeight": {{Finalized}}, "LastSeal": {"BlockHeight": {{Sealed}}, "SealID": "{{IdOf(Sealed)}}"} }]
-            """);
+        return SealAt(Finalized, Sealed);
     }
+
+    private static string SealAt(long height, long last) => Invariant($$"""
+        [{"BlockHeight": {{height}}, "LastSeal": {"BlockHeight": {{last}}, "SealID": "{{IdOf(last)}}"} }]
+        """);
 
     private string? ResultOf(long height) => height > Math.Min(Finalized, LastExecuted) ? null
         : $$"""[{"ID": "{{IdOf(height < DivergesAt ? height : 2 * height)}}"}]""";
@@ -110,10 +120,11 @@ internal sealed class ScriptedNode(Role role)
     private string Metrics() => Invariant($$"""
         # TYPE consensus_compliance_finalized_height gauge
         consensus_compliance_finalized_height {{Finalized:0.########e+00}}
-        consensus_compliance_protocol_state_version 2
+        consensus_compliance_protocol_state_version {{(polls < ActivatesAt ? 2 : 3)}}
         consensus_compliance_current_epoch_phase 3
         consensus_compliance_finalized_payload_total{resource="emergency_seal"} 4
         consensus_compliance_finalized_payload_total{resource="seal"} 900
+        general_node_info{key="commit",value="dd885b28"} 0
         general_node_info{key="version",value="v0.50.0"} 0
 
         """) + role switch
@@ -121,7 +132,7 @@ internal sealed class ScriptedNode(Role role)
         Role.Collection => "collection_proposal_finalized_height{chain=\"old\"} 2.4e+06\n"
             + Invariant($"collection_proposal_finalized_height{{chain=\"new\"}} {polls * Works}\n"),
         Role.Verification => Invariant($"verification_verifier_result_approvals_total {polls * Works}\n")
-            + Invariant($"verification_verifier_verifiable_chunk_received_total {(polls * Works) + 2}\n"),
+            + Invariant($"verification_verifier_verifiable_chunk_received_total {(polls * (Works + Rejects)) + 2}\n"),
         _ => "",
     };
 }
