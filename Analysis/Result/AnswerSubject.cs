@@ -80,7 +80,8 @@ internal static class AnswerSubjects
         AnswerSubject planned = result.PlannedSubject ?? (namesMetric ? AnswerSubject.Metrics : AnswerSubject.Risk);
         return planned switch
         {
-            AnswerSubject.Risk when result.Decision is not null && result.RankingMetrics.Any(RunPeriods.Has) => planned,
+            AnswerSubject.Risk when result is not { Decision: null, Curve: null }
+                && result.RankingMetrics.Any(RunPeriods.Has) => planned,
             AnswerSubject.Risk or AnswerSubject.Price when HasOnlyImpact(rates) => AnswerSubject.Impact,
             AnswerSubject.Rollout when rates.Arms.Any(Diverged) => AnswerSubject.Risk,
             // Whole runs mix the times before and after a rollout, which the impact of the release tells apart.

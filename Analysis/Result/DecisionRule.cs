@@ -14,7 +14,6 @@ internal sealed class DecisionRule
 {
     private readonly IReadOnlyList<JudgedThere> worlds;
     private readonly Shortlist? limits;
-    private readonly string baseline;
     private readonly HarmComparison harms;
 
     /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
@@ -33,7 +32,7 @@ internal sealed class DecisionRule
     {
         this.worlds = worlds;
         this.limits = limits;
-        baseline = worlds[0].Judged.Study.Sets[0];
+        Baseline = worlds[0].Judged.Study.Sets[0];
         harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
@@ -53,6 +52,9 @@ internal sealed class DecisionRule
         }
     }
 
+    /// <summary>The set with which the decision compares its leader, if it can. It changes no rank.</summary>
+    public string Baseline { get; init; }
+
     public Decision Decide()
     {
         var excluded = sets.ToDictionary(set => set, Exclusion, StringComparer.Ordinal);
@@ -65,7 +67,7 @@ internal sealed class DecisionRule
             .. from at in Enumerable.Range(0, front.Length)
                from other in front.Skip(at + 1)
                let set = front[at]
-               select Same(set, baseline) ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
+               select Same(set, Baseline) ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
         ];
         DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(one => one.Aims)]);
         (string? leader, string? reference) =
@@ -202,7 +204,7 @@ internal sealed class DecisionRule
     {
         (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
             .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
-            .ThenByDescending(pair => Same(pair.Other, baseline)).First();
+            .ThenByDescending(pair => Same(pair.Other, Baseline)).First();
         return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
     }
 
@@ -210,8 +212,8 @@ internal sealed class DecisionRule
     /// The set to compare a leader with: the baseline if the leader beats it, otherwise the best set it beats.
     /// </summary>
     private string? ReferenceOf(string set, string[] eligible) =>
-        eligible.Concat(sets).Prepend(baseline).FirstOrDefault(other => beats.Contains((set, other)))
-        ?? sets.Prepend(baseline).FirstOrDefault(other => !Same(other, set));
+        eligible.Concat(sets).Prepend(Baseline).FirstOrDefault(other => beats.Contains((set, other)))
+        ?? sets.Prepend(Baseline).FirstOrDefault(other => !Same(other, set));
 
     private Contrast[] Aims(string set, string other) =>
         IsUntested(set) || IsUntested(other) ? [] :

@@ -65,6 +65,9 @@ public sealed record MechanismResult
 /// <param name="Assumptions">The limits of the evidence, in sentences.</param>
 public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms, IReadOnlyList<string> Assumptions)
 {
+    /// <summary>The name of each set's mechanism.</summary>
+    internal Dictionary<string, string> MechanismOf { get; init; } = new(StringComparer.Ordinal);
+
     /// <summary>
     /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
     /// </summary>

@@ -301,7 +301,7 @@ public sealed record ScenarioResult
 
     /// <summary>The result as answers and charts show it, in which the levels of a curve are not ranked.</summary>
     internal ScenarioResult Shown =>
-        Curve is { IsRanked: true } && Kind <= StudyKind.Comparison ? Curve.Unranked(this) : this;
+        Curve is { IsRanked: true } && Kind <= StudyKind.Divergence ? Curve.Unranked(this) : this;
 
     internal LowestCell? Lowest { get; init; }
 

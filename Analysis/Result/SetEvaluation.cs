@@ -105,6 +105,29 @@ public static class SetEvaluation
         return result with { Downtime = DowntimeResult.Of(result, judged) };
     }
 
+    /// <summary>The same ranking, with the gains and drawbacks of its leaders from another baseline.</summary>
+    internal static ScenarioResult Versus(ScenarioResult result, JudgedStudy judged, string baseline)
+    {
+        IReadOnlyList<JudgedThere> worlds = judged.WithDefaultMetric().Worlds;
+        Decision decision = new DecisionRule(worlds, judged.Shortlist) { Baseline = baseline }.Decide();
+        if (result.IsOfCruiseControl)
+            decision = decision with { Gains = [.. decision.Gains.OrderByDescending(CruiseMetrics.Leads)] };
+        string[] sets = [.. result.Sets.Prepend(baseline).Distinct(StringComparer.Ordinal)];
+
+        // Secondary metrics are tested only against the first set, so judge the leaders again.
+        string[] leaders = [.. ((string?[])[baseline, decision.Leader, decision.Reference]).OfType<string>()
+            .Union([.. decision.Winners, .. decision.Contenders], StringComparer.Ordinal)];
+        JudgedThere[] few = [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
+            .Select(there => there with { Judged = there.Judged.Among(leaders) })];
+        return result with
+        {
+            Sets = sets,
+            Decision = decision,
+            Contrasts = [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
+            Drawbacks = [.. DrawbacksOf(few, decision)],
+        };
+    }
+
     /// <summary>Every set against the baseline, and the leaders against all others, in the primary metrics.</summary>
     private static IEnumerable<Contrast> ContrastsOf(
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> leaders, IReadOnlyList<string> sets) =>

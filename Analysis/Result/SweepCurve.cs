@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
@@ -36,10 +37,26 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
         .Where(level => level.Kind is FactorKind.Environment).Distinct()
         .GroupBy(level => level.Factor, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any())?.Key;
 
-    /// <summary>The metrics that a curve shows: the primary ones, or else the usual latencies.</summary>
+    /// <summary>The metrics of a sweep: the primary ones, or else the usual latencies.</summary>
     public static IReadOnlyList<string> MetricsOf(ScenarioResult result) => result.Decides.Count > 0 ? result.Decides
         : [.. UsualMetrics.Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
             .DefaultIfEmpty(UsualMetrics[0])];
+
+    /// <summary>The metrics that a curve shows for some. A disturbed latency has one for during and one for after,
+    /// unless the scenario names its period.</summary>
+    public static string[] ByPeriod(ScenarioResult result, IEnumerable<string> metrics)
+    {
+        return [.. metrics.Select(result.RankedAs).SelectMany(WithDuring).Distinct(StringComparer.Ordinal)];
+
+        string[] WithDuring(string metric)
+        {
+            if (PeriodMetrics.Find(metric) is not { } part
+                || result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)) return [metric];
+            string during = PeriodMetrics.In(part.Latency.Name, Period.During).Name;
+            bool occurs = result.Estimates.Any(one => one.Metric.Equals(during, StringComparison.Ordinal));
+            return occurs ? [during, metric] : [metric];
+        }
+    }
 
     /// <summary>What the sets that are compared with each other have in common.</summary>
     public static string PlaceOf(IEnumerable<FactorLevel> levels) =>
@@ -75,15 +92,31 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
         {
             Curve = this with { IsRanked = false },
             Decision = null,
+            BestInFlowGo = null,
+            Downtime = result.Downtime is { } terms ? terms with { BreakEvens = [] } : null,
+            HaltRisk = result.HaltRisk is { } risk ? new HaltRiskResult([.. risk.Arms.Select(AmongRivals)], []) : null,
             Drawbacks = [],
             Contrasts = [.. Levels.SelectMany(level => level.Result.Contrasts)],
-            KeyMetrics = [.. result.KeyMetrics.Union(MetricsOf(result), StringComparer.Ordinal)],
+            KeyMetrics = [.. result.KeyMetrics.Union(result.Decides is [] ? MetricsOf(result) : [],
+                StringComparer.Ordinal)],
             Estimates = [.. result.Estimates.Select(one => one with { VersusBaseline = Change(one) })],
         };
 
-        // A single line has no rivals, so it gives the change from its first level.
-        Contrast? Change(MetricEstimate one) => Levels is [] ? Undirected(one.VersusBaseline)
-            : rivals.GetValueOrDefault(one.Set)?.Find(one.Metric, one.Set, one.Condition)?.VersusBaseline;
+        ArmHaltRisk AmongRivals(ArmHaltRisk arm) => arm with
+        {
+            SaferThan =
+                [.. arm.SaferThan.Intersect(rivals.GetValueOrDefault(arm.Set)?.Sets ?? [], StringComparer.Ordinal)],
+        };
+
+        Contrast? Change(MetricEstimate one)
+        {
+            // A single line has no rivals, so it gives the change from its first level.
+            if (Levels is []) return Undirected(one.VersusBaseline);
+            if (!rivals.TryGetValue(one.Set, out ScenarioResult? level)) return null;
+            string metric = level.IsDisturbed ? one.Metric : PeriodMetrics.Plain(one.Metric);
+            Contrast? change = level.Find(metric, one.Set, one.Condition)?.VersusBaseline;
+            return change is null ? null : change with { Metric = one.Metric };
+        }
     }
 
     private static Contrast? Undirected(Contrast? change) => change is null ? null

@@ -78,6 +78,7 @@ internal sealed class ArmLabels
         Limits = [.. result.Limits.Select(Of)],
         Estimates = Of(result.Estimates),
         ClientFinality = Of(result.ClientFinality),
+        Causes = Of(result.Causes),
         ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
         Divergence = result.Divergence is { } rates ? Of(rates) : null,
         RareCause = result.RareCause is not { } cause ? null : cause with

@@ -12,7 +12,7 @@ internal static class NextSteps
     {
         AnswerContext context = statement.Context;
         IEnumerable<ScenarioResult> levels =
-            result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Curve: { } curve }
+            result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
         if (ShortRuns.Duration(result) is { } duration)

@@ -16,8 +16,10 @@ internal static class TopicCatalogue
         if (result.Runs == 0) return [new(Topic.Study) { Conclusion = "No run has a result." }];
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
-        Claims study = Study(result, marked);
-        if (study.Has(ClaimRank.Drawback)) study = study with { Outline = DrawbackSummary.Of(result) };
+        ScenarioResult? own = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
+        Claims study = own is null ? Study(result, marked)
+            : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = ResultTables.Of(result) };
+        if (study.Has(ClaimRank.Drawback)) study = study with { Outline = DrawbackSummary.Of(own ?? result) };
         return
         [
             SymptomClaims.Of(result),

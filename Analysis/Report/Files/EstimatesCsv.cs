@@ -67,6 +67,7 @@ internal static class EstimatesCsv
 
         EstimateRow[] metrics = HasMetrics(result) ? OfMetrics(result) : [];
         return metrics.Concat(study.All().Concat(new UpgradeEstimateRows(result).All())
+            .Concat(result.Causes.Select(EstimateRow.Of))
             .Where(row => row.Estimate is not null).ExceptBy(metrics.Select(row => row.Key), row => row.Key));
     }
 

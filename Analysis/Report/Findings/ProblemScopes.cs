@@ -11,7 +11,8 @@ internal static class ProblemScopes
         Diagnostic[] all = [.. findings.Select(one => BySet(result, one))];
 
         // Each ordering is only one of a mechanism's runs.
-        if (result.Limitations is not null) return Regrouped(result, all, set => set.Split('+')[0]);
+        if (result.Limitations is { } table)
+            return Regrouped(result, all, set => table.MechanismOf.GetValueOrDefault(set, set));
         if (result is not { Kind: StudyKind.Grid, Arms: [], Divergence: { } rates }) return (result, all);
 
         // A grid's cells that share their runs have one arm.

@@ -28,7 +28,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
     private bool IsOfDivergence => Same(metric, WindowMetrics.Diverged.Name);
 
-    public static bool Applies(ScenarioResult result) => result is { Arms.Count: > 0, Decision: not null };
+    public static bool Applies(ScenarioResult result) =>
+        result is { Arms.Count: > 0 } and not { Decision: null, Curve: null };
 
     public Overview Of(FigureCharts figures)
     {

@@ -51,7 +51,8 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     {
         IEnumerable<string> limited = judged?.Shortlist?.Limits.Where(one => !one.Limit.IsOnSymptoms())
             .Select(one => one.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
-        if (result.Curve is not null) return SweepCurve.MetricsOf(result).Concat(limited);
+        if (result is { Curve: not null, Arms: [] })
+            return SweepCurve.ByPeriod(result, SweepCurve.MetricsOf(result)).Concat(limited);
         if (result.Arms is [])
         {
             return result.Decides.Concat(limited)
@@ -61,7 +62,8 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
 
         // The sweep's tables have halts only if there are any.
         IEnumerable<string> tabled = result.Decides is [] ? [] : SweepText.Metrics(result);
-        return OfStudy.Take(1).Concat(tabled)
-            .Concat(OfStudy.Concat(limited).Except([WindowMetrics.Halted.Name], StringComparer.Ordinal));
+        IEnumerable<string> asked = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
+        return asked.Take(1).Concat(tabled)
+            .Concat(asked.Concat(limited).Except([WindowMetrics.Halted.Name], StringComparer.Ordinal));
     }
 }

@@ -18,12 +18,16 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics)
     {
         StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
-            : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => Same(set, arm.Set)))];
+            : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => Same(set, arm.Set)))
+                .Select(AxisFirst)];
         if (arms.Length < (result.Arms is [] ? 2 : 1)) return [];
         SweepCurves sweep = new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
         return [.. metrics.Select(metric => new MetricMarks(result, judged, metric))
             .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis, StringComparer.Ordinal)
             .Select(sweep.Of)];
+
+        StudyArm AxisFirst(StudyArm arm) =>
+            arm with { Factors = [.. arm.Factors.OrderBy(level => !Same(level.Factor, result.Curve?.Axis))] };
     }
 
     private Curves Of(MetricMarks metric)

@@ -27,7 +27,7 @@ internal static class RecoveryText
     public static Prose? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
         ? Say($"Sealing was down for {Figure.Duration(only.MeanDowntime)}")
             + (arm.Runs > 1 ? " per upgrade on average" : "")
-            + (arm.Scenario.Split('@', 2) is [_, var variant] ? $" under '{variant}'. " : ". ")
+            + (arm.Condition is { } variant ? $" under '{variant}'. " : ". ")
             + Invariant($"{only.Outages.Count} of {Strings.Count(only.Downtime.Count, "run")} had an outage ")
             + (Unrepaired(arm) is > 0 and var lasting
                 ? Invariant($"that operators worked on, and {lasting} ended halted.")

@@ -34,9 +34,18 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
         if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null)
             columns.Insert(1, Paired(result, rows, metrics[0]));
-        columns.AddRange(result.Causes.Select(one => one.Metric).Except(metrics, StringComparer.Ordinal)
-            .Select(cause => Of(result, rows, cause, hasBar: false)));
+        columns.AddRange(Causes(result, metrics, cause => Of(result, rows, cause, hasBar: false)));
         return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
+    }
+
+    /// <summary>The columns that explain a finality latency among the shown metrics, if delays vary.</summary>
+    public static IEnumerable<KeyColumn> Causes(ScenarioResult result, string[] shown, Func<string, KeyColumn> column)
+    {
+        bool hasFinality = shown.Any(metric => metric.Contains("finality-p", StringComparison.Ordinal));
+        if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
+        return from cause in result.Causes.Select(one => one.Metric).Except(shown, StringComparer.Ordinal)
+               let hasPeriods = result.Find(result.RankedAs(cause), result.Sets[0]) is not null
+               select hasPeriods ? column(cause) : column(cause) with { For = null };
     }
 
     private string Caption(string[] metrics)

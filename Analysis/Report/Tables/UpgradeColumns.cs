@@ -49,8 +49,13 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     public KeyTable Impact(SetDescriptions descriptions) => !result.IsDisturbed ? Table(descriptions)
         : Table(descriptions, [], [.. LatencySubject.Latencies(result).Select(MetricCatalogue.Named).Select(Column)]);
 
-    private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values) => rows.Table(
-        Caption([.. overall, .. values]), set => descriptions.Of(set) ?? Meaning(set), overall, values);
+    private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values)
+    {
+        string[] shown = [.. values.Select(column => column.Metric).OfType<string>()];
+        values = [.. values, .. MetricColumns.Causes(result, shown, cause => Column(MetricCatalogue.Named(cause)))];
+        return rows.Table(
+            Caption([.. overall, .. values]), set => descriptions.Of(set) ?? Meaning(set), overall, values);
+    }
 
     private string Caption(KeyColumn[] columns)
     {

@@ -44,11 +44,12 @@ internal sealed class ArmText(ScenarioResult result)
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
     public Claims Of(ScenarioResult marked)
     {
-        Claims evidence = result.Decision is null ? EvidenceOfOne() : Evidence();
+        Claims evidence = result is { Decision: null, Curve: null } ? EvidenceOfOne() : Evidence();
         if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence) with { Praised = result.Sets };
 
         Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
+        if (result.Curve is not null) return claims with { Provisos = [("rejoins", RejoinText.Of(ByLabel))] };
         if (result.Decision is not { } decision)
         {
             return claims with

@@ -45,7 +45,7 @@ internal static class CurveProblems
         foreach (Diagnostic finding in ProblemRows.InOrder(FindingCatalogue.Of(result, isShort: true)))
         {
             if (!finding.CountsRuns) continue;
-            foreach (Occurrence one in finding.Occurrences)
+            foreach (Occurrence one in ProblemScopes.BySet(result, finding).Occurrences)
                 yield return (one.Scope.Set, finding.Code + FindingText.Where(result, one.Scope));
         }
 

@@ -14,36 +14,43 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
 
     private readonly CurveLine[] lines = CurveLine.All(result, curve.Axis);
 
-    private readonly IReadOnlyList<string> metrics = SweepCurve.MetricsOf(result);
+    private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
 
-    public Claims Of() => new(Topic.Sweep)
+    public Claims Of() => Sentences() with
     {
-        Conclusion = Ends(metrics[0]),
-        Qualifiers = [CurveProblems.First(result, lines)],
-        Details =
-        [
-            .. metrics.Skip(1).Select(Ends), Cause(), CurveVerdicts.Of(result, curve), ExpectationText.Answer(result),
-        ],
-        Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
-        Caveats = [Pairing(), ContrastText.Evidence(null, result.Seeds)],
+        Details = [ExpectationText.Answer(result)],
+        Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [.. metrics.Select(Table)],
     };
 
-    /// <summary>What the topic of an upgrade study leaves out. Where nodes can diverge, that tells the ends itself.
-    /// </summary>
-    public static Claims? OfStudy(ScenarioResult result)
+    /// <summary>The curve of an upgrade study, whose own topic has the tables; null without one.</summary>
+    public static Claims? OfStudy(ScenarioResult result) =>
+        result is { Arms.Count: > 0, Curve: { } curve } && result.Subject.IsOfUpgrade()
+            ? new CurveText(result, curve).Sentences()
+            : null;
+
+    /// <summary>A study's halts are told as problems, unless they are its main metric.</summary>
+    private static IEnumerable<string> Asked(ScenarioResult result)
     {
-        if (result is not { Arms.Count: > 0, Kind: StudyKind.Divergence }
-            || SweepCurve.AxisOf(result.Levels.Select(one => one.Level)) is not { } axis) return null;
-        CurveText text = new(result, new SweepCurve(axis, []));
-        bool isOfLatency = result is { Subject: AnswerSubject.Price, TimeCompression: null };
-        Prose? ends = isOfLatency ? text.Ends(ArrivalObserver.FinalP50.Name) : null;
-        return new Claims(Topic.Sweep)
-        {
-            MayLead = false,
-            Details = [ends, CurveProblems.First(result, text.lines)],
-        };
+        if (result.Arms is []) return SweepCurve.MetricsOf(result);
+        if (AnswerSubjects.HasNoRisk(result)) return PriceText.Metrics(result).Take(1);
+        return result.Decides.Where((metric, i) => i == 0 || !Same(metric, WindowMetrics.Halted.Name))
+            .Select(metric => ExposureFigures.Shown(result, metric));
     }
+
+    private Claims Sentences() => new(Topic.Sweep)
+    {
+        Conclusion = metrics.Select(Ends).FirstOrDefault(),
+        Qualifiers = [CurveProblems.First(result, lines)],
+        Details =
+        [
+            .. metrics.Skip(1).Select(Ends), Cause(),
+            AnswerSubjects.HasNoRisk(result) ? null : CurveVerdicts.Of(result, curve),
+        ],
+        Drawbacks = curve.Levels.SelectMany(level =>
+            DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
+        Caveats = [Pairing()],
+    };
 
     private (string, Prose?) Pairing()
     {
@@ -65,13 +72,18 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
     {
         string condition = ConditionOf(metric);
         IntervalEstimate? At(string set) => result.Find(metric, set, condition)?.Compared;
-        if (result.Sets.All(set => At(set) is null)) return $"{Digits.Capitalized(DecisionText.NotMeasured(metric))}.";
+        if (result.Sets.All(set => At(set) is null))
+        {
+            return result.Decides is [] ? Say($"No run measured {MetricCatalogue.Named(metric).Called}.")
+                : Say($"{Digits.Capitalized(DecisionText.NotMeasured(metric))}.");
+        }
 
         CurveLine[] sorted = [.. lines.OrderBy(line => At(line.Points[^1].Set)?.Value ?? double.PositiveInfinity)];
         CurveLine[] told = lines.Length <= MostLines ? lines : [sorted[0], sorted[^1]];
         Digits names = new(metric, []);
         string verb = Digits.IsPlural(MetricCatalogue.Named(metric)) ? "are" : "is";
-        string subject = $"{names.Absolute}{names.Called}{Digits.Under(condition, result, metric)} {verb}";
+        string subject = names.Absolute + names.Called + CompressionText.ClockOf(result, metric)
+            + $"{Digits.Under(condition, result, metric)} {verb}";
         string rest =
             told.Length < lines.Length ? $" The other {Count(lines.Length - 2, "line")} end between these." : "";
         return Join(" ", told.Select((line, i) => Sentence(line, isFirst: i == 0))) + rest;
@@ -86,18 +98,22 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
             return $"{Digits.Capitalized(opening)} {Value(start.Set)} at {level}{last}.";
         }
 
-        Prose Value(string set) =>
-            At(set) is { } value ? new Digits(metric, [value.Value]).Text(value) : "not measured";
+        Prose Value(string set)
+        {
+            if (At(set) is not { } value) return "not measured";
+            return names.IsOfWindow ? ArmText.Value(result, metric, set, condition)
+                : new Digits(metric, [value.Value]).Text(value);
+        }
     }
 
     /// <summary>Explains a finality latency that is lower at a harsher level; null if the runs show no such cause.
     /// </summary>
     private Prose? Cause()
     {
-        string? metric = metrics.FirstOrDefault(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal));
-        if (metric is null) return null;
+        string[] waits = [.. metrics.Where(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal))];
+        if (result.Causes is []) return null;
         bool isExplained = lines.Any(line => line.Points.Skip(1).Any(point => point.Level.Value is not null
-            && Falls(metric, line.Points[0].Set, point.Set)
+            && waits.Any(metric => Falls(metric, line.Points[0].Set, point.Set))
             && Falls(PublicationDelays.P50.Name, line.Points[0].Set, point.Set)));
         return !isExplained ? null : "A lower latency at a slower level is no gain: cruise control lets leaders hold "
             + "their blocks for less time (the publication delay), and this latency ends at the first node that "

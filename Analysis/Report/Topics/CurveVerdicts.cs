@@ -45,6 +45,8 @@ internal static class CurveVerdicts
         string Winners()
         {
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
+            if (decision.Gains.Select(one => PeriodMetrics.Find(one.Metric)?.Period).Distinct().ToArray()
+                is [{ } period]) typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut, StringComparer.Ordinal)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
             bool isLimited =

@@ -21,7 +21,9 @@ internal static class LowestCellText
 
         // A cell that something speaks against must not open the Answer.
         bool isSound = result.Decision?.PlaceOf(cell.Set).IsEligible != false && !result.SymptomsOf(cell.Set).Any();
-        Claims claims = new(Topic.Sweep) { MayLead = false };
+        string? baselines = lowest.VersusOwn is null ? null
+            : $"The Answer compares with the scenario's own values. Tables and charts compare with {result.Sets[0]}.";
+        Claims claims = new(Topic.Sweep) { MayLead = false, Caveats = [("baseline", baselines)] };
         return isSound ? claims with { Preface = text } : claims with { Details = [text] };
     }
 

@@ -43,6 +43,8 @@ internal static class PeriodClaims
     /// and the largest.</summary>
     private static IEnumerable<Prose> Costs(ScenarioResult result, SamplePeriods[] samples)
     {
+        // A curve tells the ends of that period itself.
+        if (result.Curve is not null) return [];
         MetricEstimate[] during = [.. Estimates(result, Period.During)];
         if (result.Sets.Count == 1)
         {
@@ -90,14 +92,14 @@ internal static class PeriodClaims
     }
 
     /// <summary>The leader's largest difference, a loss before a gain, and then the largest of any set. They share a
-    /// sentence if they have the same metric and condition.</summary>
+    /// sentence if they have the same metric, condition and baseline.</summary>
     private static IEnumerable<MetricEstimate[]> Telling(ScenarioResult result, IEnumerable<MetricEstimate> all)
     {
         MetricEstimate[] bySize = [.. all.OrderByDescending(one => one.VersusBaseline!.Size)];
         return bySize.Where(one => Same(one.Set, result.Decision?.Leader))
             .OrderByDescending(one => one.VersusBaseline!.IsCost).Take(1).Concat(bySize.Take(1))
             .DistinctBy(one => one.Set, StringComparer.Ordinal)
-            .GroupBy(one => (one.Metric, one.Condition), (_, same) => same.ToArray());
+            .GroupBy(one => (one.Metric, one.Condition, one.VersusBaseline!.Reference), (_, same) => same.ToArray());
     }
 
     /// <summary>The primary latencies in a period, unless the scenario ranks by that period itself.</summary>
@@ -110,8 +112,8 @@ internal static class PeriodClaims
 
     /// <summary>The periods of an estimate's set, and of the baseline.</summary>
     private static SamplePeriods[] Sides(ScenarioResult result, MetricEstimate one) =>
-        [.. ((string[])[one.Set, result.Sets[0]]).Select(set => SamplePeriods.Of(result, set, one.Condition))
-            .OfType<SamplePeriods>()];
+        [.. ((string[])[one.Set, one.VersusBaseline?.Reference ?? result.Sets[0]])
+            .Select(set => SamplePeriods.Of(result, set, one.Condition)).OfType<SamplePeriods>()];
 
     private static string Subject(string metric) => Digits.SubjectOf(PeriodMetrics.Find(metric)!.Latency);
 

@@ -57,12 +57,11 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>
     /// Whether any series has paired runs at its first and last level. If not, the sets are compared as usual. So
-    /// are words, which have no trend, and levels of which only some need a change to flow-go, unless that would rank
-    /// networks or faults.
+    /// are words, which have no trend, and levels of which only some need a change to flow-go. A curve always has lines.
     /// </summary>
-    public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null)
-        && (result.Arms[0].Factors.Any(level => level.IsOfSurroundings)
-            || lines.All(line => line.Any(arm => arm.Factors[0].Text.Any(char.IsAsciiDigit))
+    public bool HasLines => result.Curve is not null
+        || (lines.Any(line => Ends(line)?.Difference is not null)
+            && lines.All(line => line.Any(arm => arm.Factors[0].Text.Any(char.IsAsciiDigit))
                 && line.All(arm => arm.IsInFlowGo == line[0].IsInFlowGo)));
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
@@ -155,10 +154,11 @@ internal sealed class SweepText(ScenarioResult result)
         select Table([shown], [condition]);
 
     /// <summary>The primary metric and what explains it, under all conditions; null if the metric is weighted by
-    /// their chances.</summary>
+    /// their chances, or a latency needs its periods and causes beside it.</summary>
     public SummaryTable? Key()
     {
         if (result.Conditions.Count > 1 && Digits.IsWeighted(result, metric)) return null;
+        if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         return Table(ExposureTable.IsInResults(result) ? Explained(result) : [Told], result.Conditions);
     }
 

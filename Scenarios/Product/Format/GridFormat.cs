@@ -251,6 +251,7 @@ public sealed record ScenarioGrid(WrittenGrid Text)
                 cells.AddRange(Text.Sensitivities.Select(sensitivity => basis with
                 {
                     Name = CellOf(strategy, one, sensitivity),
+                    Cell = [strategy.Name.Text, one.Name.Text, GridStudy.LabelOf(sensitivity)],
                     Protocol = protocol(strategy.Protocol, one.Protocol),
                     Upgrade = At(software, KeepsSensitivities ? null : sensitivity, one.BugChance),
                     Faults = one.Faults,

@@ -50,6 +50,9 @@ public sealed record ParameterSet(
 
     /// <inheritdoc cref="Scenario.Inherited"/>
     internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
+
+    /// <summary>Its strategy, case and sensitivity; empty outside a grid.</summary>
+    internal IReadOnlyList<string> Cell { get; init; } = [];
 }
 
 /// <summary>The nodes of one set, and the network between their regions.</summary>

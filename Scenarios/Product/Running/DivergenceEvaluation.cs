@@ -23,14 +23,14 @@ internal static class DivergenceEvaluation
         Scenario scenario = planned[0].Scenario;
         // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
-            : $"{ScenarioGrid.PartsOf(set.Key)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
+            : $"{CellOf(set.First().Run)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
             StringComparer.Ordinal).ToArray();
         int[] parts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
-            ScenarioGrid.PartsOf(set.Key)[part]).Distinct(StringComparer.Ordinal).Skip(1).Any())];
+            CellOf(set.First().Run)[part]).Distinct(StringComparer.Ordinal).Skip(1).Any())];
         ArmRuns[] arms =
         [
             .. sets.Select(set => new ArmRuns(
-                scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => ScenarioGrid.PartsOf(set.Key)[i])),
+                scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => CellOf(set.First().Run)[i])),
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
             {
                 Nodes = set.First().Run.Met.Nodes,
@@ -48,6 +48,8 @@ internal static class DivergenceEvaluation
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
+
+        string[] CellOf(PlannedRun run) => [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantOf(run, scenario)];
     }
 
     /// <summary>A run's images, with the shares of chunks that they affect in real time.</summary>

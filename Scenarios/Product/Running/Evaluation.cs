@@ -91,8 +91,8 @@ internal static class Evaluation
             })]);
         }
 
-        result = SweepEvaluation.AddedTo(result, on.Scenario, judged);
         result = result with { HaltRisk = HaltRiskResult.Of(result, judged) };
+        result = SweepEvaluation.AddedTo(result, on, judged);
         if (on.IsStudy) framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         return framed with
         {

@@ -24,7 +24,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     public static LimitationsResult Of(OnRecord on, GridStudy grid) => new(
         [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
             (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
-        on.Scenario.StudyAssumptions);
+        on.Scenario.StudyAssumptions)
+    { MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0], StringComparer.Ordinal) };
 
     private MechanismResult Of(OrderingArm arm)
     {

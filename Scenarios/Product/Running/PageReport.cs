@@ -121,12 +121,13 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private static Software? ReplayOf(ScenarioOutcome outcome, RunKey[] counted)
     {
         PlayedRuns runs = new(outcome);
+        var cells = outcome.On?.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell, StringComparer.Ordinal);
         return outcome switch
         {
             { Map: not null } => runs.Panel(counted, ["cell"], set => [set]),
             { Result.Limitations: not null } =>
-                runs.Panel(counted, ["mechanism", "ordering"], set => [.. ScenarioGrid.PartsOf(set).Take(2)]),
-            { Grid: not null } => runs.Panel(counted, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
+                runs.Panel(counted, ["mechanism", "ordering"], set => [.. cells![set].Take(2)]),
+            { Grid: not null } => runs.Panel(counted, ["strategy", "case", "sensitivity"], set => cells![set]),
             _ => runs.Panel(counted, ["set"], set => [set]),
         };
     }

@@ -90,7 +90,7 @@ internal sealed class PlayedRuns
             Label = arm?.Name,
             IsInFlowGo = result.IsInFlowGo(key.Set)
                 && result.Limitations?.Mechanisms.Any(one => one.InFlowGo is FlowGoSupport.No
-                    && key.Set.StartsWith(one.Name + '+', StringComparison.Ordinal)) is not true,
+                    && one.Name.Equals(result.Limitations.MechanismOf[key.Set], StringComparison.Ordinal)) is not true,
         };
     }
 }

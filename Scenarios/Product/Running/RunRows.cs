@@ -84,7 +84,7 @@ internal static class RunRows
         : Level(axis.Name, level.Label.Replace(" ", "", StringComparison.Ordinal));
 
     private static IEnumerable<(string, FactorLevel[])> OfCells(Scenario scenario, params string[] factors) =>
-        scenario.Sets.Select(set => (set.Name, factors.Zip(ScenarioGrid.PartsOf(set.Name), (factor, part) =>
+        scenario.Sets.Select(set => (set.Name, factors.Zip(set.Cell, (factor, part) =>
             factor is "sensitivity" ? Level(factor, part) : new FactorLevel(factor, part, null)).ToArray()));
 
     private static double? ChanceOf(Chances chances, string condition)

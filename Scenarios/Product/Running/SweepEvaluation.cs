@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Adds what a comparison gains from knowing which inputs vary: its curve, lowest cell and causes.</summary>
 internal static class SweepEvaluation
 {
-    public static ScenarioResult AddedTo(ScenarioResult result, Scenario scenario, JudgedStudy judged)
+    public static ScenarioResult AddedTo(ScenarioResult result, OnRecord on, JudgedStudy judged)
     {
-        if (result.Arms.Count > 0) return result;
-        if (VariesDelays(scenario))
+        Scenario scenario = on.Scenario;
+        if (VariesDelays(on))
         {
             MetricEstimate[] causes = [.. new[] { PublicationDelays.P50, FinalityTimes.P50 }
                 .SelectMany(metric => SetEvaluation.EstimatesOf(judged.Worlds, metric))];
@@ -22,14 +22,20 @@ internal static class SweepEvaluation
 
         if (SweepCurve.Of(result, judged) is { } curve)
             return SweepRules.IsRanked(scenario) ? result with { Curve = curve } : curve.Unranked(result);
-        return result.Committees is not null ? result
-            : result with { Lowest = LowestCell.Of(result, judged, scenario.OwnCell) };
+        return result is not { Committees: null, Arms: [] } ? result
+            : result with { Lowest = LowestCell.Of(result, judged, scenario.OwnCell, scenario.Sets[0].Name) };
     }
 
-    private static bool VariesDelays(Scenario scenario) => scenario.Factors.Any(input => input.IsOfDelay)
-        || (scenario.Sets.Count > 1 && scenario.Sets.Any(set => set.Written is { } own && HasDelays(own)));
+    private static bool VariesDelays(OnRecord on)
+    {
+        IEnumerable<YamlMapping> sets = on.Scenario.Sets.Select(set => set.Written?.Keys).OfType<YamlMapping>();
+        IEnumerable<YamlMapping> conditions = on.In(on.Scenario.Conditions)
+            .SelectMany(there => there.Scenario.VariantLayers.Below.Concat(there.Scenario.VariantLayers.Above))
+            .Select(layer => layer.World with { Entries = [.. layer.World.Entries, .. layer.Additions] });
+        return (sets.Skip(1).Any() && sets.Any(HasDelays)) || conditions.Any(HasDelays);
+    }
 
-    private static bool HasDelays(WrittenSet set) => set.Processing is not null
-        || set.Surroundings.Entries.Any(entry => InputList.Called(entry.Key.Text)!.IsOfDelay)
-        || KeyPath.Values(set.Surroundings, "faults.slow-link").Any();
+    private static bool HasDelays(YamlMapping keys) =>
+        keys.Entries.Any(entry => InputList.Called(entry.Key.Text) is { IsOfDelay: true })
+        || InputPath.DelayingFaults.Any(kind => KeyPath.Values(keys, $"faults.{kind}").Any());
 }

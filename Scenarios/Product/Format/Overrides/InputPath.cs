@@ -53,9 +53,11 @@ internal sealed class InputPath(Field[] chain)
     public bool IsOfEnvironment => IsOfSurroundings || Root == WorldFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..];
 
+    public static IReadOnlyList<string> DelayingFaults { get; } = ["slow-link", "slow-node", "loss"];
+
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
-        || Entry?.Kind.Key is "slow-link" or "slow-node" or "loss";
+        || DelayingFaults.Contains(Entry?.Kind.Key, StringComparer.Ordinal);
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
     public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";

@@ -29,8 +29,12 @@ internal static class SweepFactors
     {
         if (cells.Count == 0) return [.. sets];
         if (cells.All(cell => LevelOf(cell.Levels[0]).Value is not null))
-            cells = [.. cells.OrderBy(cell => LevelOf(cell.Levels[0]).Value)];
+            cells = [.. cells.OrderBy(cell => Place(LevelOf(cell.Levels[0])))];
         return sets.Count == 0 ? [.. cells] : [.. from set in sets from cell in cells select At(set, cell, "sweep")];
+
+        // A line's changes are from its first level, so that should be the mildest.
+        static double? Place(FactorLevel level) =>
+            level is { IsOfSurroundings: true, IsHigherMilder: true } ? -level.Value : level.Value;
     }
 
     /// <summary>A set's levels, after the listed set that it comes from; empty outside a sweep.</summary>

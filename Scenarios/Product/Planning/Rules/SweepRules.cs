@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
@@ -12,14 +13,15 @@ internal static class SweepRules
     /// <summary>Whether all sets get one ranking. A curve does only if release 0.8.0 could sweep its inputs, which
     /// gave it one.</summary>
     public static bool IsRanked(Scenario scenario) => AxisOf(scenario) is null
-        || (scenario.Sets[^1] is { Written.Series: null, Swept.Count: <= 2 }
-            && !scenario.Factors.Any(input => input.IsOfSurroundings));
+        || (Cells(scenario).Last() is { Count: <= 2 } levels
+            && !levels.Any(level => level.IsOfSurroundings || level.Kind is FactorKind.Series));
 
     /// <summary>Refuses to test a ranking that a curve does not have.</summary>
     public static void RefuseFor(string what, Scenario scenario)
     {
         if (IsRanked(scenario)) return;
-        throw scenario.Sets[^1].Swept[0].Key.At.Error($"{what} needs one verdict, and a sweep of '{AxisOf(scenario)}' "
+        Place at = scenario.Sets[^1].Swept is [var level, ..] ? level.Key.At : scenario.Sets[^1].At;
+        throw at.Error($"{what} needs one verdict, and a sweep of '{AxisOf(scenario)}' "
             + "has one for each level; write the levels as 'conditions', or draw the curve under another assumption "
             + $"with --scenario {scenario.NameInFile}@ASSUMPTION=ALTERNATIVE");
     }
@@ -51,12 +53,13 @@ internal static class SweepRules
     /// <summary>Warns that listed sets get no line of a curve.</summary>
     public static IEnumerable<Note> Uncrossed(Scenario scenario)
     {
-        if (scenario.Sets is [{ Swept: [] }, { Swept: [] }, ..] && AxisOf(scenario) is { } axis)
+        if (scenario is { Arms: [], Sets: [{ Swept: [] }, { Swept: [] }, ..] } && AxisOf(scenario) is { } axis)
             yield return new Note("sets beside a sweep", $"the listed sets run only at the scenario's '{axis}'; for a "
                 + $"line per set, add '{SweepFormat.EachSet.Key}: true'");
     }
 
-    private static string? AxisOf(Scenario scenario) => scenario.Factors.Any(input => input.IsOfEnvironment)
-        ? SweepCurve.AxisOf(scenario.Sets.SelectMany(set => set.Swept).Distinct().Select(SweepFactors.LevelOf))
-        : null;
+    private static string? AxisOf(Scenario scenario) => SweepCurve.AxisOf(Cells(scenario).SelectMany(cell => cell));
+
+    private static IEnumerable<IReadOnlyList<FactorLevel>> Cells(Scenario scenario) =>
+        scenario.Arms is [] ? scenario.Sets.Select(SweepFactors.LevelsOf) : scenario.Arms.Select(arm => arm.Factors);
 }

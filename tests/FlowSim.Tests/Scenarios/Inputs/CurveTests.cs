@@ -7,6 +7,8 @@ public sealed class CurveTests
 {
     private const string Asked = "seeds: 1..8, decides: [wait-to-finality-p50]";
 
+    private const string Study = "upgrade-study: { strategies: [protocol-version, rolling], rollout: { over: 1m } }";
+
     [Test]
     public void A_slower_disk_is_not_better_but_keeps_its_released_decision()
     {
@@ -68,6 +70,62 @@ public sealed class CurveTests
         Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
             .Points.Select(point => string.Concat(point.Place)),
                 Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
+    }
+
+    [Test]
+    public void The_answer_compares_with_the_own_values_and_the_data_with_the_first_cell()
+    {
+        ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
+        Assert.That(string.Join(' ', ResultText.Of(result).Parts.Answer),
+            Does.Contain("vs 800ms").And.Not.Contain("900ms").And.Match("1[3-7]% more blocks"));
+        Assert.That(result.Decision!.Reference, Is.EqualTo("900ms"));
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Contain("vs 900ms"));
+    }
+
+    [Test]
+    public void A_study_compares_its_strategies_at_each_level()
+    {
+        ScenarioResult result = Run(AllRoles, Study, $"faults: [{SlowLink}]",
+            "sweep: { chunks-affected: [50%], slow-link.extra: [0s, 50ms] }");
+        Assert.That(result.Decision, Is.Null);
+        Assert.That(result.Curve!.Levels.Select(level => level.Sets.Count), Is.EqualTo([2, 2]));
+        Assert.That(result.Contrasts.Select(one => result.LevelsOf(one.Set).Except(result.LevelsOf(one.Reference))),
+            Is.Not.Empty.And.All.Empty);
+        Assert.That(result.Answer, Does.Contain("at 50ms").And.Contain("with a problem is added link latency 0s"));
+        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+            Is.EqualTo((double?[])[0, 0.05]));
+    }
+
+    [TestCase("conditions: [{ name: c, persist: 80ms }]", true)]
+    [TestCase($"conditions: [{{ name: c, faults: [{SlowLink}] }}]", true)]
+    [TestCase($"conditions: [{{ name: c, faults: [{Crash}] }}]", false)]
+    [TestCase($"{AllRoles}, {Study}, sweep: {{ persist: [2ms, 80ms] }}", true)]
+    public void Varied_delays_show_their_causes_in_results_and_estimates(string keys, bool areShown)
+    {
+        string[] causes = ["publication-delay-p50", "finality-p50"];
+        ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
+        Assert.That(ResultText.Of(result).Parts.Results!.Columns.Select(one => one.Metric)
+            .Intersect(causes, StringComparer.Ordinal), Is.EqualTo(areShown ? causes : []));
+        if (!areShown) return;
+        using StringWriter csv = new();
+        EstimatesCsv.Write(csv, result, []);
+        Assert.That(csv.ToString(), Does.Contain($",{causes[0]},").And.Contain($",{causes[1]},"));
+    }
+
+    [TestCase("decides: [wait-to-finality-p50]")]
+    [TestCase("sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]")]
+    public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys)
+    {
+        ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
+            "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
+        IEnumerable<double> told = ResultText.Of(result).Claims.Where(one => one.Topic is Topic.Sweep)
+            .SelectMany(one => one.Content.Figures).Select(one => one.Value);
+        Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
+        Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
+            Is.EqualTo([result.Sets.Count, result.Sets.Count]));
+
+        IEnumerable<double> Values(string period) =>
+            result.Sets.Select(set => result.Find($"wait-to-finality-p50:{period}", set)!.Estimate!.Value);
     }
 
     [TestCase(8, true)]

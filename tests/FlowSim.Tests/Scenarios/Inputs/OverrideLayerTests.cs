@@ -59,7 +59,7 @@ public sealed class OverrideLayerTests
             Is.EqualTo(runs[2].Id));
     }
 
-    [TestCase("sweep: { uplink: [1Mbps, 1Gbps] }", "a+1Mbps a+1Gbps b+1Mbps b+1Gbps")]
+    [TestCase("sweep: { uplink: [1Mbps, 1Gbps] }", "a+1Gbps a+1Mbps b+1Gbps b+1Mbps")]
     [TestCase("sweep: { processing.persist: [2ms, 9ms] }", "a b 2ms 9ms")]
     [TestCase("sweep: { persist: [2ms, 9ms] }, sweep-each-set: true", "a+2ms a+9ms b+2ms b+9ms")]
     public void Sets_run_at_each_level_unless_a_release_listed_them_beside_it(string sweep, string names) =>
