@@ -23,7 +23,7 @@ public static class SweepFormat
     {
         ["anyOf"] = new JsonArray(
             Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one is { Refusal: null, IsCopy: false })
-                .Select(one => one.Names[0])]).Schema(isPartial: false),
+                .SelectMany(one => one.Names)]).Schema(isPartial: false),
             new JsonObject { ["type"] = "string", ["pattern"] = InputList.NamePattern }),
     });
 
