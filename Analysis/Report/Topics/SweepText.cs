@@ -57,7 +57,8 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>
     /// Whether any series has paired runs at its first and last level. If not, the sets are compared as usual. So
-    /// are words, which have no trend, and levels of which only some need a change to flow-go. A curve always has lines.
+    /// are words, which have no trend, and levels of which only some need a change to flow-go.
+    /// A curve always has lines.
     /// </summary>
     public bool HasLines => result.Curve is not null
         || (lines.Any(line => Ends(line)?.Difference is not null)

@@ -118,7 +118,8 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
-        IEnumerable<double> told = ResultText.Of(result).Claims.Where(one => one.Topic is Topic.Sweep)
+        IEnumerable<double> told = ResultText.Of(result).Claims
+            .Where(one => one is { Topic: Topic.Sweep, Place: <= ClaimPlace.Answer })
             .SelectMany(one => one.Content.Figures).Select(one => one.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
         Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
