@@ -93,7 +93,7 @@ public sealed class SchemaTests
     public void What_stands_in_several_places_is_defined_once()
     {
         string text = JsonSchema.Text();
-        Assert.That(text, Has.Length.LessThan(250_000), "editors load it; without definitions it is many times larger");
+        Assert.That(text, Has.Length.LessThan(275_000), "editors load it; without definitions it is many times larger");
         Assert.That(JsonNode.DeepEquals(Schema, JsonSchema.Document()), "the text is the document");
         foreach ((string name, _) in Schema["$defs"]!.AsObject())
             Assert.That(Regex.Count(text, $"\"#/\\$defs/{name}\""), Is.GreaterThan(1), name);

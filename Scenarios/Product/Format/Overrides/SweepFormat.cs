@@ -22,7 +22,7 @@ public static class SweepFormat
     internal static readonly ScalarShape<string> Parameter = new("a parameter", InputList.FactorName, () => new()
     {
         ["anyOf"] = new JsonArray(
-            Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one is { Refusal: null, IsCopy: false })
+            Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one.Refusal is null)
                 .SelectMany(one => one.Names)]).Schema(isPartial: false),
             new JsonObject { ["type"] = "string", ["pattern"] = InputList.NamePattern }),
     });
