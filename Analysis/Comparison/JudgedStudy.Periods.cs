@@ -18,6 +18,9 @@ public sealed partial record JudgedStudy
     /// <summary>The metrics in the order of files, which have those by period last.</summary>
     internal IEnumerable<JudgedMetric> InFileOrder => Metrics.OrderBy(one => one.Place);
 
+    /// <summary>This study as if its primary latencies ranked the sets over the whole run.</summary>
+    internal JudgedStudy Pooled => this with { Metrics = [.. Primary.Union(InFileOrder)], Decisive = Primary.Count() };
+
     private bool IsRecoveryNew { get; init; }
 
     /// <summary>Whether some runs have a <c>recovery-time</c>, and none had one before release 0.9.0.</summary>

@@ -35,7 +35,7 @@ public sealed record SetInWorlds(string Set, IReadOnlyList<SetThere> There, Crit
     public SetThere Worst => There.OrderByDescending(there => there.Broken.All)
         .ThenByDescending(there => there.Figure.Estimate is { } known
             ? (Criterion.IsHigherGood is true ? -1 : 1) * Criterion.Compared(new Bounded(known.Value)).Value
-            : double.NegativeInfinity).First();
+            : there.World.Judged.LacksPeriod(Set) ? double.PositiveInfinity : double.NegativeInfinity).First();
 
     /// <summary>
     /// The conditions and model variants in which another set is better or this set breaks a limit, closest to the base

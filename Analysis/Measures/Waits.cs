@@ -99,6 +99,8 @@ public sealed class WaitingTimes
         doubledSum += (double)(high - low) * (high + low);
     }
 
+    internal bool HasOpen => shortestOpen < long.MaxValue;
+
     internal void Add(WaitingTimes other)
     {
         foreach ((long wait, int by) in other.changes) Change(wait, by);

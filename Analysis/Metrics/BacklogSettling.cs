@@ -19,12 +19,24 @@ internal static class BacklogSettling
     /// </summary>
     private const double UsualSeconds = 10;
 
+    /// <summary>Fewer slices show no trend.</summary>
+    private const int FewestSlices = 8;
+
+    /// <summary>A backlog that holds up even the first waits for this long is taken to stay.</summary>
+    private static readonly SimDuration Endless = SimDuration.FromSeconds(600);
+
     /// <summary>Null if the backlog is still draining when the run ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
     public static SettledAt? Of(WaitLog log, LatencyKind kind, SimTime start)
     {
         WaitSlice[] slices = [.. log.Slices.Where(slice => slice.From >= start && Mean([slice]) is not null)];
         if (slices is []) return new SettledAt(start.TotalSeconds);
+        // The ages of the last, open waits fall towards the end of the run, even while the backlog grows.
+        int complete = Array.FindLastIndex(slices, slice => !slice[kind]!.HasOpen) + 1;
+        bool isCutOff = complete == 0 || slices[^1].From - slices[complete - 1].From > TransactionTimes.Horizon;
+        SettledAt never = new(start.TotalSeconds, IsSteady: false);
+        if (complete < FewestSlices && isCutOff) return slices[^1].From - start > Endless ? never : null;
+        slices = slices[..complete];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
         SimTime lastQuarter = slices[^1].From - quarter;
         double final = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
@@ -35,8 +47,10 @@ internal static class BacklogSettling
         if (kind is not LatencyKind.ToFinality && final > Raised * usual)
         {
             if (earlier - final > Trend) return null;
-            if (final - earlier > Trend) return new SettledAt(start.TotalSeconds, IsSteady: false);
+            if (final - earlier > Trend) return never;
         }
+
+        if (isCutOff && kind is not LatencyKind.ToFinality) return never;
 
         return new SettledAt(slices.First(slice => Mean([slice]) <= Near * final).From.TotalSeconds);
 

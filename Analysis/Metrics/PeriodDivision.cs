@@ -44,7 +44,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
         if (parts.Contains(null)) return null;
-        return new SettledAt(parts.Max(one => one!.Value.Seconds), parts.TrueForAll(one => one!.Value.IsSteady));
+        return new SettledAt(parts.Max(one => one!.Value.Seconds), parts.TrueForAll(one => one!.Value.IsSteady))
+        { Drifts = parts.Exists(one => one!.Value.Drifts) };
     }
 
     /// <remarks>The first slice has the waits that the change caught in flight, so it is always of the recovery.
@@ -61,7 +62,9 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         if (lastEnd >= end) return [];
         double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastEnd.TotalSeconds;
-        return [new(RunPeriods.RecoveryLength, seconds, settling is Settling.Settled ? Bound.None : Bound.AtLeast)];
+        // A schedule that drifts has settled, but must not pass for one that recovered quickly.
+        bool isOver = settling is Settling.Settled && settled is { Drifts: false };
+        return [new(RunPeriods.RecoveryLength, seconds, isOver ? Bound.None : Bound.AtLeast)];
     }
 
     private IEnumerable<MetricValue> Latencies(SimTime? after)
@@ -86,9 +89,10 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         return disturbances.Any(one => one.From <= time && time < one.Until) ? Period.During : Period.Recovery;
     }
 
-    /// <summary>A halted chain has no blocks to time, so the true value may be any higher one.</summary>
+    /// <summary>A halted chain has no blocks to time, and an unfinished rollout has restarts to come.</summary>
     private Bound BoundOf(Period period, Bounded value)
     {
+        if (period is Period.During && lastEnd == SimTime.Never) return Bound.AtLeast;
         if (run.Halted is not { Since: var since } || period is Period.Before) return value.Bound;
         return period is Period.During && lastEnd < since ? value.Bound : Bound.AtLeast;
     }

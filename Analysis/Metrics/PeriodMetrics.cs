@@ -26,8 +26,8 @@ internal static class PeriodMetrics
 
     public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
         "Time from the end of the last [disturbance](../periods.md) until the backlog has cleared, the controllers "
-        + "agree, and the schedule has recovered or drifts steadily. It is 0 without a disturbance, and censored "
-        + "unless the run settles.",
+        + "agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run drifts or "
+        + "does not settle.",
         Recovery.Time.Criterion, Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, Label = "length of the recovery" };
 

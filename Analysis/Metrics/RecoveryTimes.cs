@@ -60,7 +60,10 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
         Disturbance worst = all.MaxBy(one => Seconds(one, all, end))!;
         bool isRecovered = RecoveredAt(last) is not null;
         byStart[worst.Until].Schedule.Report(sheet, end);
-        sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
+        // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
+        if (isRecovered || byStart[last].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)
+            sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
+        else sheet.Put(Recovery.Unrecovered, new Bounded(0, Bound.AtLeast));
         sheet.Put(Recovery.Time, new Bounded(Seconds(worst, all, end), isRecovered ? Bound.None : Bound.AtLeast));
     }
 

@@ -4,7 +4,11 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>When a quantity has got over a disturbance, in seconds.</summary>
 /// <param name="IsSteady">False if it keeps fluctuating or growing, so that no moment marks the end.</param>
-internal readonly record struct SettledAt(double Seconds, bool IsSteady = true);
+internal readonly record struct SettledAt(double Seconds, bool IsSteady = true)
+{
+    /// <summary>Whether it never gets back to where it was, but moves away at a constant rate.</summary>
+    public bool Drifts { get; init; }
+}
 
 /// <summary>Finds when cruise control has got over the last disturbance of consensus.</summary>
 /// <remarks>The controller first makes up the error, and then its overshoot. Each ends with a change of sign.</remarks>
@@ -55,7 +59,11 @@ internal sealed class ScheduleSettling
         if (!isControlled) return new SettledAt(start);
         if (views is [] || unwoundAt is not { } unwound) return null;
         if (OfMeanError(recoveredAt < unwound ? unwound : recoveredAt) is not { } settled) return null;
-        return new SettledAt(Math.Max(settled.Seconds, unwound), settled.IsSteady && !losesViews);
+        return settled with
+        {
+            Seconds = Math.Max(settled.Seconds, unwound),
+            IsSteady = settled.IsSteady && !losesViews,
+        };
     }
 
     private SettledAt? OfMeanError(double? recoveredAt)
@@ -63,7 +71,7 @@ internal sealed class ScheduleSettling
         ViewRow[] lastLeg = views[crossings.LastOrDefault()..];
         // Such a network holds its schedule only by luck, and perhaps late.
         if (losesViews && CaughtUpAt(lastLeg) is { } early && !(recoveredAt < early)) return new SettledAt(early);
-        if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(at);
+        if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(CalmFrom(at));
         if (Drifts(lastLeg) && (crossings.Length != 1 || initial <= Recovery.BandSeconds || OutlastsOvershoot(lastLeg)))
             return DriftFrom(lastLeg);
         if ((CaughtUpAt(lastLeg) ?? recoveredAt) is not { } caughtUp) return null;
@@ -85,6 +93,22 @@ internal sealed class ScheduleSettling
     {
         ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= from)];
         return later.Count(row => Size(row) > Recovery.BandSeconds) <= RareShare * later.Length;
+    }
+
+    /// <summary>A weakly damped controller rings on within the band. That is over once a cycle's error is at most
+    /// twice that of the run's last views.</summary>
+    private double CalmFrom(double recoveredAt)
+    {
+        const int Cycle = Recovery.HoldViews / 2;
+        ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= recoveredAt)];
+        double calm = later.TakeLast(Recovery.HoldViews).Select(row => 2 * Size(row)).Append(Trend).Max();
+        int first = 0;
+        for (int i = 0; i < Math.Min(later.Length, first + Cycle); i++)
+        {
+            if (Size(later[i]) > calm) first = i + 1;
+        }
+
+        return first == 0 ? recoveredAt : later[first].PublishedSeconds;
     }
 
     private static bool IsLong(ViewRow[] leg) =>
@@ -110,7 +134,7 @@ internal sealed class ScheduleSettling
         double from = leg.First(row => row.View >= leg[0].View + Recovery.HoldViews).PublishedSeconds;
         // In a fluctuating network, a late stretch can look like a drift.
         bool isLate = crossings.Length > 2 && leg.Length < views.Length / 2;
-        return isLate ? new SettledAt(CaughtUpAt(leg)!.Value, IsSteady: false) : new SettledAt(from);
+        return isLate ? new(CaughtUpAt(leg)!.Value, IsSteady: false) : new(from) { Drifts = true };
     }
 
     private double? CaughtUpAt(ViewRow[] lastLeg)

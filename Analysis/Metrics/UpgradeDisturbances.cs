@@ -73,9 +73,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
     {
         if (action.Kind is ActionKind.Release) awaited.Add(node);
         if (action.Kind is not ActionKind.RolloutStep) return;
-        int image = upgrade.Rollouts[action.Entry].Image;
-        if (rollouts.TryGetValue((image, false), out Disturbance? begun))
-            Extend(image, node, begun.From, SimTime.Never);
+        Rollout plan = upgrade.Rollouts[action.Entry];
+        Extend(plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
     }
 
     private void Extend(int image, int node, SimTime from, SimTime until)

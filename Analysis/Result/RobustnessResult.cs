@@ -49,15 +49,18 @@ public sealed record RobustnessResult(
     /// <param name="worlds">The sets in each case.</param>
     /// <param name="among">The sets that compete, the tested ones included.</param>
     public static RobustnessResult Of(
-        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among) => new(tested,
-        [.. worlds.Select(world => RobustnessCase.Of(world, among))],
+        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
+    {
+        MetricDefinition[] metrics = JudgedStudy.DecidingIn([.. worlds.Select(world => world.Judged)]);
+        return new(tested, [.. worlds.Select(world => RobustnessCase.Of(world, among, metrics))],
         [
-            .. from metric in JudgedStudy.DecidingIn([.. worlds.Select(world => world.Judged)])
+            .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
                from set in RobustnessStudy.Of(metric, worlds).Sets
                where among.Contains(set.Set, StringComparer.Ordinal) && set.There.Count > 0
                select WorstCase.Of(set, metric),
         ]);
+    }
 }
 
 /// <summary>The comparison of the sets under one condition with one model variant.</summary>
@@ -80,7 +83,9 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     /// <summary>The digests of all its runs; null if they are unknown.</summary>
     internal string? Digests { get; private init; }
 
-    internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among)
+    /// <param name="ranking">The metrics that rank the sets in any case. Their periods follow the primary metrics.
+    /// </param>
+    internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among, MetricDefinition[] ranking)
     {
         JudgedStudy judged = world.Judged;
         Decision decision =
@@ -97,7 +102,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    select new SetLoss(set, SetPlace.Halts, null),
             ],
             [
-                .. from metric in judged.Metrics.Take(judged.Decisive)
+                .. from metric in judged.Primary.Union(
+                       ranking.Where(one => RunPeriods.Has(one.Name)).Select(judged.Find).OfType<JudgedMetric>())
                    from set in among
                    let figure = judged.FigureOf(metric, set)
                    where figure is not null

@@ -69,7 +69,7 @@ public static class SetEvaluation
             ClientFinality = wanted.Any(ClientLatencies.Has)
                 ? [.. EstimatesOf(worlds, ClientLatencies.Finality).Select(one => one with { VersusBaseline = null })]
                 : [],
-            Contrasts = decision is null ? [] : [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
+            Contrasts = decision is null ? [] : [.. ContrastsOf(judged, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
             Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others)
                 .GroupBy(other => other.Name, StringComparer.Ordinal)
@@ -100,7 +100,7 @@ public static class SetEvaluation
             Drawbacks = best is null || judged.Primary.All(one => one.Metric != WindowMetrics.Downtime)
                 ? result.Drawbacks
                 : [.. DrawbacksOf(judged.Worlds, best), .. result.Drawbacks],
-            Contrasts = [.. ends.Union(ContrastsOf(judged.Worlds, leaders, result.Sets)).OrderBy(IsOfPeriod)],
+            Contrasts = [.. ends.Union(ContrastsOf(judged, leaders, result.Sets)).OrderBy(IsOfPeriod)],
         };
         return result with { Downtime = DowntimeResult.Of(result, judged) };
     }
@@ -129,11 +129,21 @@ public static class SetEvaluation
     }
 
     /// <summary>Every set against the baseline, and the leaders against all others, in the primary metrics.</summary>
+    /// <remarks>The leader over whole runs comes first, so that released contrasts keep their places.</remarks>
     private static IEnumerable<Contrast> ContrastsOf(
-        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> leaders, IReadOnlyList<string> sets) =>
-        sets.Select(set => (Set: set, Reference: sets[0]))
+        JudgedStudy judged, IEnumerable<string> leaders, IReadOnlyList<string> sets)
+    {
+        IReadOnlyList<JudgedThere> worlds = judged.Worlds;
+        if (leaders.Any() && worlds.Any(there => there.Judged.Metrics.Any(metric => metric.IsPooled)))
+        {
+            JudgedThere[] pooled = [.. worlds.Select(there => there with { Judged = there.Judged.Pooled })];
+            leaders = leaders.Prepend(Decision.Of(pooled, judged.Shortlist).Ranking[0].Set);
+        }
+
+        return sets.Select(set => (Set: set, Reference: sets[0]))
             .Union(leaders.SelectMany(leader => sets.Select(other => (Set: leader, Reference: other))))
             .SelectMany(pair => Contrast.Between(worlds, pair.Set, pair.Reference, Contrasted)).OrderBy(IsOfPeriod);
+    }
 
     private static IEnumerable<JudgedMetric> Contrasted(JudgedStudy judged) => judged.Primary.Union(judged.Deciding);
 

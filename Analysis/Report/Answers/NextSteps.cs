@@ -17,7 +17,7 @@ internal static class NextSteps
                 : [];
         if (ShortRuns.Duration(result) is { } duration)
         {
-            yield return new LabelledLine("lengthen", $"write {duration} in {context.File}");
+            yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
         }
         else if (levels.Append(result).Max(SeedsToDecide) is { } most)
         {

@@ -130,8 +130,8 @@ internal static class AllRunsCsv
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
         HashSet<string> newer = MetricsAfter070(rows);
-        Func<string, bool> isNew = PeriodColumns.IsNewIn(rows.Select(row => row.Run).OfType<Measurement>());
-        ILookup<bool, Column<RunRow>> isNewest = Metrics(rows).ToLookup(column => isNew(column.Name));
+        bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(rows.Select(row => row.Run).OfType<Measurement>());
+        ILookup<bool, Column<RunRow>> isNewest = Metrics(rows).ToLookup(one => isRecoveryNew && Recovery.Has(one.Name));
         ILookup<bool, Column<RunRow>> isNewer = isNewest[false].ToLookup(column => newer.Contains(column.Name));
         Column<RunRow>[] rest =
         [

@@ -43,9 +43,7 @@ internal static class EstimatesCsv
     {
         var factors = runs.DistinctBy(run => run.Key.Set, StringComparer.Ordinal)
             .ToDictionary(run => run.Key.Set, run => run.Factors, StringComparer.Ordinal);
-        Func<string, bool> isNew = PeriodColumns.IsNewIn(result.Samples.SelectMany(sample => sample.Runs));
-        Row[] rows =
-            [.. RowsOf(result).OrderBy(row => isNew(row.Source?.Name ?? "")).Select(row => new Row(result, row))];
+        Row[] rows = [.. RowsOf(result).OrderBy(row => IsNew(result, row)).Select(row => new Row(result, row))];
         CsvFormat.WriteQualified(text,
             [.. First, .. FactorColumns.Of(rows, row => factors.GetValueOrDefault(row.Of.Set, []),
                 [.. First.Concat(Last).Select(column => column.Name), "qualifiers"]), .. Last],
@@ -55,6 +53,11 @@ internal static class EstimatesCsv
     }
 
     public static bool HasRows(ScenarioResult result) => HasMetrics(result) || RowsOf(result).Any();
+
+    /// <summary>Whether release 0.8.0 had no such row.</summary>
+    private static bool IsNew(ScenarioResult result, EstimateRow row) => row.Source is { Name: var metric }
+        && (RunPeriods.Has(metric) || (Recovery.Has(metric)
+            && JudgedStudy.HasOnlyNewRecovery(KeyMetricText.RunsOf(result, row.Set, row.Condition))));
 
     /// <summary>Whether the result estimates metrics from a random sample of seeds.</summary>
     private static bool HasMetrics(ScenarioResult result) =>

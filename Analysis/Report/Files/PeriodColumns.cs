@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 
@@ -34,12 +33,5 @@ internal static class PeriodColumns
             .Append(PeriodMetrics.RecoveryLength)
             .Select(metric => new Column<RunRow>(metric.Name, metric.Meaning, row => row.Run?[metric.Name]))
             .Concat(Last);
-    }
-
-    /// <summary>Tells the metrics for which release 0.8.0 had no value in any of some runs.</summary>
-    public static Func<string, bool> IsNewIn(IEnumerable<Measurement> runs)
-    {
-        bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(runs);
-        return metric => RunPeriods.Has(metric) || (isRecoveryNew && Recovery.Has(metric));
     }
 }

@@ -41,7 +41,7 @@ internal static class VariantOverview
 
     public static Overview Of(ScenarioResult result, RobustnessResult robustness)
     {
-        if (robustness.Cases is not [{ Estimates: [var first, ..] }, ..]) return new Overview([], []);
+        if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
         Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",

@@ -79,7 +79,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         bool isAmbiguous = result.KeyMetrics.Any(ClientLatencies.Has) && !IsSchedule(metric);
         string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))
             ?? (isCompared ? names.ComparedLabel : names.Label);
-        bool hasInterval = hasBar || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
+        bool hasInterval = hasBar || (result.Subject is AnswerSubject.Impact && PeriodMetrics.Find(metric) is not null)
+            || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
             .Concat(result.Expectations.Select(one => one.Metric)).Select(PeriodMetrics.Plain)
             .Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
         if (IsSchedule(metric))

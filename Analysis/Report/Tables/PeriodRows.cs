@@ -53,7 +53,8 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     /// <summary>Whether a whole-run latency is judged or quoted, or stands in for a period that is lacking.</summary>
     private bool NeedsWholeRun(KeyColumn[] latencies)
     {
-        if (result.RankingMetrics is [] && result.Subject is not AnswerSubject.Impact) return true;
+        if (result.Subject is AnswerSubject.Impact && LatencySubject.Deciding(result) is []) return false;
+        if (result.RankingMetrics is []) return true;
         return Array.Exists(disturbed, one => one.LacksAfter)
             || result.Bounds.Select(bound => bound.Metric).Concat(result.RankingMetrics)
                 .Intersect(latencies.Select(column => column.Metric), StringComparer.Ordinal).Any();
@@ -87,7 +88,7 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
         bool hasSchedule = table.Columns.Any(column => Same(column.Metric, Recovery.Time.Name));
         if (hasSchedule && Array.TrueForAll(disturbed, IsOfSchedule)) return [];
         KeyColumn length = MetricColumns.Of(result, rows, RunPeriods.RecoveryLength, hasBar: false);
-        string heading = hasSchedule ? "settled in" : "length";
+        string heading = hasSchedule ? "settled in" : "recovery length";
         return [length with { Heading = heading, Cells = [.. rows.All.Zip(length.Cells, Shown)] }];
 
         bool IsOfSchedule(SamplePeriods one) => ValueOf(RunPeriods.RecoveryLength, one) is not { } seconds

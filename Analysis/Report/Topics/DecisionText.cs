@@ -211,7 +211,8 @@ internal static class DecisionText
     }
 
     public static string NotMeasured(string metric) => RateMetrics.Find(metric) is not { IsOfExposed: false }
-        ? $"no run measured {metric}; lengthen the runs, or remove it from 'decides'"
+        ? $"no run measured {metric}; lengthen the runs, or "
+            + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'")
         : $"no run measured {metric}, as no node of its role had such a start; name another metric under 'decides'";
 
     private static string Disqualified(Decision decision) =>

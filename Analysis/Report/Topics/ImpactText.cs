@@ -52,7 +52,7 @@ internal static class ImpactText
                orderby sample.In(latencies[^1], Period.After)?.Value ?? double.MaxValue
                select (sample, isNamed ? $" under {DivergenceText.Qualified(arm)}" : ""),
         ];
-        if (sets is []) return measured.Select(arm => OfStoredMeans(arm, isNamed));
+        if (sets is []) return measured.SelectMany(arm => OfStoredMeans(arm, isNamed));
         var worst = sets.MaxBy(one => one.Sample.In(latencies[^1], Period.During)?.Value);
         return sets.Take(1).Union(sets.TakeLast(1)).Select(one => Sentence(one, Period.After))
             .Append(Sentence(worst, Period.During)).OfType<Prose>();
@@ -74,10 +74,15 @@ internal static class ImpactText
     }
 
     /// <summary>Records of releases before 0.9.0 have no periods.</summary>
-    private static Prose OfStoredMeans(DivergenceArm arm, bool isNamed) =>
-        $"After the rollout{Under(arm, isNamed)}, " + Prose.Join(", and ", arm.Impact!.Measures.Select(one =>
-            Say($"{Label(one)} is {FigureOf(one.After, one.Name).Cell} {one.After.Unit} vs "
+    private static IEnumerable<Prose> OfStoredMeans(DivergenceArm arm, bool isNamed)
+    {
+        yield return $"After the rollout{Under(arm, isNamed)}, " + Prose.Join(", and ", arm.Impact!.Measures
+            .Select(one => Say($"{Label(one)} is {FigureOf(one.After, one.Name).Cell} {one.After.Unit} vs "
                 + $"{FigureOf(one.Before, one.Name).Cell} before"))) + ".";
+        if (arm.Impact.Measures.Where(one => one.Peak is not null).ToArray() is not [_, ..] peaks) yield break;
+        yield return Say($"In its worst {PeriodSums.PeakSeconds} s{Under(arm, isNamed)}, ") + Prose.Join(", and ",
+            peaks.Select(one => Say($"{Label(one)} is {FigureOf(one.Peak!, one.Name).Wide} s"))) + ".";
+    }
 
     private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
     {

@@ -107,8 +107,10 @@ internal static class InconclusiveText
         if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "runs halted or ended first";
-        if (PeriodMetrics.Find(contrast.Metric) is { Period: Period.After })
-            return "that period is too short; lengthen 'duration'";
+        Period? period = PeriodMetrics.Find(contrast.Metric)?.Period;
+        if (period is Period.After) return "that period is too short; lengthen 'duration'";
+        if (period is not null && contrast is { SetValue: null } or { ReferenceValue: null })
+            return $"{(contrast.SetValue is null ? contrast.Set : contrast.Reference)} has no such period";
         return result.Divergence is null ? "runs ended first; lengthen them" : "runs ended first";
     }
 

@@ -56,7 +56,16 @@ internal static class PeriodClaims
         IEnumerable<MetricEstimate> costs = during.Where(one => one.VersusBaseline is { IsCostOfChange: true })
             .Where(one => Sides(result, one).Any(side => side.HasDuring));
         return Telling(result, costs)
-            .Select(all => Say($"{Opening(all[0])}, {Subject(all[0].Metric)} {Values(all)}."));
+            .Select(all => Say($"{Opening(all[0])}, {Subject(all[0].Metric)} {Values(all)}.{Lengths(all)}"));
+
+        // A longer disturbance can look milder.
+        Prose Lengths(MetricEstimate[] all)
+        {
+            double[] seconds = [.. all.Select(one => one.Set).Append(result.Sets[0])
+                .Select(set => SamplePeriods.Of(result, set, all[0].Condition)?.DuringSeconds ?? 0)];
+            if (seconds.Contains(0)) return "";
+            return $" These periods last {Joined(seconds.Select(one => Notation.Seconds.Text(one)), "and")}.";
+        }
 
         string Opening(MetricEstimate one) =>
             $"During the {NameOf(Sides(result, one).SelectMany(side => side.Disturbances))}"
@@ -75,7 +84,8 @@ internal static class PeriodClaims
         Prose[] sentences =
         [
             .. Telling(result, lengths).Select(all =>
-                Say($"The recovery{Digits.Under(all[0].Condition, result)} takes {Values(all)}.")),
+                Say($"The {(Sides(result, all[0]).Any(side => side.HasSeveral) ? "last " : "")}recovery")
+                + Say($"{Digits.Under(all[0].Condition, result)} takes {Values(all)}.")),
             .. Telling(result, latencies).Select(all => Say(
                 $"In the recovery{Digits.Under(all[0].Condition, result)}, {Subject(all[0].Metric)} {Values(all)}.")),
         ];
@@ -83,7 +93,8 @@ internal static class PeriodClaims
 
         // That a control does not recover is no news, but that a change does harm in its recovery is.
         bool IsClear(MetricEstimate one) => one.VersusBaseline is { Verdict: Claim.Better or Claim.Worse } change
-            && Sides(result, one) is [var own, var baseline] && (own.IsDisturbed || baseline.IsDisturbed)
+            && Sides(result, one) is [{ HaltedRuns: 0 } own, { HaltedRuns: 0 } baseline]
+            && (own.IsDisturbed || baseline.IsDisturbed)
             && (own.IsDisturbed == baseline.IsDisturbed
                 || (one.Metric is not RunPeriods.RecoveryLength && change.IsCost == own.IsDisturbed));
 

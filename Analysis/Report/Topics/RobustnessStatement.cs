@@ -119,8 +119,8 @@ internal static class RobustnessStatement
                 .. metric.Select(worst => (Prose[])
                 [
                     worst.Set, Invariant($"{robustness.LossesOf(worst.Set).Count()}/{robustness.Cases.Count}"),
-                    amounts.Cell(robustness.Cases[0].Estimates.First(one =>
-                        (one.Metric, one.Set) == (worst.Metric, worst.Set)).Estimate),
+                    amounts.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
+                        (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
                         : amounts.Cell(worst.Estimate),
                     Digits.Heading(worst.Case),

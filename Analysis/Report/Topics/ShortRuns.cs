@@ -10,7 +10,7 @@ internal static class ShortRuns
 {
     /// <summary>Whether the answer rests on periods.</summary>
     public static bool Matter(ScenarioResult result) =>
-        result.Subject is AnswerSubject.Impact || result.RankingMetrics.Any(RunPeriods.Has);
+        result.Subject is AnswerSubject.Impact || Judged(result).Any();
 
     /// <summary>Why no set wins on latency; null unless the leading sets' runs are too short for that.</summary>
     public static string? Obstacle(ScenarioResult result)
@@ -35,10 +35,17 @@ internal static class ShortRuns
 
     private static SamplePeriods[] Of(ScenarioResult result)
     {
-        bool needsAfter = result.Subject is AnswerSubject.Impact || result.RankingMetrics.Any(one =>
-            RunPeriods.Has(one) && PeriodMetrics.Find(one)?.Period is not (Period.Before or Period.During));
-        return [.. SamplePeriods.All(result).Where(one => needsAfter && one.TooShortRuns > 0)];
+        bool needsAfter = NeedsAfter(result);
+        bool needsDuring = Judged(result).Any(one => PeriodMetrics.Find(one) is { Period: Period.During });
+        return [.. SamplePeriods.All(result)
+            .Where(one => one.TooShortRuns > 0 && (needsAfter || (needsDuring && one.HasUnfinishedRollout)))];
     }
+
+    private static IEnumerable<string> Judged(ScenarioResult result) =>
+        result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.Has);
+
+    private static bool NeedsAfter(ScenarioResult result) => result.Subject is AnswerSubject.Impact
+        || Judged(result).Any(one => PeriodMetrics.Find(one)?.Period is not (Period.Before or Period.During));
 
     private static string Clause(ScenarioResult result, SamplePeriods[] samples)
     {
@@ -49,6 +56,8 @@ internal static class ShortRuns
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
             runs += $" {Strings.Joined(conditions.Select(one => Digits.Under(one, result).TrimStart()), "and")}";
-        return $"{runs} ended too early to measure the latency after the recovery";
+        if (!NeedsAfter(result)) return $"{runs} ended before the rollout did";
+        return $"{runs} ended too early to measure the latency after the recovery"
+            + (result.Map is null ? "" : ", and so count as misses");
     }
 }

@@ -115,6 +115,17 @@ public sealed class PeriodVerdictTests
     }
 
     [Test]
+    public void Robustness_has_the_periods_of_a_disturbed_condition()
+    {
+        var file = ScenarioFile.Of("s.yaml", Text($"decides: [{P50}]; conditions: [ {{ name: late, {Late} }} ]; "
+            + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
+        OnRecord on = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), default);
+        RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Worlds, null);
+        Assert.That(robustness.WorstCases.Select(one => one.Metric), Has.All.EqualTo($"{P50}:after"));
+        Assert.That(RobustnessStatement.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));
+    }
+
+    [Test]
     public void An_audit_covers_the_verdicts_by_period()
     {
         Measurement[] runs = [.. Result($"{Wide}; decides: [{P50}]").Samples.SelectMany(sample => sample.Runs)];

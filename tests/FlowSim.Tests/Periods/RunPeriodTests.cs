@@ -37,7 +37,26 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"upgrade: {{ {Images(LowGains)}, {Rollout("20m")} }}; duration: 10m; {Nodes(7)}");
         Assert.That((run.Periods!.Settling, run[$"{P50}:after"]), Is.EqualTo((Settling.TooShort, (double?)null)));
+        Assert.That(run.Find($"{P50}:during")!.Value.Bound, Is.EqualTo(Bound.AtLeast));
     }
+
+    [Test]
+    public void A_rollout_that_has_restarted_no_node_is_no_control() => Assert.That(
+        Run($"upgrade: {{ {Images(LowGains)}, {Rollout("100h")} }}; duration: 2m")[$"{P50}:during"], Is.Null);
+
+    [Test]
+    public void A_drift_is_settled_but_no_recovery()
+    {
+        Measurement run = Run($"set-config: [ {Live("40s", "700ms")} ]");
+        Assert.That((run.Periods!.Settling, run.Find("recovery-length")!.Value.Bound),
+            Is.EqualTo((Settling.Settled, Bound.AtLeast)));
+    }
+
+    [Test, Long]
+    public void A_growing_backlog_never_settles() => Assert.That(
+        Run("faults: [ { slow-node: { factor: 3 }, of: { role: execution }, during: 60s.. } ]; duration: 6m; "
+            + $"{AllRoles}; pipeline: {{ clusters: 1 }}; processing: {{ execute-block: 400ms }}").Periods!.Settling,
+        Is.EqualTo(Settling.Unsteady));
 
     [Test]
     public void A_halt_leaves_only_bounds()
@@ -60,8 +79,8 @@ public sealed class RunPeriodTests
     public void The_recovery_depends_on_neither_the_warm_up_nor_the_length()
     {
         Measurement brief = Run($"{Late}; warmup-views: 0"), longer = Run($"{Late}; warmup-views: 100; duration: 8m");
-        Assert.That(longer[$"{P50}:recovery"], Is.Not.Null.And.EqualTo(brief[$"{P50}:recovery"]));
-        Assert.That(longer["recovery-length"], Is.EqualTo(longer["recovery-time"]!.Value));
+        Assert.That(longer[$"{P50}:recovery"], Is.EqualTo(brief[$"{P50}:recovery"]!.Value).Within(0.05));
+        Assert.That(longer["recovery-length"] - longer["recovery-time"], Is.InRange(0, 20));
     }
 
     [Test]

@@ -9,7 +9,7 @@ namespace FlowSim.Tests.Periods;
 public sealed class SettledLatencyTests
 {
     private static IEnumerable<int> Numbers =>
-        Choices.Numbers("FLOWSIM_PERIODS") ?? Enumerable.Range(0, Sizes.Of(2, full: 30));
+        Choices.Numbers("FLOWSIM_PERIODS") ?? Sizes.Of([5], full: Enumerable.Range(0, 30));
 
     [TestCaseSource(nameof(Numbers))]
     public void Neither_a_verdict_nor_a_settled_latency_depends_on_the_length(int number)

@@ -25,6 +25,9 @@ internal static class Kept
         if (then[0] is ["scenario", "set", "label", "measure", ..]) now = [.. now.Take(then.Length)];
         then = WithoutUnjudgedSchedules(then);
         now = WithoutNewExpiries(then, now);
+        // Before 0.9.0, no recovery from a change or a restart was measured. Such rows come last.
+        while (metric >= 0 && now.Length > then.Length && Recovery.Has(PeriodMetrics.Plain(now[^1][metric])))
+            now = now[..^1];
         if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
         for (int line = 0; line < Math.Min(then.Length, now.Length); line++)
         {
@@ -32,6 +35,7 @@ internal static class Kept
             {
                 (string was, string? cell) = (then[line][column], now[line].ElementAtOrDefault(column));
                 if (line > 0 && then[0][column] is "program") was = Build.Name;
+                if (was is "" && Recovery.Has(then[0][column].Split(' ')[0])) continue;
                 if (corrected is not null && IsNumber(was) && IsNumber(cell)
                     && (metric >= 0 ? then[line][metric] : then[0][column])
                     .StartsWith(corrected, StringComparison.Ordinal)) continue;
@@ -51,6 +55,7 @@ internal static class Kept
         IEnumerable<string> Changes(JsonNode? then, JsonNode? now, string path) => (then, now) switch
         {
             _ when free.Contains(path.TrimStart('.'), StringComparer.Ordinal) => [],
+            (JsonObject was, JsonObject) when IsUnmeasuredRecovery(was) => [],
             (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
                 ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
                 : [$"{path}.{member.Key} is missing"]),
@@ -111,6 +116,9 @@ internal static class Kept
             return column == value ? "" : cell;
         }
     }
+
+    private static bool IsUnmeasuredRecovery(JsonObject released) => released.ContainsKey("estimate")
+        && released["estimate"] is null && Recovery.Has(released["metric"]?.ToString() ?? "");
 
     /// <summary>Claims are ordered by rank, so new ones can stand anywhere. Their sentences are prose.</summary>
     private static bool IsSameClaim(JsonNode? released, JsonNode? today) =>

@@ -136,6 +136,9 @@ public sealed class RepeatedCommandTests(string commit)
                 // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
                 .Where(change => name is not "studies/late/result.json"
                     || !change.Contains(".claims: ", StringComparison.Ordinal))
+                // A correction: under the condition 'crash', the latency is judged by period.
+                .Where(change => name is not "sample/pace/result.json"
+                    || !change.Contains("].decision.open: ", StringComparison.Ordinal))
                 // A correction: the limits of a nightly pool held for one look only.
                 .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",
                     RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
