@@ -49,7 +49,7 @@ internal static class Headlines
         (NodeSpec[] Nodes, string Action)[] groups =
         [
             (reverting, $"return to {plan.Previous} first"), (comparing, "check at the end of every turn"),
-            ([.. kept.Except(comparing)], "nothing to do"),
+            ([.. kept.Except(comparing)], "no upgrade needed"),
             ([.. ahead.Except(reverting).Except(kept)], "follow the table all the same"),
         ];
         yield return ($"Already on {inventory.To}{(inventory.Newer.Count > 0 ? " or newer" : "")}", string.Join(' ',

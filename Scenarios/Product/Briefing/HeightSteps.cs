@@ -108,7 +108,7 @@ internal sealed class HeightSteps(BriefOrder order)
                 + "lag, or if fewer than two execution nodes are ready."
                 + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
         yield return drains
-            ? new("Check the stop", Who.Execution, "A restart erases the stop. Unless the upgrade was moved or "
+            ? new("Check the stop", Who.Execution, "A restart erases the stop. Unless this height was moved or "
                     + "cancelled, send it again after any restart before the height, and as a last check "
                     + $"{order.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
                 $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "

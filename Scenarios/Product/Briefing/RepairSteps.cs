@@ -67,14 +67,14 @@ internal static class RepairSteps
 
     private static string VersionFor(string block, BriefOrder? order) => IsRolling(order)
         ? $"{order.AfterRepair}, unless the coordinator names another version"
-        : $"the version for {block}";
+        : $"the version for {block}, or its fix if the coordinator names one";
 
     private static SheetStep[] Of(RunbookStep step, BriefOrder? order) => step switch
     {
         RunbookStep.RollBack => [.. RollBack(order)],
         RunbookStep.Reverify => [new("Re-verify", Who.Verification,
-            "Start each node with --chunk-workers 10000, from a copy of its --datadir that predates the first unsealed "
-                + $"block. Use {VersionFor("that block", order)}.", NodeScripts.State,
+            "Start each node with --chunk-workers 10000, on a fresh copy of a --datadir backup that predates the first "
+                + $"unsealed block. Use {VersionFor("that block", order)}.", NodeScripts.State,
             "Any answer but UNREACHABLE or UNKNOWN. Do not wait for approvals.", "Call.")],
         RunbookStep.ClearForkEvidence => [new("Clear the fork", Who.Consensus,
             "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
@@ -95,9 +95,9 @@ internal static class RepairSteps
                 + "nodes running.", NodeScripts.State, "HEALTHY, before the next node stops.",
             "If sealing stops, take the steps for a stall.")],
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
-            $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two nodes must "
-                + "have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the wrong "
-                + "version for an unsealed block. Then restart one node with --emergency-sealing-active.",
+            $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two execution "
+                + "nodes must have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the "
+                + "wrong version for an unsealed block. Then restart one consensus node with --emergency-sealing-active.",
             NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
                 + "Remove the flag only when all have, and that count has stopped rising.",
@@ -111,8 +111,8 @@ internal static class RepairSteps
     private static IEnumerable<SheetStep> RollBack(BriefOrder? order)
     {
         string nodes = IsRolling(order)
-            ? $"Stop each node that diverged. In a stall, also stop all that ran {order.Suspicion.Faulty}, unless its "
-                + "results are sealed."
+            ? $"Stop each node that diverged. In a stall, also stop all that ran {order.Suspicion.Faulty}, unless the "
+                + "coordinator says that only they match the seal."
             : "Stop each node that diverged, or ran a wrong or faulty version for an unsealed block.";
         yield return new("Roll back: stop", Who.Execution,
             $"{nodes} Stop its ledger service too, and leave both stopped until 'Re-execute'. Copy their data, but not "
@@ -141,7 +141,7 @@ internal static class RepairSteps
     private static string Finishing(BriefOrder? order) => IsRolling(order) || order?.Playbook is BySpork
         ? "Check every node that was restarted, and every execution node."
         : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
-            + "re-verifies with it, from the same copy, once the block before the height is sealed. An execution node "
-            + "gets it when it stops at the height, but in a drain only on the coordinator's signal: until then, start "
-            + "it with the old version and --pause-execution.";
+            + "re-verifies with it, on another fresh copy of that backup, once the block before the height is sealed. "
+            + "An execution node gets it when it stops at the height, but in a drain only on the coordinator's signal: "
+            + "until then, start it with the old version and --pause-execution.";
 }

@@ -41,7 +41,8 @@ internal static class StallSteps
                 ],
             ],
         },
-        new("How to repair?", "Take only the steps that the coordinator announces. 'util' is flow-go's cmd/util. "
+        new("How to repair?", "Take only the steps that the coordinator announces. In a stall, do not wait for "
+            + "HEALTHY until the execution nodes run again. 'util' is flow-go's cmd/util. "
             + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")
         { Steps = [.. RepairSteps.For(order)] },
     ];

@@ -107,7 +107,7 @@ public sealed class BriefProcedureTests
         Assert.That(sheet.Summary.Skip(1), Is.EqualTo(
         [
             (Headlines.Bug, Headlines.DrainTrade),
-            ("Already on 0.50.0", "access-2 (Beta) and verification-5 (Epsilon): nothing to do."),
+            ("Already on 0.50.0", "access-2 (Beta) and verification-5 (Epsilon): no upgrade needed."),
         ]));
     }
 

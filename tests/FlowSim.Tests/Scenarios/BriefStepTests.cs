@@ -38,7 +38,7 @@ public sealed class BriefStepTests
     [TestCase("Decide", "Name a consensus operator who stands by")]
     [TestCase("Clear the fork", "governance's consent.*Stop every consensus node")]
     [TestCase("Bypass old verifiers", "Give the signal.*two execution nodes on 0.50.0.*stands by seal")]
-    [TestCase("Check the stop", "Unless the upgrade was moved or cancelled[^.]*last check at 13:50")]
+    [TestCase("Check the stop", "Unless this height was moved or cancelled[^.]*last check at 13:50")]
     public void A_step_has_its_conditions_in_order(string step, string pattern) =>
         Assert.That(Step(Drain, step), Does.Match(pattern));
 
