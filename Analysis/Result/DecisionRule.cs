@@ -183,12 +183,14 @@ internal sealed class DecisionRule
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
     private IEnumerable<string> Unmeasured() =>
-        from there in worlds
-        from metric in there.Judged.Deciding
-        let name = metric.Metric.Name
-        group metric by there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name) into same
-        where same.All(one => one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null))
-        select same.First().Metric.Name;
+        (from there in worlds
+         from metric in there.Judged.Deciding
+         let name = metric.Metric.Name
+         select (Asked: there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
+        .GroupBy(one => one.Asked, one => one.Metric, StringComparer.Ordinal)
+        .Where(same => same.All(one =>
+            one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null)))
+        .Select(same => same.First().Metric.Name);
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
 

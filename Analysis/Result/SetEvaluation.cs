@@ -123,7 +123,7 @@ public static class SetEvaluation
         {
             Sets = sets,
             Decision = decision,
-            Contrasts = [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
+            Contrasts = [.. ContrastsOf(judged.WithDefaultMetric(), [decision.Ranking[0].Set], sets)],
             Drawbacks = [.. DrawbacksOf(few, decision)],
         };
     }

@@ -19,8 +19,8 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         if (!LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Tune) return null;
         ChangeCondition[] conditions =
         [
-            .. from sample in result.Samples
-               group sample by sample.Scope.Condition ?? result.Conditions[0] into sets
+            .. from sets in result.Samples.GroupBy(
+                   sample => sample.Scope.Condition ?? result.Conditions[0], StringComparer.Ordinal)
                let steps = StepsOf(sets)
                where steps.Length > 0
                let facets = FacetsOf(result, sets)
