@@ -44,6 +44,9 @@ internal static class ImpactText
         DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         if (measured is []) return [];
         string[] latencies = LatencySubject.Latencies(result);
+        // Under cruise control, a slower release can lower the finality latency, but not a block's finalization time.
+        if (latencies is not [] && measured[0].Impact!.Measures[0].Name is RolloutImpact.Finality)
+            latencies = [.. latencies.Prepend("finality-p50").Distinct(StringComparer.Ordinal)];
         (SamplePeriods Sample, string Where)[] sets =
         [
             .. from sample in SamplePeriods.All(result).Where(_ => latencies is not [])

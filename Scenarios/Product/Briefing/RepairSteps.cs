@@ -97,7 +97,8 @@ internal static class RepairSteps
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
             $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two execution "
                 + "nodes must have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the "
-                + "wrong version for an unsealed block. Then restart one consensus node with --emergency-sealing-active.",
+                + "wrong version for an unsealed block. Then restart one consensus node with "
+                + "--emergency-sealing-active.",
             NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
                 + "Remove the flag only when all have, and that count has stopped rising.",

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;

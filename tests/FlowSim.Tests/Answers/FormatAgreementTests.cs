@@ -110,8 +110,10 @@ public sealed partial class FormatAgreementTests
         }
 
         if (result.Text("kind") is not ("single" or "comparison" or "tune")) yield break;
+        // A search shows its rejected proposals only in the periods that rank them.
+        string[] shown = result.Texts(study.Kind is "tune" ? "rankingMetrics" : "primaryMetrics");
         foreach (JsonElement one in result.All("estimates").Where(one =>
-            result.Texts("primaryMetrics").Contains(one.Text("metric"), StringComparer.Ordinal)))
+            shown.Contains(one.Text("metric"), StringComparer.Ordinal)))
         {
             if (one.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
             // Format 1 keeps the columns of the first release, which lack some metrics.

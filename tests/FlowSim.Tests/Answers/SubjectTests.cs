@@ -57,7 +57,7 @@ public sealed class SubjectTests
     }
 
     [Long]
-    [TestCase("", "block finalization time")]
+    [TestCase("", "finality")]
     [TestCase("decides: [diverged-execution-share]", "cannot differ")]
     public void Sets_that_are_all_zero_by_construction_need_no_more_seeds(string decides, string words)
     {

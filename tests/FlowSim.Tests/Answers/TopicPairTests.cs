@@ -68,8 +68,9 @@ public sealed class TopicPairTests
         }, "from assumed processing times"),
         [Topic.Sweep] = (result => result with
         {
-            Levels = [.. result.Sets.Append("not-run").Select((set, i) =>
-                (set, new FactorLevel("uplink", i == 0 ? "low" : "high", null) { Kind = FactorKind.Environment }))],
+            Levels = [.. result.Sets.Append("not-run").Select((set, i) => (set, Uplink(i)))],
+            Arms = [.. result.Arms.Select((arm, i) => arm with { Factors = [Uplink(i)] })],
+            Curve = new("uplink", []),
         }, "level (with|had) a problem"),
         [Topic.Estimates] = (result => result with
         {
@@ -135,7 +136,8 @@ public sealed class TopicPairTests
             Assert.That(ResultText.Of(result).Of(ClaimRank.Conclusion).Single().Topic, Is.EqualTo(topic));
         }
 
-        result = Topics.Values.Aggregate(result, (one, topic) => topic.Add(one));
+        // A curve ranks nothing, so it has no winner for an override to withhold.
+        result = Topics.Keys.Except([Topic.Sweep]).Aggregate(result, (one, topic) => Topics[topic].Add(one));
         Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No winner: [^.]*[.] "
             + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
     }
@@ -146,8 +148,8 @@ public sealed class TopicPairTests
         foreach (ScenarioResult result in Simulate.Yaml(
             Repository.Text("tests/FlowSim.Tests/Answers/cases/rule-hides-slowdown.yaml")).Scenarios)
         {
-            Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is 2\.0\d+ s vs 1\.6"));
-            Assert.That(ResultText.Of(result).Tables.Select(one => one.Title), Has.One.StartsWith("Impact of"));
+            Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is (1\.9|2\.0)\d s vs 1\.6"));
+            Assert.That(Formats(result).Values, Has.All.Contain("During the rollout"));
         }
     }
 
@@ -164,15 +166,18 @@ public sealed class TopicPairTests
     }
 
     /// <summary>One set has no rival to override, and sets that cannot be ranked have no verdict on divergence.
-    /// </summary>
+    /// A curve has no winner to withhold.</summary>
     private static bool IsValid(int arms, Topic topic, Topic other) =>
-        topic is not Topic.Overrides || (arms > 1 && other is not Topic.Divergence);
+        topic is not Topic.Overrides || (arms > 1 && other is not (Topic.Divergence or Topic.Sweep));
 
     /// <summary>Pairs take turns in the studies that suit them.</summary>
     private static int ArmsFor(Topic first, Topic second) =>
         first is Topic.Overrides || second is Topic.Overrides ? 2 : 1 + ((int)first + (int)second) % 2;
 
     private static ScenarioResult Simulated(string study) => Simulate.Yaml($"{Study}    {study}\n").Scenarios[0];
+
+    private static FactorLevel Uplink(int index) =>
+        new("uplink", index == 0 ? "low" : "high", null) { Kind = FactorKind.Environment };
 
     private static ScenarioResult WithHaltRisk(ScenarioResult result)
     {

@@ -31,7 +31,8 @@ public sealed class AllRunsTests
         """;
 
     private static readonly string[] Words =
-        ["scenario", "condition", "set", "state", "censored", "digest", "file", "program"];
+        ["scenario", "condition", "set", "state", "censored", "digest", "file", "program", "settling",
+            "censored-by-period"];
 
     [Test]
     public void A_sweep_of_two_factors_under_three_conditions_has_every_run_and_gives_the_printed_medians()
@@ -48,7 +49,8 @@ public sealed class AllRunsTests
                             from seed in (double[])[1, 2, 3]
                             select (condition, size, timeout, seed)));
         Assert.That(runs[0].Headings, Has.None.StartsWith("tx-").And.None.Contains("sealing").And.None.Contains(" "));
-        foreach (string heading in runs[0].Headings.Except(Words, StringComparer.Ordinal))
+        Assert.That(runs.Select(run => run["after-from"]), Is.All.Empty, "no disturbed run settles in 40 s");
+        foreach (string heading in runs[0].Headings.Except([.. Words, "after-from"], StringComparer.Ordinal))
         {
             Assert.That(runs.Select(run => run[heading]),
                 Has.Some.Not.Empty.And.All.Match(@"^(-?\d+(\.\d+)?(E[-+]\d+)?)?$"), heading);
@@ -87,8 +89,8 @@ public sealed class AllRunsTests
     [Test]
     public void A_latency_under_a_temporary_fault_names_its_period_in_every_format()
     {
-        using Tiny tiny = new(Sweep);
-        const string Note = "Latencies under condition 'outage' cover runs of 40 s, with a fault from 10 to 14 s";
+        using Tiny tiny = new(Sweep.Replace("-p50]", "-p50:run]", StringComparison.Ordinal));
+        const string Note = "Whole-run latencies under condition 'outage' cover 40 s, with a fault from 10 to 14 s";
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output, Does.Contain("3 runs of 40 s"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Note));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("over 40 s"));

@@ -104,7 +104,7 @@ public sealed class RunPeriodTests
     {
         string network = $"parameters: {{ constants: {{ KI: 0.06 }} }}; {Nodes(10)}; duration: 9m";
         Measurement run = Run($"faults: [ {Crash("30s..120s", "count: 2")} ]; {network}");
-        Assert.That(run["recovery-length"], Is.GreaterThan(run["recovery-time"] + 60));
+        Assert.That(run["recovery-length"], Is.GreaterThan((run["recovery-time"] + 60)!));
         Assert.That(run[$"{P99}:after"], Is.EqualTo(Run(network)[P99]).Within(0.1));
     }
 

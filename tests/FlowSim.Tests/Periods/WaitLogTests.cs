@@ -45,7 +45,7 @@ public sealed class WaitLogTests
         for (int hour = 0; hour < 365 * 24; hour++) log.Add(Kind, At(3_600 * hour), SimDuration.FromSeconds(3));
 
         Assert.That(log.Slices, Has.Count.LessThan(300));
-        Assert.That(WaitCurve.Of(WaitCurve.Pack(log.Curves), Kind)!.Points,
+        Assert.That(WaitCurve.Of(WaitCurve.Pack(log.Curves), Kind)!.Points.ToArray(),
             Has.Length.InRange(64, 128).And.All.EqualTo((3.0, 3.0)));
     }
 

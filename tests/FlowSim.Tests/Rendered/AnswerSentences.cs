@@ -104,7 +104,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
             from metric in data.Metrics
             where sentence.Names(metric.Called) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
             let name = Regex.Escape(metric.Called)
-            select ($"{name}(?: is| are|:)? (?<value>{Quantity})|(?<value>{Quantity}) {name}", metric.Name));
+            select ($"{name}(?: is| are|:)? (?<value>{Quantity})|(?<value>{Quantity}) {name}",
+                PeriodMetrics.IsLatency(metric.Name) ? metric.Name + PeriodIn(sentence) : metric.Name));
         foreach ((string pattern, string metric) in patterns)
         {
             Match first = Pattern(pattern).Match(sentence);
@@ -119,6 +120,13 @@ internal sealed class AnswerSentences(RenderedStudy study)
                 && rest.Skip(1).Chunk(2).All(other => IsEstimate(other[0], metric, [other[1]]));
             if (!holds) yield return $"wrong {metric}: {sentence}";
         }
+    }
+
+    private static string PeriodIn(string sentence)
+    {
+        if (sentence.Says("^During the")) return ":during";
+        if (sentence.Says("^In the recovery")) return ":recovery";
+        return sentence.Says("^After the") ? ":after" : "";
     }
 
     private bool IsEstimate(string text, string metric, string[] names) =>

@@ -45,6 +45,8 @@ internal sealed class CellData(StudyData data)
         ("^exposed starts", "exposed-starts"), ("^risk per exposed start", "diverged-per-exposed-start"),
         ("^runs: any divergence|of any role diverged", "diverged-run"), ("^runs: halted", "halted"),
         ("^runs: incorrect seal", "incorrect-seal"), ("^runs: epoch fallback", "fallback-run"),
+        ("^(recovery length|settled in)$", "recovery-length"),
+        ("^median sealing latency(,|$)", ArrivalObserver.SealedP50.Name),
         ("^paused$", WindowMetrics.Paused.Name), ("^operator$", WindowMetrics.Actions.Name),
         (@"^median finality( over| \(|,|$)", "wait-to-finality-p50"),
         (@"^p99 finality( over| \(|,|$)", "wait-to-finality-p99"),
@@ -67,8 +69,6 @@ internal sealed class CellData(StudyData data)
         if (data.IsOfOrderings) return OfOrderings(cell);
         if (cell.Caption.Says("criterion")) return OfScores(cell);
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
-        if (cell.Caption.Says("^impact of the release") && cell.Heading is not "during") return OfImpact(cell);
-        if (cell.Heading.Says("(before|during|after)($|:)")) return OfPhase(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
         if (IsKindOfStart(cell)) return OfKindOfStart(cell);
@@ -77,6 +77,7 @@ internal sealed class CellData(StudyData data)
 
     public IEnumerable<Datum> OfMetric(ShownCell cell, string metric)
     {
+        metric = cell.InPeriod(metric);
         if (cell.Heading is "vs base case")
         {
             return Own(result.Items("estimates"), cell).Where(one => Same(one.Text("metric"), metric))
@@ -183,23 +184,6 @@ internal sealed class CellData(StudyData data)
             return [new Datum(arm.Number("criticalChunks"), arm.Number("mostCriticalChunks"))];
         return arm.Items("byShare").Where(one => share.Is(one.Number("share"))).Select(one => Datum.Of(one.At("risk")));
     }
-
-    private IEnumerable<Datum> OfImpact(ShownCell cell) =>
-        from arm in Own(result.Items("divergenceRates.arms"), cell)
-        from one in arm.Items("impact.measures")
-        where cell.Row.Says(WordsOf(one))
-        select Datum.Of(one.At(cell.Heading.Split(' ')[^1]));
-
-    public IEnumerable<Datum> OfPhase(ShownCell cell) =>
-        from sample in Own(result.Items("changeLatencies"), cell)
-        from one in sample.Items("measures")
-        where $"{cell.Row} {cell.Heading}".Says(WordsOf(one))
-        from phase in (string[])["before", "during", "peak", "after"]
-        where cell.Heading.Says(phase is "peak" ? "worst" : phase)
-        select Datum.Of(one.At(phase));
-
-    private static string WordsOf(JsonElement measure) =>
-        measure.Text("name")!.Replace("tx-", "", StringComparison.Ordinal).Replace('-', ' ');
 
     private IEnumerable<Datum> OfKindOfStart(ShownCell cell)
     {

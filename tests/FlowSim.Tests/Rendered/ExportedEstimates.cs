@@ -52,12 +52,10 @@ internal sealed class ExportedEstimates(RenderedStudy study)
         if (data.IsOfOrderings) return cell.Row.Says("paused") ? ".*:as-planned" : $"orderings:{FirstWord(cell.Row)}";
         if (cell.Caption.Says("criterion")) return $"criterion:{Regex.Escape(cell.Row)}";
         if (cell.Caption.Says("^estimated halt risk")) return heading.Says("%") ? $".*:at-{heading}" : "critical-.*";
-        if (cell.Caption.Says("^impact of the") || heading.Says("(before|during|after)$"))
-            return $".*:{heading.Split(' ')[^1]}";
         if (cell.Caption.Says("^runs with each outcome")) return "rule-rollout:.*";
         if (cell.Caption.Says("^longest stall")) return heading.Says("late|weight") ? "late-.*:m.." : "finalization.*";
 
-        string metric = cells.MetricOf(cell) ?? data.Result.Texts("keyMetrics").FirstOrDefault("");
+        string metric = cell.InPeriod(cells.MetricOf(cell) ?? data.Result.Texts("keyMetrics").FirstOrDefault(""));
         if (data.Result.At("sensitivity") is not null)
             return $"{metric}(:vs-baseline)?:{Hyphenated(cell.Row)}{(heading.Says("shift") ? ":shift" : "")}";
         if (heading is "cases lost") return "cases-lost";

@@ -21,7 +21,7 @@ public sealed class FigureCaseTests
 
         Assert.That(figures["decides"].Figure.Text,
             Does.Contain("faster ⚠ ruled out overall shipped ⚠ halts 2/2 faster ⚠ halts 2/2"));
-        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("⚠ shipped and faster: halts 2/2"));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Match("⚠ shipped and faster: [^⚠]*; halts 2/2"));
         Assert.That(figures["compare"].Figure.Text, Does.Contain("shipped ⚠ halts 2/2"));
     }
 

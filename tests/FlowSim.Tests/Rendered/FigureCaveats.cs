@@ -18,7 +18,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
         from cell in study.DetailCells
         where cell.Text.Says(@"^[≥≤ +-]*\d") && !cell.Row.Says("absolute|^Estimated|^Runs with a")
             && !cell.Heading.Says("margin|cases lost|worst case|absolute|shift|difference| minus ")
-            && !CellData.IsKindOfStart(cell) && !IsOfPhase(cell)
+            && !CellData.IsKindOfStart(cell)
         where cells.MetricOf(cell) is { } metric && data.Estimates.Contains(metric)
         select cell;
 
@@ -26,12 +26,9 @@ internal sealed class FigureCaveats(RenderedStudy study)
     [
         .. study.Figures.SelectMany(cell => Value(cell, cells.OfResults(cell)).Concat(Caveats(cell))),
         .. DetailFigures.SelectMany(cell => Value(cell, cells.OfMetric(cell, cells.MetricOf(cell)!))),
-        .. study.DetailCells.Where(IsOfPhase).SelectMany(cell => Value(cell, cells.OfPhase(cell))),
         .. new StallFigures(study).Violations(),
         .. new ExportedEstimates(study).Violations(),
     ];
-
-    private static bool IsOfPhase(ShownCell cell) => cell.Caption.Says("^Latency around") && cell.Text.Says(@"\d");
 
     private static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)
     {
@@ -61,7 +58,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
             || arms.Any(arm => Same(arm.Text("set"), sample.Set) && !arm.Is("isInFlowGo"));
         if (isProposal && !isMarked) yield return $"no 'not in flow-go': {cell}";
         string? assumed = study.Parts.Assumptions.FirstOrDefault(row => row.Label is "period")?.Text;
-        if (PeriodOf(cells.MetricOf(cell), sample) is { } seconds && !HasPeriod($"{labels}; {assumed}", seconds))
+        string? metric = cells.MetricOf(cell) is { } plain ? cell.InPeriod(plain) : null;
+        if (PeriodOf(metric, sample) is { } seconds && !HasPeriod($"{labels}; {assumed}", seconds))
             yield return $"no period: {cell}";
     }
 
@@ -73,7 +71,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
     /// <summary>The seconds that a value covers; null if it does not depend on them.</summary>
     private double? PeriodOf(string? metric, DataSample sample)
     {
-        if (metric is null) return null;
+        if (metric is null || metric.Says(":")) return null;
         if (metric.Says("^(wait-to|tx)-"))
         {
             return data.Result.Items("faultPeriods").Where(one => Same(one.Text("condition"), sample.Scope.Condition))

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 
@@ -10,10 +11,19 @@ internal sealed record ShownCell(string Caption, string Row, string Heading, str
     public static IEnumerable<ShownCell> In(KeyTable? table) =>
         from row in (table?.Rows ?? []).Index()
         let labels = table!.Columns.Where(one => one.IsLabel).Select(one => one.Cells[row.Index].Text)
-        let name = Joined([row.Item.Group, row.Item.Label, .. labels])
+        let label = table!.Rows.Take(row.Index + 1).LastOrDefault(one => one.Label is not "", row.Item).Label
+        let name = Joined([row.Item.Group, label, .. labels])
         from column in table!.Columns
         where !column.IsLabel
-        select new ShownCell(table!.Caption, name, Joined(column.Group, column.Heading), column.Cells[row.Index].Text);
+        let heading = column.Group is "whole run" ? column.Heading : Joined(column.Group, column.Heading)
+        select new ShownCell(table!.Caption, name, heading, column.Cells[row.Index].Text);
+
+    /// <summary>A latency's name in the period that the row or the heading names; any other metric's own.</summary>
+    public string InPeriod(string metric)
+    {
+        Match period = Pattern("(?m)(^|, )(?<name>before|during|recovery|after)§?$").Match($"{Row}\n{Heading}");
+        return period.Success && PeriodMetrics.IsLatency(metric) ? $"{metric}:{period.Groups["name"].Value}" : metric;
+    }
 
     private static string Joined(params string[] labels) => string.Join(", ", labels.Where(label => label is not ""));
 }

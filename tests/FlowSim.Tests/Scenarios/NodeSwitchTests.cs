@@ -132,12 +132,12 @@ public sealed class NodeSwitchTests
             .Select(line => line.Split(',')).Where(row => row[3] is RolloutImpact.TransactionSeal)
             .Select(row => double.Parse(row[6], CultureInfo.InvariantCulture))];
 
-        Assert.That(answer, Does.Contain("After the rollout, mean time to finality is"));
+        Assert.That(answer, Does.Contain("After the rollout, median time to finality is"));
         Assert.That(seal[0], Is.EqualTo(Median("")).Within(0.35));
         Assert.That(seal[1], Is.EqualTo(Median($"parameters: {{ flags: {Faster} }}")).Within(0.35));
         Assert.That(seal[2], Is.LessThan(-0.4));
         Assert.That(seal[3], Is.GreaterThan(seal[0] + 2), "each restart stops a cluster of three for 10 s");
-        Assert.That(answer, Does.Contain("In the worst 30 s of the rollout, mean time to finality is"));
+        Assert.That(answer, Does.Contain("During the rollout, median time to finality is"));
     }
 
     [Test, Long]

@@ -9,7 +9,7 @@ scenarios:
     protocol: { staking-views: 30, dkg-phase-views: 40, safety-threshold: 30, extension-views: 200 }
     seeds: 1..8
     duration: { views: 280 }
-    decides: [wait-to-finality-p50]
+    decides: [wait-to-finality-p50:run]
     sets:
       - name: shipped
       - name: fast
