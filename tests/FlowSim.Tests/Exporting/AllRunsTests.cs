@@ -94,7 +94,7 @@ public sealed class AllRunsTests
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output, Does.Contain("3 runs of 40 s"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Note));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("over 40 s"));
-        Assert.That(Generated.ExportedFigure.Of(tiny, "decides").Text, Does.Contain("runs of 40 s"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "decides").Text, Does.Contain("over 40 s"));
         JsonElement period = tiny.Result().All("faultPeriods").Single();
         Assert.That((period.Text("condition"), period.GetProperty("runSeconds").GetDouble()),
             Is.EqualTo(("outage", 40d)));
