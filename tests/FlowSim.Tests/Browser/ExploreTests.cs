@@ -59,7 +59,7 @@ public sealed class ExploreTests
             await report.Press(key);
             string set = $"{time}+KI=0.06";
             JsonElement estimate = tiny.Result().All("estimates").Single(one =>
-                (one.Text("set"), one.Text("metric")) == (set, "wait-to-finality-p50")).GetProperty("estimate");
+                (one.Text("set"), one.Text("metric")) == (set, "wait-to-finality-p50:during")).GetProperty("estimate");
             Assert.That(await report.Value<string>("document.getElementById('factor-0-field').value"),
                 Is.EqualTo(time));
             string shown = (await report.Texts(".stat-value"))[0];
@@ -119,7 +119,9 @@ public sealed class ExploreTests
     [Test]
     public async Task Rows_are_in_the_order_of_the_values_and_axe_finds_no_fault()
     {
-        JsonElement rows = tiny.Html().GetProperty("overview").All("charts")[0].All("facets")[0];
+        JsonElement rows = tiny.Html().GetProperty("overview").All("charts")
+            .Where(chart => chart.TryGetProperty("facets", out _)).SelectMany(chart => chart.All("facets"))
+            .First(facet => facet.TryGetProperty("rows", out _));
         Assert.That(rows.All("rows").Select(row => row.Text("label")), Is.Ordered.Using<string>(string.CompareOrdinal));
         await using OpenReport report = await Open("Explore", hasAxe: true);
         Assert.That(await report.AxeViolations(), Is.Empty);

@@ -67,13 +67,13 @@ public sealed class LayoutTests
         ["run"] = ["time since the start of the run (s)", "block height"],
         ["decides"] = ["median finality latency (s)"],
         ["finality"] = ["finality latency (s)", "percentile"],
-        ["view-duration"] = ["view since the start of the run", "view duration (s)"],
-        ["controller-error"] = ["view since the start of the run", "controller error (s)"],
+        ["view-duration"] = ["simulated time (s)", "view duration (s)"],
+        ["controller-error"] = ["simulated time (s)", "controller error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
         ["compare"] = ["difference in median finality latency (s)"],
         ["divergence"] = ["nodes per upgrade"],
         ["trade-off"] = ["nodes per upgrade", "halted runs (%)"],
-        ["rollout-impact"] = ["simulated time (s)", "block interval (s)"],
+        ["rollout-impact"] = ["simulated time (s)", "finality"],
         ["latency-stages"] = ["Mean time to seal by stage", "Seconds in"],
         ["map"] = ["offline", "timeout"],
         ["sweep"] = ["finality latency (s)", "timeout"],
@@ -115,7 +115,7 @@ public sealed class LayoutTests
         Assert.That(await report.Pages(), Is.EquivalentTo((string[])
         [
             "Answer", "Replay", "Timeline", "Controller", "Conditions", "Latency", "Differences", "Values", "Limits",
-            "Schedule", "All metrics", "Details",
+            "Schedule", "All metrics", "Details", "Trade-off", "Over time",
         ]));
         await report.ChooseTab("Controller");
         await report.ChooseTab("Answer");
@@ -168,7 +168,10 @@ public sealed class LayoutTests
             await page.GoToAsync(new Uri(path).AbsoluteUri);
             string text = await page.EvaluateExpressionAsync<string>(
                 "[...document.querySelectorAll('text')].map(one => one.textContent.trim()).join(' ')");
-            wrong.AddRange(OfFigures.GetValueOrDefault(name, ["its titles in this test"])
+            text = text.Replace(" after the recovery (", " (", StringComparison.Ordinal);
+            // The outage of the cruise study gives a trade-off between two periods of its latency.
+            string key = (kind, name) is ("cruise", "trade-off") ? "decides" : name;
+            wrong.AddRange(OfFigures.GetValueOrDefault(key, ["its titles in this test"])
                 .Where(title => !text.Contains(title, StringComparison.Ordinal))
                 .Concat(Regex.Matches(text, @"\b(calm|NaN)\b").Select(word => word.Value))
                 .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions)).Select(one => $"{name}: {one}"));

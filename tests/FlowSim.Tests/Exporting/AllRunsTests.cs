@@ -60,7 +60,8 @@ public sealed class AllRunsTests
         CsvRow[] estimates = [.. CsvRow.Read(tiny.Derived, EstimatesCsv.File).Where(row => row.Has("metric", Metric))];
         Assert.That(estimates.Select(row => (Key(row), row.Number("value"))), Is.EquivalentTo(
             runs.GroupBy(Key).Select(same => (same.Key, same.Select(run => run.Number(Metric)).Order().ElementAt(1)))));
-        Assert.That(CsvRow.Read(tiny.Derived, "conditions.csv").Select(Key), Is.EquivalentTo(estimates.Select(Key)));
+        Assert.That(CsvRow.Read(tiny.Derived, "conditions.csv").Where(row => row.Has("metric", Metric)).Select(Key),
+            Is.EquivalentTo(estimates.Select(Key)));
 
         static (string, double, double) Key(CsvRow row) =>
             (row["condition"], row.Number("consensus-nodes"), row.Number("hotstuff-min-timeout"));

@@ -71,13 +71,14 @@ public sealed class ConditionTests
         using Tiny tiny = new(Text);
         foreach (string verb in (string[])["run", "compare"])
         {
-            Assert.That(tiny.Call(verb).Output, Does.Match(@"\n  base case .*\n  one-away .*\n  behind "));
+            Assert.That(tiny.Call(verb).Output, Does.Match(@"(?s)\n  base case\n.*\n  one-away\n.*\n  behind\n"));
             Assert.That(tiny.Result().All("estimates").Where(one => one.Part("versusBaseCase") is not null)
                 .Select(one => one.Text("condition")), Does.Contain("one-away").And.Contain("behind"));
         }
 
         string[] lines = File.ReadAllLines(Path.Combine(tiny.Derived, "conditions.csv"));
-        Assert.That(lines.Skip(1).Select(line => string.Join(' ', line.Split(',')[3..7])), Is.EqualTo(new[]
+        IEnumerable<string> wholeRuns = lines.Skip(1).Where(line => !line.Contains(":after", StringComparison.Ordinal));
+        Assert.That(wholeRuns.Select(line => string.Join(' ', line.Split(',')[3..7])), Is.EqualTo(new[]
         {
             "one calm 2 2", "one one-away 2 2", "one behind 2 2", "two calm 2 2", "two one-away 2 2", "two behind 2 2",
         }));

@@ -23,7 +23,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
         "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
         "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
-        "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime",
+        "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime", "scenarios[]/sweep-each-set",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
@@ -64,6 +64,8 @@ public sealed class DecidingKeysTests
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
                 // It matters only where a set writes a condition's key; OverrideTests tries that.
                 if (key is "scenarios[]/conditions[]/overrides-sets") continue;
+                // Each needs the other, so no single edit adds one; the test below tries them.
+                if (key is "scenarios[]/map/x/input" or "scenarios[]/map/x/values") continue;
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
                 (int accepted, bool decides) = Try(worlds, key, isAsking || isSingle ? Enough : int.MaxValue);
@@ -74,6 +76,20 @@ public sealed class DecidingKeysTests
                 Assert.That(decides, Is.EqualTo(!isAsking && !isSingle), $"{key} decides a run");
             }
         }
+    }
+
+    [TestCase("input: KP, values: [0.1, 0.2]"), TestCase("input: KI, values: [0.3, 0.4]")]
+    public void The_input_and_the_values_of_a_map_decide_its_runs(string other)
+    {
+        Assert.That(IdsOf("input: KI, values: [0.1, 0.2]").Union(IdsOf(other), StringComparer.Ordinal).ToArray(),
+            Has.Length.EqualTo(8));
+
+        static IEnumerable<string> IdsOf(string axis) => Plan.Of(ScenarioFile.Of("s.yaml", Generated.AnyStudy.FileOf(
+        [
+            "seeds: [1]", "duration: 1m",
+            $"map: {{ x: {{ name: a, {axis} }}, y: {{ name: b, input: KD, values: [1, 2] }}, "
+                + "outcome: { metric: symptoms, max: 0 } }",
+        ]))).Select(run => run.Id);
     }
 
     private static bool IsAtOrBelow(string key, string other) => key.StartsWith(other, StringComparison.Ordinal)

@@ -57,7 +57,7 @@ public sealed class EarlyVerificationTests
             + $"{{ name: early, {Rollout("verification", $"switches: {{ {Early} }}")} }} ]"));
 
         Assert.That(rollout.AsTyped("run", "--workers", "1").Output,
-            Does.Contain("the rollout under early (not in flow-go), median"));
+            Does.Contain("After the rollout under early (not in flow-go), median time to finality"));
     }
 
     private static void AssertSurvives(SwitchWorld world)
