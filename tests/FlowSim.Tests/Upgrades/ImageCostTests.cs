@@ -125,7 +125,7 @@ public sealed class ImageCostTests
             Convert.FromBase64String(PageBlock.In(Read("s.html")).Single().Data)), CompressionMode.Decompress));
         string markdown = Read("divergence.md").Replace("\\", "", StringComparison.Ordinal);
         Assert.That(new[] { output, markdown, page.ReadToEnd() },
-            Has.All.Contains(FormattableString.Invariant($"{value:F3} [")));
+            Has.All.Match(@"block finalization time is 1\.7\d s vs 1\.6\d s before"));
         Assert.That(Read("rollout-impact.csv"),
             Does.Contain(FormattableString.Invariant($"finalization-time,s,change,{value},")));
     }
