@@ -12,7 +12,13 @@ internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
     /// <summary>The estimate that the text gives; null for a label or a count.</summary>
     public Figure? Figure { get; init; }
 
-    public string Text => Content.Text;
+    /// <summary>The change from the baseline, such as <c>-27%</c>; empty for none.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>Whether its set is significantly better in this metric than every eligible rival.</summary>
+    public bool IsBest { get; init; }
+
+    public string Text => Content.Text + (Change is "" ? "" : $" {Change}") + (IsBest ? " *" : "");
 
     /// <summary>Whether it is a value of the main metric, which a page draws as a bar.</summary>
     public bool HasBar { get; init; }

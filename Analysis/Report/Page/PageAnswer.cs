@@ -32,10 +32,15 @@ internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnl
 
 internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, PageBar? Bar)
 {
+    public string Change { get; private init; } = "";
+
+    public bool IsBest { get; private init; }
+
     public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run,
         cell is { HasBar: true, Figure: { IsUnknown: false } figure } && double.IsFinite(figure.Value)
             ? new PageBar(figure.Value, figure.Low, figure.High)
-            : null);
+            : null)
+    { Change = cell.Change, IsBest = cell.IsBest };
 }
 
 /// <summary>A value with its interval. If only one end is null, that end is open.</summary>
