@@ -82,6 +82,9 @@ public sealed class WaitingTimes
 
     /// <summary>The change in the number of overlapping latency ranges at each millisecond.</summary>
     private readonly Dictionary<long, int> changes = [];
+
+    /// <summary>The changes in order, which several quantiles share; null after an addition.</summary>
+    private KeyValuePair<long, int>[]? sorted;
     private long total;
     private double doubledSum;
     private long shortestOpen = long.MaxValue;
@@ -103,6 +106,7 @@ public sealed class WaitingTimes
 
     internal void Add(WaitingTimes other)
     {
+        changes.EnsureCapacity(other.changes.Count);
         foreach ((long wait, int by) in other.changes) Change(wait, by);
         total += other.total;
         doubledSum += other.doubledSum;
@@ -185,10 +189,17 @@ public sealed class WaitingTimes
         return new Bounded(beyond / (double)total, shortestOpen < limit ? Bound.AtLeast : Bound.None);
     }
 
-    private IEnumerable<KeyValuePair<long, int>> Ascending() => changes.OrderBy(change => change.Key);
+    private KeyValuePair<long, int>[] Ascending()
+    {
+        if (sorted is not null) return sorted;
+        KeyValuePair<long, int>[] all = [.. changes];
+        Array.Sort([.. changes.Keys], all);
+        return sorted = all;
+    }
 
     private void Change(long wait, int by)
     {
+        sorted = null;
         if ((CollectionsMarshal.GetValueRefOrAddDefault(changes, wait, out _) += by) == 0) changes.Remove(wait);
     }
 }
