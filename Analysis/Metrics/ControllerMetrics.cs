@@ -232,8 +232,8 @@ public sealed class Recovery(ObservedCommittee committee)
         spec => StartOf(spec) < spec.Stop.Time || PlannedDisturbances.MayChangeConsensus(spec));
 
     public static readonly MetricDefinition Time = new("recovery-time", "s",
-        "Longest time from the end of a [disturbance](../periods.md) of consensus until the epoch is back on "
-        + "schedule, meaning that the mean controller error stays within ±1.25 s for 50 consecutive views. If a "
+        "Longest time from the end of a [disturbance](../statistics.md#periods) of consensus until the epoch is back "
+        + "on schedule, meaning that the mean controller error stays within ±1.25 s for 50 consecutive views. If a "
         + "run's only disturbances are faults, it counts from the last one that ends.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
     { Needs = Disturbance, Headline = "schedule recovery time", IsOccasional = true };

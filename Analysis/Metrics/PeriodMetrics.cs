@@ -25,9 +25,9 @@ internal static class PeriodMetrics
     public const string WholeRun = ":run";
 
     public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
-        "Time from the end of the last [disturbance](../periods.md) until the backlog has cleared, the controllers "
-        + "agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run drifts or "
-        + "does not settle.",
+        "Time from the end of the last [disturbance](../statistics.md#periods) until the backlog has cleared, the "
+        + "controllers agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run "
+        + "drifts or does not settle.",
         Recovery.Time.Criterion, Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, Label = "length of the recovery" };
 

@@ -15,12 +15,12 @@ internal static class FilesPage
         Page page = new("CSV and JSON files", """
             The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
             `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
-            keep their positions. Tables of estimates end with their [`qualifiers`](../read-results.md#numbers),
+            keep their positions. Tables of estimates end with their [`qualifiers`](../statistics.md#numbers),
             separated by spaces, and those of a row's difference (`difference-qualifiers`). In a sweep, a scenario's
             tables of estimates also have a column for each factor. If a fault ends within the runs, `run-length` gives
             the seconds that each latency covers. Reports on another build's runs may end with
-            [`not-stored`](../install.md#open-an-earlier-releases-results). See also
-            [Use the CSV files](../read-results.md#use-the-csv-files).
+            [`not-stored`](../compatibility.md#open-an-earlier-releases-results). See also
+            [Use the data](../read-results.md#use-the-data).
             """);
         Write(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
@@ -88,7 +88,8 @@ internal static class FilesPage
         Write("runs.csv", "One row per run, of the base case and of each condition with a `chance`.", RunsCsv.First);
         page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
         Write(LatencyStagesCsv.File, "One row per run with transactions and stage of its "
-            + "[latency budget](../latency-budget.md). A run's means add up to its mean time to seal.",
+            + "[latency budget](../load.md#where-the-time-to-seal-goes). A run's means add up to its mean time to "
+            + "seal.",
             LatencyStagesCsv.Columns);
         page.Line("Each stage begins where the previous one ends:");
         page.Table(["stage", "in reports", "kind", "its end"], [.. StageText.All.Select(stage => (string[])
@@ -109,7 +110,7 @@ internal static class FilesPage
         Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
             + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
         Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
-        Write(ImpactCsv.File, "The [latency before, during and after](../rollouts.md#latency-around-a-change) an "
+        Write(ImpactCsv.File, "The [latency before, during and after](upgrade-rules.md#latency-around-a-change) an "
             + "upgrade or a live change.", ImpactCsv.Columns);
         Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
             + "with the wrong rules or diverged. See the [classes](metrics.md#classes-of-starts).",
@@ -137,7 +138,8 @@ internal static class FilesPage
         Fields(typeof(CheckJson.Rate));
         page.Line("Each of `findings`:");
         Fields(typeof(CheckJson.Warned));
-        page.Line("The list `bounds` has each [expectation and limit](../bounds.md) in each set, accepted or not:");
+        page.Line("The list `bounds` has each [expectation and limit](../statistics.md#bounds) in each set, accepted "
+            + "or not:");
         Fields(typeof(CheckJson.Judged));
         page.Heading("history/DATE.json");
         page.Line("One night in the [history of checks](../run-nightly.md#try-new-seeds).");

@@ -89,7 +89,7 @@ internal sealed class KeysPage
     private readonly Page page = new("Scenario keys", """
         Every key of a scenario file. Keys in **bold** are required. *Profile* in the default column means that the
         value comes from the scenario's `profile`: see the files under [Built-in profiles](#built-in-profiles). For an
-        introduction, see [Write a scenario](../write-a-scenario.md).
+        introduction, see [Describe a network](../write-a-scenario.md).
         """);
 
     private readonly YamlMapping world = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
@@ -109,11 +109,22 @@ internal sealed class KeysPage
         KeysPage keys = new();
         keys.Name(ScenarioFormat.File, "");
         keys.Write(ScenarioFormat.File, null);
+        keys.WriteUnestimatedKeys();
         keys.page.Heading("Built-in profiles");
         keys.page.Line("Node counts by role. Each profile's file gives the sources of its values.");
         keys.page.Table(["profile", .. NodesFormat.Roles.Select(role => role.Name), "description"],
             Profile.BuiltIn.Select(WorldRow));
         return keys.page.ToString();
+    }
+
+    private void WriteUnestimatedKeys()
+    {
+        page.Heading("Keys that rule out the estimate");
+        page.Line("An arm of an upgrade study that uses one of these keys has no "
+            + "[estimate from the schedule](../rare-causes.md#the-estimate-from-the-schedule).");
+        IEnumerable<InputPath> inputs = InputList.InStudies
+            .Where(input => input.IsOfStudy && input.Field.CanPreventEstimate);
+        page.Line(string.Join('\n', inputs.Select(input => $"- `{input.Path}`")));
     }
 
     private static string[] WorldRow(string profile)
@@ -256,8 +267,8 @@ internal static class MetricsPage
             + "`diverged-per-restore-new-image-old-state`. Without an activation, append only the image.");
         if (others.Count > 0) Write(page, "Others", others);
         Write(page, "Periods", [PeriodMetrics.RecoveryLength]);
-        page.Line("Every quantile of a latency also has a value in each [period](../periods.md). Append `:before`, "
-            + "`:during`, `:recovery` or `:after` to its name, as in `wait-to-finality-p99:after`.");
+        page.Line("Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
+            + "`:before`, `:during`, `:recovery` or `:after` to its name, as in `wait-to-finality-p99:after`.");
         page.Heading("Classes of starts");
         page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.Classes);
         return page.ToString();

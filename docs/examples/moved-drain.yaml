@@ -1,4 +1,4 @@
-# A drain that governance postpones or cancels, as docs/ship-a-breaking-change.md says.
+# A drain that governance postpones or cancels, as docs/runbooks.md says.
 format: 2
 scenarios:
   - name: postponed

@@ -1,4 +1,4 @@
-# What does it cost the network when one consensus node is off, slow or has a wrong clock? See docs/fit-your-network.md.
+# What does it cost the network when one consensus node is off, slow or has a wrong clock? See docs/write-a-scenario.md.
 format: 2
 scenarios:
   - name: all-well

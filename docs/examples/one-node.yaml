@@ -1,5 +1,5 @@
 # What does it cost the network when one node is off, or ten times slower? For consensus nodes see
-# one-consensus-node.yaml. See docs/fit-your-network.md.
+# one-consensus-node.yaml. See docs/write-a-scenario.md.
 format: 2
 scenarios:
   - name: all-well

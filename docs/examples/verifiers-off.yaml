@@ -1,4 +1,4 @@
-# How many verification nodes may be off before seals stop, as docs/fit-your-network.md says.
+# How many verification nodes may be off before seals stop, as docs/write-a-scenario.md says.
 format: 2
 scenarios:
   - name: tenth-off

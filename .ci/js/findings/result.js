@@ -1,4 +1,5 @@
-// The types of the parts of result.json that the pages need. docs/result-json.md says which studies have which.
+// The types of the parts of result.json that the pages need.
+// docs/reference/result-json.md says which studies have which.
 
 /** @typedef {{ set: string, condition: string | null }} Arm */
 /** @typedef {{ value: number, low: number | null, high: number | null }} Interval */

@@ -9,8 +9,8 @@ internal static class PeriodColumns
     /// <summary>The columns after those of the metrics by period.</summary>
     public static readonly IReadOnlyList<Column<RunRow>> Last =
     [
-        new("settling", "How the run ends after its last [disturbance](../periods.md): `settled`, `unsteady`, "
-            + "`too-short` or `halted`; `undisturbed` without one.", row => row.Run?.Periods switch
+        new("settling", "How the run ends after its last [disturbance](../statistics.md#periods): `settled`, "
+            + "`unsteady`, `too-short` or `halted`; `undisturbed` without one.", row => row.Run?.Periods switch
             {
                 null => null,
                 { IsDisturbed: false } => "undisturbed",

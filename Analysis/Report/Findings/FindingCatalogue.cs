@@ -43,7 +43,7 @@ public static class FindingCatalogue
             text => text.InRuns("A worker process was lost", "repeat the command"),
             "A worker process died, so some runs have no result."),
         new("no-scenario-file", null, Error, StudyFindings.NoScenarioFile, text => text.Each(),
-            "[Another build's runs](../install.md#open-an-earlier-releases-results) were opened without the "
+            "[Another build's runs](../compatibility.md#open-an-earlier-releases-results) were opened without the "
             + "scenario file that planned them."),
         new("violation", "Too many nodes were faulty", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
             text => text.InRuns("More nodes were faulty than the protocol tolerates"),
@@ -89,13 +89,13 @@ public static class FindingCatalogue
         new(IdleKeyFindings.Code, null, Warning,
             result => [.. IdleKeyFindings.Of(result), .. UnchangedText.Findings(result)],
             UnchangedText.Say,
-            "Keys that you wrote (the `cause`) [take effect in no run](../compare-parameters.md#keys-without-effect). "
-            + "Or a set, condition or challenge [has the runs of its baseline](../read-results.md#unchanged-runs) in "
+            "Keys that you wrote (the `cause`) [take effect in no run](../write-a-scenario.md#keys-without-effect). "
+            + "Or a set, condition or challenge [has the runs of its baseline](causes.md#unchanged-runs) in "
             + "every seed. Then `cause` is `cannot-apply`, or `did-not-arise` with the 95% upper bound on the share "
             + "of runs that would differ as `value`."),
         new("plan-caveat", null, Warning, StudyFindings.Caveats, text => text.Each(),
             "The runs do not test what the file asks, or they bias a value, as `plan` notes too. `cause` is the "
-            + "[kind of caveat](../read-results.md#caveats-of-the-plan)."),
+            + "[kind of caveat](causes.md#caveats-of-the-plan)."),
         new("ignored-flag", null, Warning, StudyFindings.IgnoredFlags, text => text.Each(),
             "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
         new("estimate-contradicted", null, Warning, HaltRiskFindings.Contradicted, text => text.Each(),
@@ -108,15 +108,15 @@ public static class FindingCatalogue
             text => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'"
                 + (text.Result.Divergence?.Compression is null ? "." : " with 'real-time: around-height'."),
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
-            + "restarts](../procedures.md#the-procedure) can halt sealing."),
+            + "restarts](../divergence-study.md#defaults-to-check) can halt sealing."),
         new("large-operator", null, Warning, OperatorFindings.Of, OperatorFindings.Say,
-            "Operators are [late](../rollouts.md#what-operators-do), and one (the `cause`) has so much "
+            "Operators are [late](../divergence-study.md#late-operators), and one (the `cause`) has so much "
             + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
             + "operator, and `runs` counts the runs that did."),
         new("missed-expectation", "An expectation was not met", Warning,
             ProblemFindings.MissedExpectations, text => text.Each(),
-            "A `metric` was outside the scenario's [`expect` bounds](../bounds.md), or could not be judged. `value` "
-            + "is its worst value, or with `than` its paired change."),
+            "A `metric` was outside the scenario's [`expect` bounds](../statistics.md#bounds), or could not be "
+            + "judged. `value` is its worst value, or with `than` its paired change."),
         new("early-end", "The run ended too early", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
             "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
@@ -153,7 +153,7 @@ public static class FindingCatalogue
             "A set has [`finalize-on-qc`](../try-your-own-rule.md) without `broadcast-qc`, so only the next leader "
             + "finalizes early. Finality latency ends when the first node finalizes, so it overstates the gain."),
         new("limit", "A limit was broken", Warning, StudyFindings.Limits, text => text.Each(),
-            "A run breaks one of the scenario's [`limits`](../compare-parameters.md#find-the-best-value) although "
+            "A run breaks one of the scenario's [`limits`](../statistics.md#bounds) although "
             + "its set is not ruled out, or the only set is not shown to meet a limit."),
         new("epoch-fallback", "Epoch fallback mode began", Warning,
             SymptomFindings.Of(SymptomKind.EpochFallback, UpgradeFindings.EpochFallbacks),
@@ -166,7 +166,7 @@ public static class FindingCatalogue
         new(Harm.CalledOff.Code, "The upgrade was called off", Warning,
             SymptomFindings.Of(SymptomKind.CalledOff, UpgradeFindings.CalledOff),
             text => text.InRuns("The upgrade was called off"),
-            "Operators who follow the [runbook](../procedures.md#recovery) gave the upgrade up."),
+            "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up."),
         new("spork", "The network needed a spork", Warning,
             UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
             "The runbook's repairs did not end an outage, so operators took its last resort."),
@@ -199,7 +199,7 @@ public static class FindingCatalogue
             UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
             "A planned operator action did not happen. To see why, `explain` the run."),
         new("partial-change", "Nodes lacked a live change", Warning, LiveChangeFindings.Of, LiveChangeFindings.Say,
-            "Up to `count` nodes per run [lacked a value](../live-changes.md#missed-and-undone-changes) of "
+            "Up to `count` nodes per run [lacked a value](../compare-parameters.md#missed-and-undone-changes) of "
             + "`set-config`. The `cause` is `change-missed`, `change-undone` or `change-refused`."),
         new("procedure-overrun", "The procedure overran", Warning,
             ProcedureFindings.Overruns, ProcedureFindings.OverrunText,

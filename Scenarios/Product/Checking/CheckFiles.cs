@@ -129,7 +129,7 @@ public sealed partial record CheckJson(
         [property: Description("The bound's position under that key, from 0.")] int Entry,
         [property: Description("The [metric](metrics.md).")] string Metric,
         [property: Description("`met`, `missed` or `unknown`.")] string Verdict,
-        [property: Description("The judged value, as in [result.json](../result-json.md); null for none.")]
+        [property: Description("The judged value, as in [result.json](result-json.md); null for none.")]
         double? Value,
         [property: Description("The same as a line, with the bound.")] string Message)
     {

@@ -94,6 +94,8 @@ public abstract class Field(string key, Shape shape, string description, bool is
 
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 
+    internal virtual bool CanPreventEstimate => false;
+
     internal virtual bool PreventsEstimate(YamlNode value) => false;
 
     /// <summary>Whether two words mean the same value, as <c>60s</c> and <c>1m</c> do.</summary>
@@ -127,6 +129,8 @@ public sealed class Field<T> : Field
 
     /// <summary>The values with which a study's divergence cannot be estimated from its schedule.</summary>
     internal Predicate<T>? NoEstimateIf { get; init; }
+
+    internal override bool CanPreventEstimate => NoEstimateIf is not null;
 
     internal override bool PreventsEstimate(YamlNode value) => NoEstimateIf?.Invoke(Read(value)) is true;
 

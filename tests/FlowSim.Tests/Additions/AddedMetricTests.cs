@@ -2,7 +2,7 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Additions;
 
-/// <summary>A metric is added by the steps that ARCHITECTURE.md gives: a file, and a line in the catalogue.</summary>
+/// <summary>A metric is added by the steps that CONTRIBUTING.md gives: a file, and a line in the catalogue.</summary>
 [Long]
 public sealed class AddedMetricTests
 {

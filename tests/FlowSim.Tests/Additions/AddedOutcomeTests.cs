@@ -1,6 +1,6 @@
 namespace FlowSim.Tests.Additions;
 
-/// <summary>An outcome of upgrades is added by the steps that ARCHITECTURE.md gives: a file, and a line in the
+/// <summary>An outcome of upgrades is added by the steps that CONTRIBUTING.md gives: a file, and a line in the
 /// catalogue.</summary>
 [Long]
 public sealed class AddedOutcomeTests

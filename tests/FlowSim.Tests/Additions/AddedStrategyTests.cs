@@ -1,6 +1,6 @@
 namespace FlowSim.Tests.Additions;
 
-/// <summary>An upgrade strategy is added by the steps that ARCHITECTURE.md gives: a file, and an entry in the format.
+/// <summary>An upgrade strategy is added by the steps that CONTRIBUTING.md gives: a file, and an entry in the format.
 /// </summary>
 [Long]
 public sealed class AddedStrategyTests

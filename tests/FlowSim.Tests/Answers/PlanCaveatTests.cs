@@ -43,6 +43,6 @@ public sealed class PlanCaveatTests
             .Concat(PlanRules.All.OfType<Noted<PlannedRun[]>>().Select(rule => rule.Caveat)).OfType<string>()];
         Assert.That(causes, Is.Not.Empty);
         foreach (string cause in causes)
-            Assert.That(Repository.Text("docs/read-results.md"), Does.Contain($"`{cause}`"));
+            Assert.That(Repository.Text("docs/reference/causes.md"), Does.Contain($"`{cause}`"));
     }
 }

@@ -79,7 +79,7 @@ public sealed class ProgramInterfaceTests
     [Test]
     public void Every_field_and_value_is_documented()
     {
-        string page = Repository.Text("docs/result-json.md");
+        string page = Repository.Text("docs/reference/result-json.md");
         Type[] types = [.. typeof(FileResult).Assembly.GetExportedTypes()
             .Where(type => string.Equals(type.Namespace, typeof(FileResult).Namespace, StringComparison.Ordinal))];
         IEnumerable<string> names = types.SelectMany(type => type.IsEnum

@@ -5,7 +5,7 @@ using FlowSim.Tests.Upgrades;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>Under every strategy recorders say of each executed block what its node did: FlowSim's own strategies, and
-/// one that is added by the steps of ARCHITECTURE.md.</summary>
+/// one that is added by the steps of CONTRIBUTING.md.</summary>
 public sealed class StrategyTests
 {
     private const string Images = "images: [ { name: old, version: 0.41.0 }, "

@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The incidents on file: each of their scenarios keeps its promises under its first seed.</summary>
 public sealed class LibraryTests
 {
-    /// <summary>The scenarios of docs/incidents.md, with what it says of them that <c>expect</c> cannot check.
+    /// <summary>The scenarios of docs/evidence.md, with what it says of them that <c>expect</c> cannot check.
     /// </summary>
     private static readonly Dictionary<string, string?> Documented = new(StringComparer.Ordinal)
     {
@@ -57,7 +57,7 @@ public sealed class LibraryTests
     [Test]
     public void The_page_of_incidents_names_scenarios_that_are_tested()
     {
-        string page = Tidy.Repository.Text("docs/incidents.md");
+        string page = Tidy.Repository.Text("docs/evidence.md");
         IEnumerable<string> named = All
             .Select(one => (File: Path.GetFileName((string)one.Arguments[0]!), Name: (string)one.Arguments[1]!))
             .Where(one => page.Contains($"flowsim run Scenarios/Library/{one.File}", StringComparison.Ordinal)

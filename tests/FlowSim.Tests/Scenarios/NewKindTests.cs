@@ -3,7 +3,7 @@ using FlowSim.Tests.Oracles;
 
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>A new fault on links, one at nodes, a new liar and a new oracle, each by the steps in ARCHITECTURE.md: its
+/// <summary>A new fault on links, one at nodes, a new liar and a new oracle, each by the steps in CONTRIBUTING.md: its
 /// type, and its entry in a list.</summary>
 public sealed class NewKindTests
 {

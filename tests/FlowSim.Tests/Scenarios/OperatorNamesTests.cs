@@ -142,7 +142,7 @@ public sealed class OperatorNamesTests
         Assert.That(text, Does.Contain("too late for the current extension").And.Contain("Lift the limit"));
         text = text.Replace(Path.GetFileName(files.Root), "", StringComparison.Ordinal);
         // The manual says from which metrics to read the options.
-        string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "recover.md"))
+        string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "runbooks.md"))
             .Where(line => line.StartsWith("| `--", StringComparison.Ordinal)));
         AssertListed(text + metrics + Output(files, "recover", "--help"), "recover", OfRecover);
     }

@@ -229,7 +229,7 @@ public sealed class RestartRuleTests
     [Test]
     public void The_manual_states_the_rule([Values] Role role)
     {
-        string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "rolling-upgrade.md"));
+        string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "runbooks.md"));
         string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
         Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.LeastNodes(role)}\b[^|]*\|\n"));
     }

@@ -8,8 +8,7 @@ public sealed class RollingPlanTests
 {
     private static readonly DateTime Morning = new(2999, 1, 13, 8, 0, 0);
 
-    [TestCase("docs/bugs.md")]
-    [TestCase("docs/rolling-upgrade.md")]
+    [TestCase("docs/divergence-study.md")]
     public void The_manual_quotes_the_plan(string page) => Assert.That(
         Regex.Replace(File.ReadAllText(Path.Combine(SchemaTests.Repository(), page)), @"\s+", " "),
         Does.Contain(BlockText.InLine(RollingPlan.Tested.InStudy)));

@@ -60,7 +60,8 @@ public sealed class PackageTests
 
     [Test]
     public void The_manual_references_this_version_of_the_library() =>
-        Assert.That(Repository.Text("docs/result-json.md"), Does.Contain($"FlowSim.Library@{Build.Version}\n"));
+        Assert.That(Repository.Text("docs/reference/result-json.md"),
+            Does.Contain($"FlowSim.Library@{Build.Version}\n"));
 
     private static string[] Referenced(string project) => Elements(project, "PackageReference");
 

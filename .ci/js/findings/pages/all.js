@@ -37,6 +37,6 @@ export const pages = [
     'How to read a finding': s => s.given('95% confidence', '99th', 'first 10 s', 'over 30 s'),
   }),
   ...Object.entries(topics).map(([name, fillers]) => written(`docs/findings/${name}.md`, fillers)),
-  written('docs/model.md', model, 'listed'),
+  written('docs/evidence.md', model, 'listed'),
   ...['hcu', 'protocol-version', 'rolling'].map(runbook),
 ];

@@ -48,8 +48,6 @@ function moreSeeds(s) {
   ]);
   const risk = mean(fresh.values('halted'));
   s.claim('halts about half of the runs', Math.abs(risk - 0.5) <= 0.1);
-  s.claim('count is high by chance',
-    mean(compared.values('halted', { set: 'guide', condition: 'unintended-change' })) > risk);
 }
 
 /** @param {Section} s */
