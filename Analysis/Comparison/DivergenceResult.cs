@@ -64,18 +64,24 @@ public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int P
 
     /// <summary>What the formula for an exposed start's risk needs; null where that formula does not hold.</summary>
     internal RealChange? Change { get; init; }
+
+    /// <summary>The name without the condition.</summary>
+    internal string OwnName { get => field ?? Name; init; }
 }
 
 /// <summary>How often nodes diverged under one strategy, grid cell or parameter set.</summary>
 public sealed record DivergenceArm
 {
-    public required string Name { get; init; }
+    public required string Name { get; init => field = OwnName = value; }
+
+    /// <inheritdoc cref="ArmRuns.OwnName"/>
+    internal string OwnName { get; private init; } = "";
 
     /// <summary>The scenario's name in commands and CSV files, including any condition.</summary>
     public required string Scenario { get; init; }
 
     /// <summary>The condition that the scenario ran under; null for the base case.</summary>
-    internal string? Condition => Scenario.Split('@', 2) is [_, var name] ? name : null;
+    internal string? Condition { get; private init; }
 
     /// <summary>The set's name in commands and CSV files.</summary>
     public required string Set { get; init; }
@@ -256,7 +262,9 @@ public sealed record DivergenceArm
         return new DivergenceArm
         {
             Name = arm.Name,
+            OwnName = arm.OwnName,
             Scenario = arm.Runs[0].Key.Scenario,
+            Condition = arm.Runs[0].Key.Origin.Variant,
             Set = arm.Runs[0].Key.Set,
             Runs = runs.Length,
             PlannedRuns = arm.Planned,

@@ -28,6 +28,9 @@ public sealed record RobustnessResult(
     /// built-in profile that do not fit the network, as <c>ASSUMPTION=ALTERNATIVE</c>.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
+    /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
+    internal IReadOnlyList<string> Unfit { get; init; } = [];
+
     /// <summary>The cases that a set loses, those closest to the base case first.</summary>
     public IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
         from one in Cases

@@ -32,7 +32,9 @@ public enum StudyKind
 /// from it.</summary>
 public sealed record ScenarioResult
 {
-    public required string Scenario { get; init; }
+    public required string Scenario { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
+
+    internal ScenarioName Origin { get; private init; } = null!;
 
     public required string Question { get; init; }
 
@@ -295,6 +297,9 @@ public sealed record ScenarioResult
     /// <summary>Each set's level of each swept factor.</summary>
     internal IReadOnlyList<(string Set, FactorLevel Level)> Levels { get; init; } = [];
 
+    /// <summary>The parts of each generated set's name, such as <c>hcu</c> and <c>backup-age=6m</c>.</summary>
+    internal ILookup<string, string>? NameParts { get; init; }
+
     /// <summary>The comparisons at each level of a sweep of the environment; null without one.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal SweepCurve? Curve { get; init; }
@@ -354,7 +359,7 @@ public sealed record ScenarioResult
     /// <summary>A finding's scope as <see cref="Samples"/> have it: a variant that runs alone is their base case.
     /// </summary>
     internal FindingScope AsSampled(FindingScope scope) =>
-        Scenario.EndsWith($"@{scope.Condition}", StringComparison.Ordinal) ? scope with { Condition = null } : scope;
+        StringComparer.Ordinal.Equals(scope.Condition, Origin.Variant) ? scope with { Condition = null } : scope;
 
     /// <summary>Whether a condition that counts for the ranking does not reach some set, so that none can win.
     /// </summary>

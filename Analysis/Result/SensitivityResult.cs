@@ -16,6 +16,9 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// built-in profile that do not fit the network, as <c>ASSUMPTION=ALTERNATIVE</c>.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
+    /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
+    internal IReadOnlyList<string> Unfit { get; init; } = [];
+
     /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
 

@@ -14,6 +14,9 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
     /// <summary>Whether flow-go has the arm's strategy and safeguards.</summary>
     public bool IsInFlowGo { get; init; } = true;
 
+    /// <summary>The parts of its name, each level with its factor; empty if the name was shortened.</summary>
+    internal IReadOnlyList<string> NameParts { get; init; } = [];
+
     /// <summary>
     /// Groups arms that differ only in the first sweep factor, keeping their order; empty without a sweep.
     /// </summary>
@@ -32,9 +35,6 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 {
     /// <summary>The factor's name on axes and sliders.</summary>
     internal string Label { get; init; } = Factor;
-
-    /// <summary>Its part of a set's name, such as <c>30s</c> or <c>KI=0.06</c>.</summary>
-    internal string InName { get; init; } = Text;
 
     internal FactorKind Kind { get; init; }
 

@@ -41,6 +41,9 @@ internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
     /// <summary>Whether conditions or model variants were simulated, and none changed a run.</summary>
     public bool NoVariantDiffers { get; init; }
 
+    /// <summary>The simulated variants, also combined ones, of which no part changed a run.</summary>
+    public IReadOnlyList<string> IdleVariants { get; init; } = [];
+
     /// <summary>Whether no seed can make any set differ.</summary>
     public bool NoSetCanDiffer => NoSetDiffers
         && Inputs.All(one => one.CannotApply || one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);

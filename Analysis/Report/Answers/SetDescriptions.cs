@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -28,6 +29,15 @@ internal sealed class SetDescriptions(ScenarioResult result)
         .Where(set => Swept(set.Key) is null)
         .Where(set => !set.Value.Values.All(value => Strings.Same(value.Trim('[', ']'), set.Key)))
         .ToDictionary(set => set.Key, set => Changes(set.Value), StringComparer.Ordinal);
+
+    /// <summary>The descriptions, also by the names that charts give an arm under a condition.</summary>
+    public Dictionary<string, string> WithConditions()
+    {
+        Dictionary<string, string> all = new(ByName, StringComparer.Ordinal);
+        foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
+            if (ByName.TryGetValue(arm.OwnName, out string? text)) all[arm.Name] = text;
+        return all;
+    }
 
     /// <summary>The table of the values in which the sets differ; none without any.</summary>
     public IEnumerable<SummaryTable> Differences()

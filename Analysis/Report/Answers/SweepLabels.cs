@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -28,15 +29,11 @@ internal static class SweepLabels
 
     /// <summary>A set's name with all its factors, as in <c>backup-age=6m</c>. The set itself is called <c>6m</c>,
     /// which a sentence could pass off as the length of its runs.</summary>
-    public static string InFull(ScenarioResult result, string set)
-    {
-        FactorLevel[] levels = [.. result.LevelsOf(set).Where(level => level.Kind is not FactorKind.Series)];
-        string cell = string.Join('+', levels.Select(level => level.InName));
-        // A study shortens the names that are too long.
-        if (!set.EndsWith(cell, StringComparison.Ordinal)) return set;
-        return set[..^cell.Length] + string.Join('+', levels.Select(level =>
-            Strings.Same(level.InName, level.Text) ? $"{level.Factor}={level.Text}" : level.InName));
-    }
+    public static string InFull(ScenarioResult result, string set) => string.Join('+', PartsOf(result, set));
+
+    /// <summary>The parts of <see cref="InFull"/>.</summary>
+    public static string[] PartsOf(ScenarioResult result, string set) =>
+        [.. (result.NameParts?[set] ?? []).DefaultIfEmpty(set)];
 
     /// <summary>The swept sets of a scenario that is no upgrade study. One factor is the axis, the next gives the
     /// series, and the others give panels.</summary>
@@ -67,10 +64,21 @@ internal static class SweepLabels
         _ => $"{Digits.InLowerCase(level.Label).Replace(":", "", StringComparison.Ordinal)} {level.Text}",
     };
 
-    /// <summary>The labels by set; null without a sweep.</summary>
-    public static Dictionary<string, SweepLabel>? All(ScenarioResult result) => result.Levels.Count == 0 ? null
-        : result.Levels.Select(one => one.Set).Distinct(StringComparer.Ordinal)
+    /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
+    public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
+    {
+        if (result.Levels.Count == 0) return null;
+        var all = result.Levels.Select(one => one.Set).Distinct(StringComparer.Ordinal)
             .ToDictionary(set => set, set => Of(result, set)!, StringComparer.Ordinal);
+        foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
+        {
+            if (!all.TryGetValue(arm.OwnName, out SweepLabel? own)) continue;
+            string under = $"@{arm.Condition}";
+            all.TryAdd(arm.Name, own with { Whole = own.Whole + under, Values = own.Values + under });
+        }
+
+        return all;
+    }
 
     /// <summary>A few sets among which each factor has its smallest and its largest value. Earlier sets are preferred.
     /// </summary>

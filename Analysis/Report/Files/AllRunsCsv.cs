@@ -39,10 +39,6 @@ internal sealed record RunRow(RunKey Key, Measurement? Run)
 
     /// <summary>Null if no divergence rate counts the run.</summary>
     public CountedRun? Counted { get; init; }
-
-    /// <summary>The names of the run's conditions, and then of its model variants.</summary>
-    public ILookup<bool, string> Worlds => Key.Scenario.Split('@', 2).Skip(1).SelectMany(all => all.Split(','))
-        .ToLookup(part => part.Contains('=', StringComparison.Ordinal));
 }
 
 /// <summary>The tidy table of a scenario: a row for every run, and plain numbers in base units.</summary>
@@ -53,13 +49,13 @@ internal static class AllRunsCsv
     /// <summary>The columns before those of the factors.</summary>
     public static readonly IReadOnlyList<Column<RunRow>> First =
     [
-        new("scenario", "The scenario's name in the file.", row => row.Key.Scenario.Split('@')[0]),
+        new("scenario", "The scenario's name in the file.", row => row.Key.Origin.InFile),
         new("phase", "In a `tune` search: `search`, `confirmation`, `step` for a neighbour of a proposal, or "
             + "`robustness`. Only `confirmation` is behind the printed values.", row => row.Phase),
         new("condition", "The condition; `calm` is the base case.",
-            row => string.Join(',', row.Worlds[false].DefaultIfEmpty(JudgedThere.Calm))),
+            row => string.Join(',', row.Key.Origin.Conditions.DefaultIfEmpty(JudgedThere.Calm))),
         new("variant", "The model variant, such as `jitter=triple`; `assumed` for the scenario's own model.",
-            row => string.Join(',', row.Worlds[true].DefaultIfEmpty(Assumed))),
+            row => string.Join(',', row.Key.Origin.Alternatives.DefaultIfEmpty(Assumed))),
         new("set", "The parameter set, as `--set` names it.", row => row.Key.Set),
     ];
 
@@ -126,7 +122,7 @@ internal static class AllRunsCsv
 
     public static void Write(TextWriter text, IReadOnlyList<RunRow> rows)
     {
-        bool hasVariants = rows.Any(row => row.Worlds[true].Any());
+        bool hasVariants = rows.Any(row => row.Key.Origin.Alternatives.Any());
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
         HashSet<string> newer = MetricsAfter070(rows);

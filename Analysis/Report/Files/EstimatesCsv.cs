@@ -14,7 +14,7 @@ internal static class EstimatesCsv
     /// <summary>The columns before those of the factors.</summary>
     public static readonly IReadOnlyList<Column<Row>> First =
     [
-        new("scenario", "The scenario's name in the file.", row => row.Result.Scenario.Split('@')[0]),
+        new("scenario", "The scenario's name in the file.", row => row.Result.Origin.InFile),
         new("condition", "The condition; `calm` is the base case.", row => row.Of.Condition),
         new("set", "The parameter set.", row => row.Of.Set),
     ];

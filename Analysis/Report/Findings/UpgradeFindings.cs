@@ -116,7 +116,7 @@ internal static class UpgradeFindings
         }
         select (arm, new Occurrence(scope, new FindingEvidence(null, arm.Runs))
         {
-            Name = arm.Name.Split('@')[0],
+            Name = arm.OwnName,
         });
 
     /// <summary>One occurrence per arm with affected runs.</summary>

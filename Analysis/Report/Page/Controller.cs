@@ -32,12 +32,17 @@ public sealed record Controller : Panel
         }
 
         (Seeds, AllSeeds, Leaders, Stories) = (seeds, runs.Seeds.Count, leaders.All, stories.All);
-        Scenario = runs.With(runs.Seeds[0])[0].Run.Key.Scenario;
+        ScenarioName origin = runs.With(runs.Seeds[0])[0].Run.Key.Origin;
+        (Scenario, Condition) = (origin.Text, origin.Variant);
     }
 
     /// <summary>The runs' scenario, with the condition after an <c>@</c>.</summary>
     [JsonInclude]
     internal string Scenario { get; }
+
+    /// <summary>Null for the base case.</summary>
+    [JsonInclude]
+    internal string? Condition { get; }
 
     /// <summary>The seeds that fit in the report; the first is shown initially.</summary>
     [JsonInclude]

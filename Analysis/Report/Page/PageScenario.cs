@@ -114,7 +114,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence
                 ? DivergenceList.Of(divergence)
                 : null,
-            Descriptions = result.Descriptions is null ? null : new SetDescriptions(result).ByName,
+            Descriptions = result.Descriptions is null ? null : new SetDescriptions(result).WithConditions(),
             Values = new SetDescriptions(result).Values,
             Labels = SweepLabels.All(result),
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],

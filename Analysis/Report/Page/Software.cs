@@ -64,7 +64,7 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
 
         bool IsOwn(RunKey key) => key.Scenario.Equals(own, StringComparison.Ordinal);
 
-        string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Scenario.Split('@')[^1];
+        string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
 
         int[] PlaceOf(RunKey key) =>
         [

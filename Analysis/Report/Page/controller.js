@@ -10,7 +10,7 @@ const controllerTab = (panel, scenario, only) => {
   const left = 48, right = 6, gap = 16, head = 19, axis = 19, strip = 20;
   /** @type {{ seed: number | null, zoom: number[] | null, cursor: number | null, current: number }} */
   const state = scenario.state.controller ??= { seed: null, zoom: null, cursor: null, current: 0 };
-  const origin = { ...scenario, name: panel.scenario ?? scenario.name }, [, condition] = origin.name.split('@');
+  const origin = { ...scenario, name: panel.scenario ?? scenario.name }, { condition } = panel;
   const seedNow = () => panel.seeds.find(one => one.seed === state.seed) ?? panel.seeds[0];
 
   /**

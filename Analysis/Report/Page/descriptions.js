@@ -22,7 +22,7 @@ const widestLabel = labels => {
  * @param {string} label
  */
 const described = ({ descriptions = {}, labels = {} }, label, room = Infinity) => {
-  const [name] = label.split(/ \(|, |@/);
+  const [name] = label.split(/ \(|, /);
   if (Object.hasOwn(labels, name)) {
     const { whole: named, values } = labels[name];
     return (widestLabel(labels) <= room ? named : values) + label.slice(name.length);
@@ -55,7 +55,7 @@ const setNotes = (labels, scenarios) => scenarios.flatMap(of => {
   const { name: scenario, labels: swept } = of;
   const descriptions = { ...of.values, ...of.descriptions };
   if (scenarios.length > 1 && !hasName(labels, scenario)) return [];
-  const lines = new Set(labels.split('\n').map(line => line.split(/ \(|@/)[0]));
+  const lines = new Set(labels.split('\n').map(line => line.split(' (')[0]));
   const bare = Object.values(swept ?? {}).filter(one => lines.has(one.values) && !hasName(labels, one.factors));
   const key = bare.slice(0, 1).map(one => ({ names: 'Labels', text: one.factors }));
   return key.concat([...new Set(Object.values(descriptions))].flatMap(text => {

@@ -9,7 +9,7 @@
  *   faults: { from: number, until: number, text: string }[], halt: { view: number, text: string } | null }} Trace
  * @typedef {{ seed: number, from: number, until: number, sets: Trace[] }} ControllerSeed
  * @typedef {{ seeds: ControllerSeed[], allSeeds: number, leaders: string[], stories: string[],
- *   scenario?: string }} Controller
+ *   scenario?: string, condition?: string | null }} Controller
  * @typedef {{ low: number, high: number, isLog: boolean }} Extent
  */
 

@@ -62,20 +62,20 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
             : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
         KeyTable table = new(caption, labels, columns, []);
-        return columns.Length > MostColumns ? Swapped(table) : table;
+        return columns.Length > MostColumns ? Swapped(table, scopes) : table;
     }
 
-    private static KeyTable Swapped(KeyTable table) => table with
+    private KeyTable Swapped(KeyTable table, FindingScope[] scopes) => table with
     {
-        Rows = [.. table.Columns.Select(RowOf)],
+        Rows = [.. table.Columns.Zip(scopes, RowOf)],
         Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
             (row.IsPart ? "of these, " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
     };
 
     /// <summary>Sets with several factors are grouped by the first, which keeps their labels short.</summary>
-    private static KeyRow RowOf(KeyColumn column) =>
-        column.Group is "" && column.Heading.Split('+') is [var first, _, _, ..]
-            ? new KeyRow(column.Heading[first.Length..]) { Group = first }
+    private KeyRow RowOf(KeyColumn column, FindingScope scope) =>
+        column.Group is "" && result.Sets.Count > 1 && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
+            ? new KeyRow($"+{string.Join('+', parts[1..])}") { Group = parts[0] }
             : new KeyRow(column.Heading) { Group = column.Group };
 
     /// <summary>Of several scopes, a finding and its parts show the one in which the finding is most frequent.

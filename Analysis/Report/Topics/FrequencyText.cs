@@ -49,7 +49,7 @@ internal static class FrequencyText
         return $"{string.Join(", ", parts[..^1])}, and {parts[^1]}";
 
         string NameOf(DivergenceArm arm) =>
-            arm.Name.Split('@')[0] + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "")
+            arm.OwnName + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "")
             + (UpgradeFindings.Unharmed(arm) > 0 ? " (by chance)" : "");
     }
 

@@ -24,7 +24,10 @@ internal static class RobustnessStatement
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Caveats =
-                [.. SensitivityStatement.NotVaried(robustness.NotVaried), ContrastText.Evidence(null, result.Seeds)],
+            [
+                .. SensitivityStatement.NotVaried(robustness.NotVaried, robustness.Unfit),
+                ContrastText.Evidence(null, result.Seeds),
+            ],
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };

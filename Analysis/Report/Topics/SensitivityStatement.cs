@@ -29,7 +29,8 @@ internal static class SensitivityStatement
 
         claims = claims with
         {
-            Caveats = [.. NotVaried(sensitivity.NotVaried), ContrastText.Evidence(null, result.Seeds)],
+            Caveats =
+                [.. NotVaried(sensitivity.NotVaried, sensitivity.Unfit), ContrastText.Evidence(null, result.Seeds)],
             Notes =
             [
                 (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -63,8 +64,8 @@ internal static class SensitivityStatement
         .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
-    public static IEnumerable<(string, Prose?)> NotVaried(IReadOnlyList<string> assumptions) =>
-        from names in assumptions.GroupBy(name => name.Contains('=', StringComparison.Ordinal))
+    public static IEnumerable<(string, Prose?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
+        from names in all.GroupBy(name => unfit.Contains(name, StringComparer.Ordinal))
         let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
         select ("variants", (Prose?)$"Not varied, because {why}: {string.Join(", ", names)}.");
 

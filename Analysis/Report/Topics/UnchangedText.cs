@@ -27,8 +27,7 @@ internal static class UnchangedText
 
     /// <summary>The challenges that changed a run, if the sets differ and so have a verdict to test.</summary>
     public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
-        : [.. result.Challenges.Where(name =>
-            name.Split(',').Except(result.Unchanged.Variants, StringComparer.Ordinal).Any())];
+        : [.. result.Challenges.Except(result.Unchanged.IdleVariants, StringComparer.Ordinal)];
 
     public static IEnumerable<Occurrence> Findings(ScenarioResult result) =>
         from one in result.Unchanged.Inputs

@@ -76,6 +76,8 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// </summary>
     public IReadOnlyList<string> Turned { get; init; } = [];
 
+    internal ILookup<string, string>? TurnedByScenario { get; init; }
+
     /// <summary>
     /// A line for each verdict that a model variant now reverses although the runs are unchanged. The cause is this
     /// build's evaluation, so these lines do not count as changes.
@@ -226,8 +228,8 @@ public sealed record ComparedRun(
     /// their names, which an edit may change.
     /// </summary>
     private static bool IsSameArm(RunKey one, RunKey other) => Same(one.Scenario, other.Scenario)
-        && ScenarioGrid.PartsOf(one.Set) is [var strategy, "all", _]
-        && ScenarioGrid.PartsOf(other.Set) is [var now, "all", _] && Same(strategy, now);
+        && ScenarioGrid.StoredStrategy(one.Set) is { } strategy
+        && strategy.Equals(ScenarioGrid.StoredStrategy(other.Set), StringComparison.Ordinal);
 
     private static string[] Differing(RunLine before, RunLine now, HashSet<string> known) =>
     [

@@ -275,8 +275,7 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
                     .. set.Contains(check.Asked) ? check.Beginning : [],
                     .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),
                     .. missed[set.Key].Select(note => note.Line),
-                    .. check.Turned.Where(line =>
-                        line.StartsWith($"{set.Key.Scenario}: ", StringComparison.Ordinal)),
+                    .. check.TurnedByScenario?[set.Key.Scenario] ?? [],
                 ])),
         ];
     }

@@ -2,7 +2,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Planning;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
@@ -21,9 +20,9 @@ internal static class CheckNews
 
     public static PageNews Of(Check check)
     {
-        (string Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
+        (ScenarioName Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
             .Take(MostSentences)];
-        (string Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
+        (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
         MovedFigure[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not Bound.InPart)
             .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsOfWindow || one.Claim is Claim.Worse)
             .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
@@ -39,10 +38,8 @@ internal static class CheckNews
                 .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches,
                 .. check.HistoryNotes.Take(1)],
             Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
-            Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Scenario
-                ?? wrong.Concat(others).FirstOrDefault().Scenario) is { } first
-                ? OtherWorlds.Parts(first).Scenario
-                : null,
+            Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Origin
+                ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}", StringComparer.Ordinal)
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
@@ -93,36 +90,36 @@ internal static class CheckNews
     /// <summary>
     /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
     /// </summary>
-    private static IEnumerable<(string Scenario, string Text)> Safety(Check check) => check.Safety
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Safety(Check check) => check.Safety
         .DistinctBy(one => (one.Measure, one.IsRise)).Union(check.Safety).Skip(1)
-        .Select(one => (one.Run.Scenario, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
+        .Select(one => (one.Run.Origin, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
 
-    private static IEnumerable<(string Scenario, string Text)> Windows(Check check) => check.Changed
-        .Select(run => (run.Key.Scenario, Text: CountedWindow.Change(run))).Where(one => one.Text is not null)
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Windows(Check check) => check.Changed
+        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run))).Where(one => one.Text is not null)
         .Distinct().Select(one => (one.Scenario, $"{one.Scenario}: {one.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
-    private static IEnumerable<(string Scenario, string Text)> Wrong(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Wrong(Check check) => check.Changed
         .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
-        .GroupBy(one => (one.Run.Key.Scenario, one.Word), one => one.Run)
+        .GroupBy(one => (Scenario: one.Run.Key.Origin, one.Word), one => one.Run)
         .OrderBy(runs => WrongRun.IsMissed(runs.Key.Word))
         .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
             + CheckText.Wrong(runs.Key.Word, runs.Count())))
-        .Concat(check.Found.Select(note => (note.Run.Scenario, note.Line)));
+        .Concat(check.Found.Select(note => (note.Run.Origin, note.Line)));
 
     /// <summary>
     /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
     /// older build's.
     /// </summary>
-    private static IEnumerable<(string Scenario, string Text)> Otherwise(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Otherwise(Check check) => check.Changed
         .Where(run => run.HasParted || !run.NewlyWrong.Any())
-        .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal).Select(changed =>
+        .GroupBy(run => run.Key.Origin).Select(changed =>
         {
             HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
             ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
             return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all, hasSafety: false).First()}");
         })
-        .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Scenario, line)));
+        .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Origin, line)));
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
     private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []

@@ -12,10 +12,10 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     public const string Mark = "tags: ";
 
     private readonly ILookup<string, RunLine> accepted =
-        baseline.Runs.ToLookup(run => NameInFile(run.Key.Scenario), StringComparer.Ordinal);
+        baseline.Runs.ToLookup(run => run.Key.Origin.InFile, StringComparer.Ordinal);
 
     private readonly ILookup<string, PlannedRun> planned =
-        plan.ToLookup(run => NameInFile(run.Scenario.Name), StringComparer.Ordinal);
+        plan.ToLookup(run => run.Scenario.NameInFile, StringComparer.Ordinal);
 
     private readonly Dictionary<string, PlannedRun?> successors = new(StringComparer.Ordinal);
 

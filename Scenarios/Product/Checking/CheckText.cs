@@ -70,7 +70,7 @@ public static class CheckText
 
     /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
     private static string Dropped(Check check) => string.Concat(
-        from same in check.Runs.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
+        from same in check.Runs.GroupBy(run => run.Key.Origin.InFile, StringComparer.Ordinal)
             .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
             .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key, StringComparer.Ordinal)
         let names = same.Count() > MostLeading ? Invariant($"{same.Count()} scenarios")

@@ -24,7 +24,7 @@ internal sealed class Tonight(
     private readonly Dictionary<RunKey, RunLine> made = [];
     private readonly List<RunNote> missed = [];
     private readonly List<CheckedBound> bounds = [];
-    private readonly List<(string Key, string Line)> turned = [];
+    private readonly List<(string Scenario, string Key, string Line)> turned = [];
     private readonly List<string> searches = [];
     private readonly Dictionary<string, string> written = new(StringComparer.Ordinal);
     private readonly string files = HashOf(file.Files.Pack());
@@ -93,7 +93,7 @@ internal sealed class Tonight(
             if (on.Scenario.Challenge.Count > 0 && on.Runs.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
-                    [answer]).Select(line => (ReversalKey.Of(on.Scenario.Name, answer), line))));
+                    [answer]).Select(line => (on.Scenario.Name, ReversalKey.Of(on.Scenario.Name, answer), line))));
             }
 
             if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
@@ -128,9 +128,8 @@ internal sealed class Tonight(
         ];
         // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
         ILookup<bool, string> turnedNow = turned
-            .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal)).Select(one => one.Line)
-            .ToLookup(line => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
-                && runs.Where(one => IsOf(line, one.Key.Scenario)).All(one => one.IsUnchanged));
+            .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal))
+            .ToLookup(one => IsUnchanged(one.Scenario), one => one.Line);
         RunLine[] parted = [.. runs.Where(one => one.HasParted).Select(one => one.Now!)];
         HashSet<string> screened = new(
             file.Scenarios.Where(one => one.Strata is not null).Select(one => one.Name), StringComparer.Ordinal);
@@ -151,14 +150,15 @@ internal sealed class Tonight(
             HasScreenedChanges = runs.Any(one => !one.IsUnchanged && screened.Contains(one.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
+            TurnedByScenario = turned.IntersectBy(turnedNow[false], one => one.Line, StringComparer.Ordinal)
+                .ToLookup(one => one.Scenario, one => one.Line, StringComparer.Ordinal),
             Rejudged = [.. turnedNow[true]],
         };
         return check;
-    }
 
-    /// <summary>Whether a line is about a scenario or any of its model variants.</summary>
-    private static bool IsOf(string line, string scenario) =>
-        line.StartsWith($"{scenario.Split('@')[0]}: ", StringComparison.Ordinal);
+        bool IsUnchanged(string scenario) => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
+            && runs.All(one => one.IsUnchanged || !one.Key.Origin.InFile.Equals(scenario, StringComparison.Ordinal));
+    }
 
     /// <summary>Saves the results for later checks. Partial results are not saved, since they would look complete.
     /// </summary>

@@ -95,8 +95,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         string[] names = scenario is null ? [.. file.Scenarios.Select(one => one.Name)] : [scenario];
         Measurement[] selected = [.. runs.Where(run => (seed ?? run.Key.Seed) == run.Key.Seed
                 && (set is null || set.Equals(run.Key.Set, StringComparison.Ordinal))
-                && names.Intersect([run.Key.Scenario, OtherWorlds.Parts(run.Key.Scenario).Scenario],
-                    StringComparer.Ordinal).Any())
+                && names.Intersect([run.Key.Scenario, run.Key.Origin.InFile], StringComparer.Ordinal).Any())
             .OrderBy(run => run.Key.Scenario, StringComparer.Ordinal)];
         if (selected.Length == 0)
             throw new ScenarioException($"{options.Out} has no selected run of {options.File} by build {build}. To see "

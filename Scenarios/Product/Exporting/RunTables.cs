@@ -2,7 +2,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Exporting;
 
@@ -41,7 +40,7 @@ public static class RunTables
     [
         columns[0],
         new("world", "The condition or model variant; empty for the base case.",
-            row => OtherWorlds.Parts(key(row).Scenario).World),
+            row => key(row).Origin.Variant),
         .. columns.Skip(1),
     ];
 

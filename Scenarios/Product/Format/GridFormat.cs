@@ -233,6 +233,10 @@ public sealed record ScenarioGrid(WrittenGrid Text)
     /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
 
+    /// <summary>Decodes the strategy of a study's arm from a baseline, which has only its name; null for other sets.
+    /// </summary>
+    internal static string? StoredStrategy(string set) => PartsOf(set) is [var strategy, "all", _] ? strategy : null;
+
     /// <summary>All cells as sets: by strategy, then case, then sensitivity.</summary>
     /// <param name="basis">The set that every cell starts from.</param>
     /// <param name="protocol">Reads the protocol.</param>

@@ -10,7 +10,10 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations.</summary>
 public sealed record Scenario
 {
-    public required string Name { get; init; }
+    public required string Name { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
+
+    /// <summary>The parts of the name, which all its runs share.</summary>
+    internal ScenarioName Origin { get; private init; } = null!;
 
     public required string Question { get; init; }
 
@@ -188,11 +191,11 @@ public sealed record Scenario
     internal string Condition => ConditionOf(World);
 
     internal static string ConditionOf(string? world) =>
-        world?.Split(',').Where(part => !part.Contains('=', StringComparison.Ordinal)).ToArray()
+        VariantPart.Decode(world).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
             is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
 
     /// <summary>The name in the file, without the variant suffix.</summary>
-    public string NameInFile => World is null ? Name : Name[..^(World.Length + 1)];
+    public string NameInFile => Origin.InFile;
 
     /// <summary>The profile's fitted processing times.</summary>
     public required IReadOnlyList<CalibrationInForce> Calibrations { get; init; }

@@ -11,7 +11,6 @@ namespace FlowSim.Scenarios.Planning;
 /// scenario named <c>NAME@WORLD</c>, which <c>--scenario</c> accepts.</remarks>
 public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 {
-    private const char Mark = '@';
     private const string NotAssumed = "there is no assumption or alternative";
 
     private IReadOnlyList<Assumption>? inputs;
@@ -28,14 +27,17 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 
     /// <summary>The name of the variant with these alternatives.</summary>
     public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
-        string.Join(',', otherwise.Select(one => $"{one.Assumption}={one.Instead}"));
+        string.Join(',', otherwise.Select(one => new VariantPart(one.Assumption, one.Instead).Text));
 
     /// <summary>A scenario's name in a variant; a null variant is the base case.</summary>
-    public static string NameIn(string scenario, string? world) => world is null ? scenario : scenario + Mark + world;
+    public static string NameIn(string scenario, string? world) => new ScenarioName(scenario, world).Text;
 
     /// <summary>Splits a name into the scenario and its variant, if any.</summary>
-    public static (string Scenario, string? World) Parts(string name) =>
-        name.Split(Mark, 2) is [var scenario, var world] ? (scenario, world) : (name, null);
+    public static (string Scenario, string? World) Parts(string name)
+    {
+        var decoded = ScenarioName.Decode(name);
+        return (decoded.InFile, decoded.Variant);
+    }
 
     /// <summary>
     /// A model variant's overrides, split by precedence. The profile's assumptions rank below the scenario's keys; all
@@ -44,7 +46,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     /// <exception cref="ScenarioException">The variant is unknown.</exception>
     public (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) LayersOf(string? world)
     {
-        OtherWorld[] all = [.. (world?.Split(',') ?? []).Select(part => Variant(part, world))];
+        OtherWorld[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
         OtherWorld[] above = [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)];
         YamlMapping[] own = [.. above.Select(one => one.World), scenario.World];
         bool isPlaced = own.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
@@ -80,10 +82,10 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 
     /// <summary>The sets that the parts of a model variant do not reach.</summary>
     internal IEnumerable<CancelledOverride> CancelledIn(string? world, IReadOnlyList<WrittenSet> sets) =>
-        from part in world?.Split(',') ?? []
+        from part in VariantPart.Decode(world)
         let variant = Variant(part, world)
         from cancelled in Overrides.Cancelled(
-            part, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
+            part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
@@ -94,11 +96,11 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     private bool IsBelow(OtherWorld variant) =>
         !variant.OverridesSets && profile.Assumed.Any(one => one.Instead.Contains(variant));
 
-    private OtherWorld Variant(string part, string? world)
+    private OtherWorld Variant(VariantPart part, string? world)
     {
         Place? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, world))?.At;
-        if (part.Split('=', 2) is not [var name, var value])
-            return Named(part, scenario.Conditions, one => one.Name, "there is no condition", at);
+        if (part is not (var name, { } value))
+            return Named(part.Name, scenario.Conditions, one => one.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;
         if (Files is not null && !Assumed.Any(one => IsCalled(one.Name, name)))
         {

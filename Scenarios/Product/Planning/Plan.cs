@@ -55,7 +55,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     internal SimTime End => PlannedLength.Of(Set, Scenario.Length).End;
 
     /// <summary>Identifies the run in reports.</summary>
-    public RunKey Key => new(Scenario.Name, Set.Name, Spec.Seed);
+    public RunKey Key => new() { Origin = Scenario.Origin, Set = Set.Name, Seed = Spec.Seed };
 
     /// <summary>Identifies the run in messages.</summary>
     public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");

@@ -29,10 +29,10 @@ internal static class DivergenceEvaluation
             CellOf(set.First().Run)[part]).Distinct(StringComparer.Ordinal).Skip(1).Any())];
         ArmRuns[] arms =
         [
-            .. sets.Select(set => new ArmRuns(
-                scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => CellOf(set.First().Run)[i])),
+            .. sets.Select(set => new ArmRuns(NameOf(set.First().Run) + VariantOf(set.First().Run, scenario),
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
             {
+                OwnName = NameOf(set.First().Run),
                 Nodes = set.First().Run.Met.Nodes,
                 Plans = [.. set.Select(run => run.Run.Spec)],
                 Change = ChangeOf(set.First().Run),
@@ -48,6 +48,9 @@ internal static class DivergenceEvaluation
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
+
+        string NameOf(PlannedRun run) =>
+            scenario.Grid is null ? run.Set.Name : string.Join('+', parts.Select(i => run.Set.Cell[i]));
 
         string[] CellOf(PlannedRun run) => [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantOf(run, scenario)];
     }

@@ -59,6 +59,7 @@ internal static class Evaluation
             LargeOperators = frame.LargeOperators,
             Premises = frame.Premises,
             Levels = frame.Levels,
+            NameParts = frame.NameParts,
             FaultPeriods = frame.FaultPeriods,
             Nodes = frame.Nodes,
             Networks = frame.Networks,
@@ -181,6 +182,7 @@ internal static class Evaluation
             Premises = PremisesOf(on),
             Levels = [.. (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, Levels: arm.Factors))
                 : PageReport.LevelsOf(on)).SelectMany(one => one.Levels, (one, level) => (one.Set, level))],
+            NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,
             Networks = [.. worlds.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],

@@ -86,7 +86,7 @@ public sealed partial record OnRecord
             RunsThere there = AsRuns(AsCondition);
             return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, OwnCriteria) with { Violated = Violated })
             {
-                Instead = string.Join(", ", WorldParts.Except(Condition.Split(','), StringComparer.Ordinal)),
+                Instead = string.Join(", ", Scenario.Origin.Alternatives),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
                     limit.HoldsIn(Condition) && limit.Of(set, there) is { IsShown: true }))],
             };
@@ -98,8 +98,6 @@ public sealed partial record OnRecord
         Limits, [Paired, .. UnderConditions], Scenario.Criteria.Deciding);
 
     private string Condition => Scenario.Condition;
-
-    private string[] WorldParts => Scenario.World?.Split(',') ?? [];
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
     private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits

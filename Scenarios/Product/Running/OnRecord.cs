@@ -211,7 +211,8 @@ public sealed partial record OnRecord(
          where there.Runs.Any(run => run.Run.Set.Name.Equals(one.Set, StringComparison.Ordinal))
          select one with
          {
-             IsRanked = Scenario.Conditions.Concat(WorldParts).Contains(one.Variant, StringComparer.Ordinal),
+             IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
+                 .Contains(one.Variant, StringComparer.Ordinal),
          }).Distinct();
 
     /// <summary>Reads a run's whole record again.</summary>

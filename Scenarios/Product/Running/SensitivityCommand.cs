@@ -144,16 +144,16 @@ internal sealed class VariedWorlds
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
         worlds.AddRange(Of(scenario.Assumed).Concat(more));
-        string[] unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
+        Unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
             .Select(world => world.Name).Where(world => !Fits(file, scenario, world))];
-        worlds.RemoveAll(world => unfit.Contains(world.Name, StringComparer.Ordinal));
+        worlds.RemoveAll(world => Unfit.Contains(world.Name, StringComparer.Ordinal));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied)
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
             runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
         NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name, StringComparer.Ordinal)
-            .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. unfit];
+            .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
             one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));
@@ -250,6 +250,9 @@ internal sealed class VariedWorlds
     /// The assumptions that could not be varied, for instance because the scenario sets their values itself.
     /// </summary>
     public IReadOnlyList<string> NotVaried { get; private set; }
+
+    /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
+    internal IReadOnlyList<string> Unfit { get; }
 
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }

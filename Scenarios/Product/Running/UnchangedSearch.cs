@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -14,7 +15,7 @@ internal sealed class UnchangedSearch
     private readonly string[] sets;
 
     /// <summary>Each variant's runs by set, the base case first.</summary>
-    private readonly (string Name, Dictionary<string, SameRuns> Sets)[] worlds;
+    private readonly (IReadOnlyList<VariantPart> Parts, Dictionary<string, SameRuns> Sets)[] worlds;
 
     private readonly Dictionary<string, FactorLevel[]> levels;
 
@@ -24,7 +25,7 @@ internal sealed class UnchangedSearch
         sets = [.. on.Runs.Select(one => one.Run.Set.Name).Distinct(StringComparer.Ordinal)];
         worlds =
         [
-            .. on.Others.Where(there => there.Runs.Count > 0).Prepend(on).Select(there => (there.Scenario.World ?? "",
+            .. on.Others.Where(there => there.Runs.Count > 0).Prepend(on).Select(there => (there.Scenario.Origin.Parts,
                 SameRuns.Of(there.Runs).ToDictionary(set => set.Set, StringComparer.Ordinal))),
         ];
         levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
@@ -38,18 +39,18 @@ internal sealed class UnchangedSearch
         if (on.Runs.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
         UnchangedSearch search = new(on);
         bool isOfCells = on.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
-        string[] parts = [.. search.worlds.Skip(1).SelectMany(world => PartsOf(world.Name))
-            .Except(PartsOf(search.worlds[0].Name), StringComparer.Ordinal)];
+        VariantPart[] parts = [.. search.worlds.SelectMany(world => world.Parts).Except(on.Scenario.Origin.Parts)];
         UnchangedInput[] variants = [.. parts.Select(search.Variant).OfType<UnchangedInput>()];
         return new UnchangedRuns([.. isOfCells ? search.Levels() : search.Sets(), .. variants])
         {
             NoSetDiffers = search.sets.Length > 1
                 && search.sets.Skip(1).All(set => Repeat(search.Pairs(set, search.sets[0]))),
             NoVariantDiffers = parts.Length > 0 && variants.Length == parts.Length,
+            IdleVariants = [.. on.Others.Select(there => there.Scenario.Origin)
+                .Where(name => name.Parts.All(part => variants.Any(one => Same(one.Name, part.Text))))
+                .Select(name => name.Variant!)],
         };
     }
-
-    private static string[] PartsOf(string world) => world.Split(',', StringSplitOptions.RemoveEmptyEntries);
 
     private static bool Same(string one, string other) => one.Equals(other, StringComparison.Ordinal);
 
@@ -98,25 +99,25 @@ internal sealed class UnchangedSearch
     private FactorLevel[] Differing(string set, string other) => [.. levels[set].Except(levels[other])];
 
     /// <summary>Compares each case that has a condition or model variant with the same case without it.</summary>
-    private UnchangedInput? Variant(string part)
+    private UnchangedInput? Variant(VariantPart part)
     {
         (SameRuns Own, SameRuns Reference)[] pairs =
         [
             .. from world in worlds
-               let rest = PartsOf(world.Name).Where(other => !Same(other, part)).ToArray()
-               where rest.Length < PartsOf(world.Name).Length
-               from without in worlds.Where(other => Same(other.Name, string.Join(',', rest)))
+               let rest = world.Parts.Where(other => other != part).ToArray()
+               where rest.Length < world.Parts.Count
+               from without in worlds.Where(other => other.Parts.SequenceEqual(rest))
                from set in world.Sets.Values
                where without.Sets.ContainsKey(set.Set)
                select (set, without.Sets[set.Set]),
         ];
         // A variant that every set overrides has a finding of its own.
         if (pairs.All(pair => pair.Own.EscapesVariant)) return null;
-        return Found(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part, null, pairs);
+        return Found(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part.Text, null, pairs);
     }
 
-    private bool IsWritten(string part) =>
-        scenario.Conditions.Concat(scenario.Challenge).SelectMany(PartsOf).Contains(part, StringComparer.Ordinal)
+    private bool IsWritten(VariantPart part) =>
+        scenario.Conditions.Concat(scenario.Challenge).SelectMany(VariantPart.Decode).Contains(part)
         || scenario.Assumed.Any(one => !InputFile.IsBuiltIn(one.Name.At.File)
-            && part.StartsWith($"{one.Name.Text}=", StringComparison.Ordinal));
+            && Same(part.Name, one.Name.Text));
 }

@@ -25,6 +25,7 @@ internal static class VariantEvaluation
                    select new VariantDecision(world.Name, decision.Outcome, decision.Winners),
             ],
             NotVaried = varied.NotVaried,
+            Unfit = varied.Unfit,
             Combined = varied.Combined,
             Inputs = varied.Inputs,
         };
@@ -50,8 +51,11 @@ internal static class VariantEvaluation
         RobustnessStudy study = on.Robustness;
         ScenarioOutcome assumed = Assumed(on, [], StudyKind.Robustness);
         ScenarioResult result = assumed.Result;
-        RobustnessResult robustness =
-            RobustnessResult.Of(study.Worlds, result.Decision) with { NotVaried = varied.NotVaried };
+        RobustnessResult robustness = RobustnessResult.Of(study.Worlds, result.Decision) with
+        {
+            NotVaried = varied.NotVaried,
+            Unfit = varied.Unfit,
+        };
         ResultProblem[] reversals =
         [
             // Report reversed verdicts only if no parameter set is robust. A scenario with a single set has no verdict

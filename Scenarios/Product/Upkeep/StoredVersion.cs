@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Upkeep;
 
@@ -15,7 +14,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
 
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
-        names.Named.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
+        names.Named.GroupBy(run => run.Key.Origin.InFile, StringComparer.Ordinal)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => Of(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 

@@ -64,7 +64,7 @@ public sealed class MisreadInputTests
         VariedWorlds varied = new(file, file.Scenarios[0]);
         Assert.That(varied.Names, Is.EqualTo(
             ["emergency-sealing=on", "build-collection=grows-with-load", "build-collection=700ms"]));
-        (_, Prose? skipped) = SensitivityStatement.NotVaried(varied.NotVaried).Single();
+        (_, Prose? skipped) = SensitivityStatement.NotVaried(varied.NotVaried, varied.Unfit).Single();
         Assert.That(skipped?.Text, Does.EndWith("do not fit this network: emergency-sealing=fifth."));
     }
 }

@@ -44,6 +44,19 @@ internal static class SweepFactors
         .. set.Swept.Select(LevelOf),
     ];
 
+    /// <inheritdoc cref="ScenarioResult.NameParts"/>
+    public static ILookup<string, string> NamePartsIn(Scenario scenario)
+    {
+        IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.Arms is []
+            ? scenario.Sets.Select(set => (set.Name, PartsOf(set)))
+            : scenario.Arms.Select(arm => (arm.Set, arm.NameParts));
+        return sets.SelectMany(set => set.Parts, (set, part) => (set.Name, part))
+            .ToLookup(one => one.Name, one => one.part, StringComparer.Ordinal);
+
+        static IReadOnlyList<string> PartsOf(ParameterSet set) =>
+            set.Cell is [] ? SweepFormat.NameParts(set.Name, [set.Written?.Series], set.Swept) : set.Cell;
+    }
+
     public static FactorLevel LevelOf(YamlEntry level)
     {
         InputPath input = InputList.Called(level.Key.Text)!;
@@ -52,7 +65,6 @@ internal static class SweepFactors
         return new FactorLevel(level.Key.Text, FlowText.Of(level.Value), number ?? NumberOf(level.Value))
         {
             Label = input.Label,
-            InName = SweepFormat.NameOf([level]),
             Kind = input.IsOfEnvironment ? FactorKind.Environment
                 : input.Count is null ? FactorKind.Choice
                 : FactorKind.Size,

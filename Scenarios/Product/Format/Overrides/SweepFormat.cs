@@ -44,10 +44,24 @@ public static class SweepFormat
         + "'sweep-each-set' applies.");
 
     /// <summary>The set name for a combination of sweep values.</summary>
-    internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
-        FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
-            ? text
-            : $"{level.Key.Text.Split('.').Last(step => !step.All(char.IsAsciiDigit))}={FlowText.Of(level.Value)}"));
+    internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(InName));
+
+    /// <summary>The parts of a generated name, in which each value has its factor. Empty if the set has another name,
+    /// as when it was too long.</summary>
+    /// <param name="series">What comes before the levels, such as the listed set.</param>
+    internal static string[] NameParts(string name, IEnumerable<string?> series, IReadOnlyList<YamlEntry> levels)
+    {
+        string[] first = [.. series.OfType<string>().Where(part => part.Length > 0)];
+        if (!name.Equals(string.Join('+', first.Concat(levels.Select(InName))), StringComparison.Ordinal)) return [];
+        return [.. first, .. levels.Select(level => (HasUnit(level) ? $"{level.Key.Text}=" : "") + InName(level))];
+    }
+
+    private static string InName(YamlEntry level) => HasUnit(level)
+        ? FlowText.Of(level.Value)
+        : $"{level.Key.Text.Split('.').Last(step => !step.All(char.IsAsciiDigit))}={FlowText.Of(level.Value)}";
+
+    private static bool HasUnit(YamlEntry level) =>
+        FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] && char.IsAsciiLetter(last);
 
     /// <summary>Rejects two factors of which one would replace the other.</summary>
     internal static void RefuseOverlaps(IReadOnlyList<YamlScalar> names)

@@ -104,6 +104,7 @@ internal static class StudyArms
         {
             Series = Joined(series) is { Length: > 0 } line ? line : strategy.Name,
             Factors = [.. set.Levels.Select(SweepFactors.LevelOf)],
+            NameParts = SweepFormat.NameParts(name, series, set.Levels),
         };
     }
 }

@@ -1,0 +1,26 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>Identifies a run. Within a scenario, runs with the same seed share their random conditions.</summary>
+public readonly record struct RunKey
+{
+    /// <summary>A key from names, as stored files and commands have them.</summary>
+    public RunKey(string Scenario, string Set, ulong Seed) =>
+        (this.Scenario, this.Set, this.Seed) = (Scenario, Set, Seed);
+
+    /// <summary>The scenario's name, with any condition or model variant.</summary>
+    public string Scenario
+    {
+        get => Origin?.Text!;
+        init => Origin = value is null ? null! : ScenarioName.Decode(value);
+    }
+
+    public string Set { get; init; }
+
+    public ulong Seed { get; init; }
+
+    /// <summary>The parts of <see cref="Scenario"/>.</summary>
+    internal ScenarioName Origin { get; init; } = null!;
+
+    public void Deconstruct(out string Scenario, out string Set, out ulong Seed) =>
+        (Scenario, Set, Seed) = (this.Scenario, this.Set, this.Seed);
+}

@@ -1,0 +1,53 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>A scenario in the base case, or under conditions and other assumptions.</summary>
+internal sealed record ScenarioName
+{
+    private const char Mark = '@';
+
+    public ScenarioName(string inFile, string? variant)
+    {
+        (InFile, Variant, Parts) = (inFile, variant, VariantPart.Decode(variant));
+        Text = variant is null ? inFile : inFile + Mark + variant;
+    }
+
+    public string InFile { get; }
+
+    /// <summary>For instance <c>tenth-away,jitter=triple</c>; null for the scenario as written.</summary>
+    public string? Variant { get; }
+
+    public IReadOnlyList<VariantPart> Parts { get; }
+
+    /// <summary>The name in commands and stored files.</summary>
+    public string Text { get; }
+
+    public IEnumerable<string> Conditions => Parts.Where(part => part.IsCondition).Select(part => part.Text);
+
+    /// <summary>The changed assumptions and inputs, such as <c>jitter=triple</c>.</summary>
+    public IEnumerable<string> Alternatives => Parts.Where(part => !part.IsCondition).Select(part => part.Text);
+
+    /// <summary>Reads a name from a command or a stored file.</summary>
+    public static ScenarioName Decode(string text) =>
+        text.Split(Mark, 2) is [var inFile, var variant] ? new(inFile, variant) : new(text, null);
+
+    public bool Equals(ScenarioName? other) => Text.Equals(other?.Text, StringComparison.Ordinal);
+
+    public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Text);
+
+    public override string ToString() => Text;
+}
+
+/// <summary>A condition, or another value of an assumption or input.</summary>
+/// <param name="Value">Null for a condition.</param>
+internal sealed record VariantPart(string Name, string? Value)
+{
+    public bool IsCondition => Value is null;
+
+    public string Text => IsCondition ? Name : $"{Name}={Value}";
+
+    /// <summary>Reads a variant as users write it; null has no parts.</summary>
+    public static VariantPart[] Decode(string? variant) => variant is null ? [] : [.. variant.Split(',').Select(Of)];
+
+    private static VariantPart Of(string text) =>
+        text.Split('=', 2) is [var name, var value] ? new(name, value) : new(text, null);
+}
