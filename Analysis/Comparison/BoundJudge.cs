@@ -68,7 +68,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     private RunCheck[] RunsOf(SetLimit bound, string set, RunsThere there)
     {
         if (bound.Than is null) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
-        var references = there.Of(bound.Than).ToDictionary(one => one.Key.Seed, one => one.Run);
+        var references = there.Of(bound.ReferenceOf(set)!).ToDictionary(one => one.Key.Seed, one => one.Run);
         return [.. there.Of(set).Where(one => references.ContainsKey(one.Key.Seed))
             .Select(one => Judge(bound, one.Key, one.Run, references[one.Key.Seed]))];
     }

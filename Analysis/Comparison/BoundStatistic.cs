@@ -75,11 +75,13 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
 
     private SetOfRuns? Own => Array.Find(Sets, one => Same(one.Name, check.Set));
 
-    private SetOfRuns? Reference => Array.Find(Sets, one => Same(one.Name, bound.Than));
+    private SetOfRuns? Reference => Array.Find(Sets, one => Same(one.Name, Than));
+
+    private string? Than => bound.ReferenceOf(check.Set);
 
     /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
     private SetOfRuns[] Sets => field ??= Grouped([.. there.Runs
-        .Where(run => metric == WindowMetrics.Downtime || Same(run.Key.Set, check.Set) || Same(run.Key.Set, bound.Than))
+        .Where(run => metric == WindowMetrics.Downtime || Same(run.Key.Set, check.Set) || Same(run.Key.Set, Than))
         .Select(bound.Limit.Judged)]);
 
     /// <summary>The change from the reference in one pair of runs.</summary>

@@ -19,6 +19,9 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>The only set that it applies to; null for all.</summary>
     internal string? Set { get; init; }
 
+    /// <summary>If it names a line of a sweep, the sets that it judges, each with its reference.</summary>
+    internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
+
     /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
     internal bool IsRelative { get; init; }
 
@@ -49,9 +52,14 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
 
     /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
-    internal bool AppliesTo(string set) =>
-        Set?.Equals(set, StringComparison.Ordinal) is not false
-        && Than?.Equals(set, StringComparison.Ordinal) is not true;
+    internal bool AppliesTo(string set)
+    {
+        if (Pairs is not null) return Pairs.ContainsKey(set);
+        return Set?.Equals(set, StringComparison.Ordinal) is not false && !set.Equals(Than, StringComparison.Ordinal);
+    }
+
+    /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>
+    internal string? ReferenceOf(string set) => Pairs?.GetValueOrDefault(set) ?? Than;
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>

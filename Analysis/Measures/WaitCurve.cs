@@ -7,6 +7,7 @@ internal enum LatencyKind : byte
 {
     ToFinality, ToExecution, ToSeal, BlockFinality, FirstFinality,
     TxSubmission, TxFinality, TxExecution, TxSoftFinality, TxSeal, ToldExecuted, ToldSealed, SealAfterExecution,
+    PublicationDelay,
 }
 
 /// <summary>One kind of wait over a run, in seconds, by when the waits began. A point without any is NaN.</summary>

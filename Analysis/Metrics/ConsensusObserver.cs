@@ -102,6 +102,8 @@ public sealed class ConsensusObserver : IMeter
 
     internal FinalityTimes FinalityTimes => finality;
 
+    internal PublicationDelays PublicationDelays => delays;
+
     internal Saturation Saturation => drift.Saturation;
 
     internal IReadOnlyList<SimTime> ParameterTimes => drift.ParameterTimes;

@@ -196,10 +196,14 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     private long sum;
     private long undelayed;
 
+    /// <summary>Also gets the delays, with those of the warm-up.</summary>
+    internal WaitLog? Log { get; set; }
+
     public void Published(Notice.Published notice, SimTime at)
     {
-        if (notice.Block.View.Value < committee.FirstCounted) return;
         SimDuration delay = notice.DelayUntil(at);
+        Log?.Add(LatencyKind.PublicationDelay, at - delay, delay);
+        if (notice.Block.View.Value < committee.FirstCounted) return;
         delays.Add(delay);
         sum += delay.Nanoseconds;
         if (delay == SimDuration.Zero) undelayed++;

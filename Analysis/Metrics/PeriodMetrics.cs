@@ -46,6 +46,7 @@ internal static class PeriodMetrics
         .. Of(LatencyKind.ToldExecuted, PipelineMetrics.ToldExecuted),
         .. Of(LatencyKind.ToldSealed, PipelineMetrics.ToldSealed),
         .. Of(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
+        .. Of(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All =

@@ -44,6 +44,7 @@ internal sealed class PeriodObserver : IMeter
         (recoveries, rules) = (consensus.Recoveries, divergence);
         foreach (Disturbance one in planned.Where(one => one.IsOfConsensus)) recoveries.Watch(one.Until);
         consensus.FinalityTimes.Log = log;
+        consensus.PublicationDelays.Log = log;
         // Without clients, the few transactions of governance would give a latency by chance.
         if (Requirement.Transactions.IsMet(spec)) pipeline?.Use(log);
     }

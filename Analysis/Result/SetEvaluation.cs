@@ -82,10 +82,7 @@ public static class SetEvaluation
     {
         string[] present = [.. arms.Where(arm => arm.IsInFlowGo).Select(arm => arm.Set)
             .Intersect(result.Sets, StringComparer.Ordinal)];
-        Decision? best = result.Decision is { Ranking: [{ Set: var first }, ..] } && present.Length > 0
-            && !present.Contains(first, StringComparer.Ordinal)
-                ? new DecisionRule(judged.Worlds, judged.Shortlist, present.Contains).Decide()
-                : null;
+        Decision? best = BestAmong(present, result.Decision, judged);
         string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
             .Select(decision => decision.Ranking[0].Set)];
         // For a sweep, also compare each series' last level with its first.
@@ -103,6 +100,14 @@ public static class SetEvaluation
             Contrasts = [.. ends.Union(ContrastsOf(judged, leaders, result.Sets)).OrderBy(IsOfPeriod)],
         };
         return result with { Downtime = DowntimeResult.Of(result, judged) };
+    }
+
+    /// <summary>The decision among some sets; null if there are none, or one of them leads overall.</summary>
+    internal static Decision? BestAmong(string[] sets, Decision? overall, JudgedStudy judged)
+    {
+        if (sets is [] || overall is not { Ranking: [{ Set: var first }, ..] }) return null;
+        if (sets.Contains(first, StringComparer.Ordinal)) return null;
+        return new DecisionRule(judged.Worlds, judged.Shortlist, sets.Contains).Decide();
     }
 
     /// <summary>The same ranking, with the gains and drawbacks of its leaders from another baseline.</summary>

@@ -14,6 +14,10 @@ internal sealed record CurveLevel(IReadOnlyList<FactorLevel> Factors)
 
     public Decision Decision => Result.Decision!;
 
+    /// <inheritdoc cref="ScenarioResult.BestInFlowGo"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Decision? BestInFlowGo { get; init; }
+
     internal JudgedStudy Judged { get; init; } = null!;
 
     internal ScenarioResult Result { get; init; } = null!;
@@ -77,6 +81,7 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
             where compared.Decision is not null
             select new CurveLevel([.. Given(result.LevelsOf(same.First()))])
             {
+                BestInFlowGo = SetEvaluation.BestAmong([.. same.Where(result.IsInFlowGo)], compared.Decision, among),
                 Judged = among,
                 Result = compared with { Cancelled = [.. cancelled] },
             };

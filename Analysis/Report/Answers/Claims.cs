@@ -100,6 +100,9 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
+    /// <summary>The problems that its own sentences tell, so that the Answer does not repeat them.</summary>
+    public IReadOnlyCollection<(string Code, string? Set)> ToldOnsets { get; init; } = [];
+
     public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
 
     private AnswerClaim[] With(ClaimRank rank, IEnumerable<Prose?> sentences, ClaimPlace? place = null) =>

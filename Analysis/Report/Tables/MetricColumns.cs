@@ -43,9 +43,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p", StringComparison.Ordinal));
         if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
-        return from cause in result.Causes.Select(one => one.Metric).Except(shown, StringComparer.Ordinal)
-               let hasPeriods = result.Find(result.RankedAs(cause), result.Sets[0]) is not null
-               select hasPeriods ? column(cause) : column(cause) with { For = null };
+        return result.Causes.Select(one => PeriodMetrics.Plain(one.Metric)).Except(shown, StringComparer.Ordinal)
+            .Select(column);
     }
 
     private string Caption(string[] metrics)

@@ -1,55 +1,136 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells the mildest level of a sweep at which a run has a problem, or a limit is broken.</summary>
-internal static class CurveProblems
+/// <summary>Tells the mildest level of a sweep at which a run has a problem, or a limit is broken. A level that the
+/// runs cannot judge is no pass.</summary>
+internal sealed class CurveProblems
 {
-    private const int Never = int.MaxValue;
+    /// <summary>Enough to judge the schedule after a warm-up.</summary>
+    private const int AmpleViews = 3 * DriftPeriods.JudgedViews;
 
-    public static string First(ScenarioResult result, CurveLine[] lines)
+    private readonly ScenarioResult result;
+    private readonly Onset[] onsets;
+
+    public CurveProblems(ScenarioResult result, CurveLine[] lines)
     {
-        ILookup<string?, string> problems =
-            All(result).ToLookup(one => one.Set, one => one.Text, StringComparer.Ordinal);
-        var firsts = lines.Select(line => (line.Name, Point: FirstOn(line)))
-            .GroupBy(one => one.Point.Index).OrderBy(same => same.Key).ToArray();
-        if (firsts is [] or [{ Key: Never }])
-        {
-            return result.Limits.Any(limit => limit.State is LimitState.Unconfirmed)
-                ? "No level had a problem, but some limits are not confirmed."
-                : "No level had a problem.";
-        }
-
-        IEnumerable<string> clauses = firsts.Select((same, i) =>
-        {
-            string names = lines.Length == 1 ? ""
-                : firsts.Length == 1 ? " on every line"
-                : $" with {OverrideText.Named(same.Select(one => one.Name))}";
-            if (same.Key == Never) return $"there is none{names}";
-            FactorLevel level = same.First().Point.Item.Level;
-            IEnumerable<string> kinds = same.Select(one => problems[one.Point.Item.Set].First());
-            return $"{(i == 0 ? SweepLabels.InWords(level) : level.Text)}{names} "
-                + $"({Joined(kinds.Distinct(StringComparer.Ordinal), "or")})";
-        });
-        return $"The first level with a problem is {string.Join("; ", clauses)}.";
-
-        (int Index, (string Set, FactorLevel Level) Item) FirstOn(CurveLine line) =>
-            line.Points.Index().Where(point => problems.Contains(point.Item.Set))
-                .FirstOrDefault((Never, line.Points[0]));
+        this.result = result;
+        ILookup<string?, Problem> problems = All().ToLookup(one => one.Set, StringComparer.Ordinal);
+        onsets =
+        [
+            .. from line in lines
+               let milder = line.Points.TakeWhile(point => !problems.Contains(point.Set)).Count()
+               select new Onset(line, milder, line.Points.SelectMany(point => problems[point.Set]).FirstOrDefault()),
+        ];
     }
 
-    /// <summary>Each set's problems by their codes in the table of Problems, the gravest first.</summary>
-    private static IEnumerable<(string? Set, string Text)> All(ScenarioResult result)
+    /// <summary>The first problem of each line, with all its sets.</summary>
+    public HashSet<(string Code, string? Set)> Told => field ??=
+    [
+        .. from onset in onsets
+           where onset.First is not null
+           from point in onset.Line.Points
+           select (onset.First!.Code, point.Set),
+    ];
+
+    /// <summary>The points before the first problem of each line.</summary>
+    private IEnumerable<(string Set, FactorLevel Level)> Milder =>
+        onsets.SelectMany(onset => onset.Line.Points.Take(onset.Index));
+
+    /// <summary>The key with which the runs would show the first problem; null if they are long enough.</summary>
+    public static string? Duration(ScenarioResult result)
+    {
+        if (result is not { Curve: { } curve, Arms: [] }) return null;
+        CurveProblems problems = new(result, CurveLine.All(result, curve.Axis));
+        double? needed = problems.Milder.SelectMany(point => problems.Unjudged(point.Set))
+            .SelectMany(run => new[] { 2 * run.Periods?.End.TotalSeconds, AmpleViews * run[ViewTimes.Mean.Name] })
+            .Max();
+        return needed is { } seconds ? UnfinishedFindings.Duration(seconds) : null;
+    }
+
+    /// <summary>Whether the text names a problem of this very set.</summary>
+    public bool Names(string set) => onsets.Any(onset => Same(onset.First?.Set, set));
+
+    public string Text()
+    {
+        string gaps = string.Join(", and ", Gaps());
+        if (onsets.Any(onset => onset.First is not null))
+            return First() + (gaps is "" ? "" : $" Problems may begin earlier: {gaps}.");
+        return gaps is "" ? "No level had a problem." : $"It is unknown whether a level has a problem: {gaps}.";
+    }
+
+    private string First()
+    {
+        Onset[][] alike = [.. onsets.OrderBy(one => (one.First is null, one.Index))
+            .GroupBy(one => (one.Level, one.First?.Name, one.First?.Where)).Select(same => same.ToArray())];
+        return $"The first level with a problem is {string.Join("; ", alike.Select(Clause))}.";
+
+        string Clause(Onset[] same, int place)
+        {
+            string names = $" with {OverrideText.Named(same.Select(one => one.Line.Name))}";
+            if (alike.Length == 1) names = onsets.Length == 1 ? "" : " on every line";
+            if (same[0] is not { First: { } problem, Level: { } level }) return $"none was found{names}";
+            return $"{(place == 0 ? SweepLabels.InWords(level) : level.Text)}{names} "
+                + $"({problem.Name}{InRuns([.. same.Select(one => one.First!.Count).OfType<RunCount>()])}"
+                + $"{problem.Where})";
+        }
+    }
+
+    private static string InRuns(RunCount[] counts)
+    {
+        if (counts.MinBy(count => count.Share) is not { OfRuns: > 1 } least) return "";
+        bool isExact = counts.All(count => count.Runs == least.Runs && !count.IsLowerBound);
+        return Invariant($" in {(isExact ? "" : "at least ")}{least.Runs} of {least.OfRuns} runs");
+    }
+
+    /// <summary>What the runs leave open at the levels without a problem.</summary>
+    private IEnumerable<string> Gaps()
+    {
+        if (LevelsWhere(set => Unjudged(set).Any()) is { } unjudged)
+            yield return $"the runs are too short to judge the epoch schedule at {unjudged}";
+        if (LevelsWhere(set => LimitText.Of(result, set).Any(one => one.State is LimitState.Unconfirmed)) is { } open)
+            yield return $"a limit is not confirmed at {open}";
+    }
+
+    private string? LevelsWhere(Func<string, bool> isSo)
+    {
+        FactorLevel[] found = [.. Milder.Where(point => isSo(point.Set)).Select(point => point.Level)];
+        IEnumerable<FactorLevel> inOrder = Milder.Select(point => point.Level).Intersect(found);
+        return found is [] ? null : Capped(inOrder.Select(level => level.Text), "and");
+    }
+
+    private IEnumerable<Measurement> Unjudged(string set) => result.SamplesOf(set).SelectMany(sample => sample.Runs)
+        .Where(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run));
+
+    /// <summary>Each set's problems as the table of Problems counts them, the gravest first.</summary>
+    private IEnumerable<Problem> All()
     {
         foreach (Diagnostic finding in ProblemRows.InOrder(FindingCatalogue.Of(result, isShort: true)))
         {
             if (!finding.CountsRuns) continue;
-            foreach (Occurrence one in ProblemScopes.BySet(result, finding).Occurrences)
-                yield return (one.Scope.Set, finding.Code + FindingText.Where(result, one.Scope));
+            var counts = ProblemRows.Counts(result, ProblemScopes.BySet(result, finding).Occurrences);
+            foreach ((FindingScope scope, RunCount count) in counts.OrderByDescending(one => one.Value.Share))
+                yield return new(scope.Set, finding.Code, finding.Code, FindingText.Where(result, scope), count);
         }
 
         foreach (LimitResult limit in result.Limits.Where(one => one.State is LimitState.Broken))
-            yield return (limit.Set, $"breaks the limit {limit.InPercent}{Digits.Under(limit.Condition, result)}");
+        {
+            string under = Digits.Under(limit.Condition, result);
+            yield return new(limit.Set, "limit", $"breaks the limit {limit.InPercent}", under, null);
+        }
+    }
+
+    private sealed record Problem(string? Set, string Code, string Name, string Where, RunCount? Count);
+
+    /// <summary>Where a line's problems begin.</summary>
+    /// <param name="Index">The number of points before that.</param>
+    /// <param name="First">Null if it has none.</param>
+    private sealed record Onset(CurveLine Line, int Index, Problem? First)
+    {
+        public FactorLevel? Level => First is null ? null : Line.Points[Index].Level;
     }
 }

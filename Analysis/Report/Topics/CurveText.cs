@@ -16,6 +16,8 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
 
     private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
 
+    private CurveProblems Problems => field ??= new(result, lines);
+
     public Claims Of() => Sentences() with
     {
         Details = [ExpectationText.Answer(result)],
@@ -41,11 +43,12 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
     private Claims Sentences() => new(Topic.Sweep)
     {
         Conclusion = metrics.Select(Ends).FirstOrDefault(),
-        Qualifiers = [CurveProblems.First(result, lines)],
+        Qualifiers = [Problems.Text()],
+        ToldOnsets = Problems.Told,
         Details =
         [
             .. metrics.Skip(1).Select(Ends), Cause(),
-            AnswerSubjects.HasNoRisk(result) ? null : CurveVerdicts.Of(result, curve),
+            AnswerSubjects.HasNoRisk(result) ? null : new CurveVerdicts(result, Problems).Of(curve),
         ],
         Drawbacks = curve.Levels.SelectMany(level =>
             DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
@@ -113,12 +116,17 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
         string[] waits = [.. metrics.Where(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal))];
         if (result.Causes is []) return null;
         bool isExplained = lines.Any(line => line.Points.Skip(1).Any(point => point.Level.Value is not null
-            && waits.Any(metric => Falls(metric, line.Points[0].Set, point.Set))
-            && Falls(PublicationDelays.P50.Name, line.Points[0].Set, point.Set)));
+            && waits.Any(metric => Falls(metric, line.Points[0].Set, point.Set)
+                && Falls(DelayBeside(metric), line.Points[0].Set, point.Set))));
         return !isExplained ? null : "A lower latency at a slower level is no gain: cruise control lets leaders hold "
             + "their blocks for less time (the publication delay), and this latency ends at the first node that "
             + "finalizes.";
     }
+
+    /// <summary>The publication delay in the same period as a latency.</summary>
+    private static string DelayBeside(string latency) => PeriodMetrics.Find(latency) is { } part
+        ? PeriodMetrics.In(PublicationDelays.P50.Name, part.Period).Name
+        : PublicationDelays.P50.Name;
 
     private bool Falls(string metric, string from, string to) =>
         result.Find(metric, from)?.Estimate is { Censoring: Bound.None } start

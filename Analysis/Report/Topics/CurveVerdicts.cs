@@ -6,10 +6,10 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Tells which set is best at each level of the environment. Levels with one verdict share a sentence.
 /// </summary>
-internal static class CurveVerdicts
+internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problems)
 {
-    public static string Of(ScenarioResult result, SweepCurve curve) => string.Join(' ', curve.Levels
-        .GroupBy(level => Verdict(result, level), StringComparer.Ordinal)
+    public string Of(SweepCurve curve) => string.Join(' ', curve.Levels
+        .GroupBy(Verdicts, StringComparer.Ordinal)
         .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
 
     private static string Where(CurveLevel[] levels, SweepCurve curve)
@@ -23,9 +23,18 @@ internal static class CurveVerdicts
         }), "and");
     }
 
-    private static string Verdict(ScenarioResult result, CurveLevel level)
+    private string Verdicts(CurveLevel level)
     {
-        Decision decision = level.Decision;
+        string ofAll = Verdict(level, level.Decision);
+        IEnumerable<string> leaders = level.Decision.Winners.Concat(level.Decision.NotRuledOut);
+        bool isSaid = level.Decision.Outcome is DecisionOutcome.Winner && leaders.Any(result.IsInFlowGo);
+        if (isSaid || level.BestInFlowGo is not { Ranking.Count: > 1 } best) return ofAll;
+        string ofFlowGo = Verdict(level, best);
+        return Same(ofFlowGo, ofAll) ? ofAll : $"{ofAll}; among the sets that flow-go has, {ofFlowGo}";
+    }
+
+    private string Verdict(CurveLevel level, Decision decision)
+    {
         if (level.Result.HasUntestedSet) return "no set is ranked, as a condition does not reach them all";
         return decision.Outcome switch
         {
@@ -56,8 +65,9 @@ internal static class CurveVerdicts
                 .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
             bool isBest = symptoms is "" && InconclusiveText.OfLeader(level.Result, decision) is null;
+            string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
-                + (isLimited ? " within the limits" : "") + typically + (symptoms is "" ? "" : $" ({symptoms})")
+                + (isLimited ? " within the limits" : "") + typically + (symptoms is "" ? "" : despite)
                 + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
         }
     }

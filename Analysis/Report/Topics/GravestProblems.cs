@@ -31,6 +31,7 @@ internal static class GravestProblems
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
             var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
+                .Where(set => !lead.ToldOnsets.Contains((harm.Code, set.Key)))
                 .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
             bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
             var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();

@@ -15,6 +15,9 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     /// <inheritdoc cref="SetLimit.Set"/>
     internal YamlScalar? Set { get; init; }
 
+    /// <inheritdoc cref="SetLimit.Pairs"/>
+    internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
+
     /// <inheritdoc cref="SetLimit.IsRelative"/>
     internal bool IsRelative { get; init; }
 
@@ -25,6 +28,7 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)])
     {
         Set = Set?.Text,
+        Pairs = Pairs,
         IsRelative = IsRelative,
     };
 
@@ -40,7 +44,8 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
         In is [{ Text: "all" }] && !conditions.Any(one => one.Name.Text is "all") ? this with { In = [] } : this;
 
     /// <summary>Rejects references to unknown sets and conditions.</summary>
-    public void Check(WrittenScenario scenario) => Check(scenario, [.. scenario.Sets.Select(set => set.Name)]);
+    public void Check(WrittenScenario scenario) =>
+        Check(scenario, [.. SweepLines.Of(scenario.Sets).Names, .. scenario.Sets.Select(set => set.Name)]);
 
     /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
     internal void Check(WrittenScenario scenario, string[] sets)
@@ -82,10 +87,11 @@ public static class LimitFormat
 
     private static readonly Field<YamlScalar> Than = new("than", Applies.Always, Word("a set", Scalars.SetCalled),
         "A reference set: the bound applies to the paired change from it, seed by seed. A percentage is then relative "
-        + "to that set's value, or for a share, in percentage points.");
+        + "to that set's value, or for a share, in percentage points. A line of a sweep is the reference at each "
+        + "level.");
 
     internal static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
-        "The parameter set to check. Default every set.");
+        "The parameter set to check, or a line of a sweep. Default every set.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),

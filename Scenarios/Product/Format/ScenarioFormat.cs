@@ -246,6 +246,9 @@ public static class ScenarioFormat
             : [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         if (!at.Has(StudyFormat.Key)) StudyConflicts.RefuseOverrides(sets);
         IReadOnlyList<OtherWorld> conditions = at.Or(OtherWorldFormat.Conditions, []);
+        // A study's lines are known only once it is expanded.
+        Lazy<SweepLines> lines = new(() => SweepLines.Of(at.Has(StudyFormat.Key) ? [] : sets));
+        WrittenLimit Resolved(WrittenLimit bound) => lines.Value.Resolved(bound.Among(conditions));
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
             at.Only(WorldFormat.Fields), at.Get(Seeds), at.Or(Length, new RunLength(null, null, null)),
             at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
@@ -271,8 +274,8 @@ public static class ScenarioFormat
             State = at.Or(State, null!),
             Outages = at.Or(Outages, null!),
             Assumed = at.Or(AssumptionFormat.Assumed, []),
-            Limits = [.. at.Or(LimitFormat.Limits, []).Select(limit => limit.Among(conditions))],
-            Expectations = [.. at.Or(Expect, []).Select(one => Expectation.Of(one.Written!.Among(conditions)))],
+            Limits = [.. at.Or(LimitFormat.Limits, []).Select(Resolved)],
+            Expectations = [.. at.Or(Expect, []).Select(one => Expectation.Of(Resolved(one.Written!)))],
             Conditions = conditions,
             Challenge = at.Or(Challenge, []),
             MayHalt = at.Has(MayHalt) ? at.Get(MayHalt) : null,

@@ -174,7 +174,7 @@ public sealed partial class Batch(
             .. from run in judged
                from one in run.Scenario.Expectations
                where one.Than is not null && one.AsSetLimit.AppliesTo(run.Set.Name)
-               select run.Key with { Set = one.Than! },
+               select run.Key with { Set = one.AsSetLimit.ReferenceOf(run.Set.Name)! },
         ];
         return keys.Count == 0 ? [] : Plan.Where(run => keys.Contains(run.Key));
     }

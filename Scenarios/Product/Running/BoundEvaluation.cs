@@ -41,8 +41,8 @@ internal sealed class BoundEvaluation(OnRecord records)
         from entry in scenario.Expectations.Index()
         where entry.Item.HoldsIn(scenario) || (isMain && !entry.Item.HasConditions)
         let bound = entry.Item.AsSetLimit
-        let runs = bound.Than is { } than && paired is not null ? paired(than) : there
         from set in SetsOf(there).Where(bound.AppliesTo)
+        let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : there
         let check = Expected.JudgeOf(scenario).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
 

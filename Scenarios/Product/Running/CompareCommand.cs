@@ -129,7 +129,8 @@ public sealed class CompareCommand(
 
     private void TellLeftOut(Scenario scenario, IReadOnlyList<string> sets)
     {
-        foreach (string than in scenario.Limits.Select(limit => limit.AsSetLimit.Than).OfType<string>()
+        foreach (string than in scenario.Limits.Select(limit => limit.AsSetLimit)
+            .SelectMany(limit => sets.Where(limit.AppliesTo).Select(limit.ReferenceOf)).OfType<string>()
             .Except(sets, StringComparer.Ordinal))
             error.Write($"note: a limit compares with set {than} and cannot be checked; add it to --sets\n");
         error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "

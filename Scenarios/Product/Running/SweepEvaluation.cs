@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -13,17 +14,25 @@ internal static class SweepEvaluation
     public static ScenarioResult AddedTo(ScenarioResult result, OnRecord on, JudgedStudy judged)
     {
         Scenario scenario = on.Scenario;
-        if (VariesDelays(on))
-        {
-            MetricEstimate[] causes = [.. new[] { PublicationDelays.P50, FinalityTimes.P50 }
-                .SelectMany(metric => SetEvaluation.EstimatesOf(judged.Worlds, metric))];
-            result = result with { Causes = [.. causes.Select(one => one with { VersusBaseline = null })] };
-        }
-
+        if (VariesDelays(on)) result = result with { Causes = [.. Causes(judged)] };
         if (SweepCurve.Of(result, judged) is { } curve)
             return SweepRules.IsRanked(scenario) ? result with { Curve = curve } : curve.Unranked(result);
         return result is not { Committees: null, Arms: [] } ? result
             : result with { Lowest = LowestCell.Of(result, judged, scenario.OwnCell, scenario.Sets[0].Name) };
+    }
+
+    /// <summary>The parts of the finality latency, also in each period. They only explain, so none is tested.</summary>
+    private static IEnumerable<MetricEstimate> Causes(JudgedStudy judged)
+    {
+        MetricDefinition[] parts = [PublicationDelays.P50, FinalityTimes.P50];
+        Measurement[] disturbed =
+            [.. judged.Worlds.SelectMany(there => there.Judged.Runs).Where(run => run.IsDisturbed)];
+        IEnumerable<MetricDefinition> byPeriod = PeriodMetrics.Quantiles.Where(one => parts.Contains(one.Latency))
+            .Select(one => one.Metric).Where(metric => disturbed.Any(run => run[metric.Name] is not null));
+        return from metric in parts.Concat(byPeriod)
+               from there in judged.Worlds
+               from set in there.Judged.Groups
+               select MetricEstimate.Of(SetFigure.Of(set, metric), metric, there.Name);
     }
 
     private static bool VariesDelays(OnRecord on)

@@ -25,7 +25,7 @@ public static class Beginning
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
         StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
-        YamlMapping written = LoneVariant.Of(file, scenario);
+        YamlMapping written = SweepLines.SpeltOut(LoneVariant.Of(file, scenario), scenario);
         if (arm is not null) written = Alone(written, arm);
         YamlMapping source = arm is null ? LoneScenario.Of(file, scenario) : written;
         WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets

@@ -256,8 +256,12 @@ internal sealed class LiveScenario
         if (path.Split('/') is not [_, "expect" or "expect[]" or "limits" or "limits[]", "set" or "than"]) return word;
         if (!IsStudy) return scenario.Factors.Any() ? $"{sets[0].Name}+{word}" : word;
         string set = StudyArms.SetCalled(word, scenario.Arms);
-        return scenario.Arms.Count == 1 && scenario.Arms[0].Factors.Count == 0 ? sets[0].Name
-            : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";
+        if (scenario.Arms is [{ Factors: [] }]) return sets[0].Name;
+        if (scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal)) is { } named)
+            return $"{sets[0].Name}+{named.Label}";
+
+        // The word names a line of the sweep, which has its strategy only if there are several.
+        return SweepLines.Of(scenario.Arms).Names.Skip(1).Any() ? $"{sets[0].Name}+{word}" : sets[0].Name;
     }
 
     /// <summary>The sets as a <c>sets</c> list. Swept sets whose names are invalid there are renamed.</summary>

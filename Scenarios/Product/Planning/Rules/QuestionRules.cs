@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
@@ -98,14 +99,14 @@ internal static class QuestionRules
     {
         Scenario scenario = runs[0].Scenario;
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
-            RefuseUnmeasured(limit.At, limit.Limit.Metric, Of(limit.Set?.Text), scenario.Conditions.Count == 0
+            RefuseUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), scenario.Conditions.Count == 0
                 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
         foreach (Expectation expected in scenario.Expectations.Where(one => one.HoldsIn(scenario)))
         {
             RefuseUnpaired(expected, scenario);
             if (scenario.Format.MayExpectAnything) continue;
-            RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(expected.Set));
+            RefuseUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
             if (expected.Than is { } than) RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(than));
         }
 
@@ -120,6 +121,9 @@ internal static class QuestionRules
             RefuseUnmeasured(condition.Case.At, condition.Outcome.Metric,
                 [.. runs.Where(run => cells.Any(cell => IsOf(run, cell)))]);
         }
+
+        PlannedRun[] JudgedBy(SetLimit bound) =>
+            bound.Pairs is null ? Of(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
 
         PlannedRun[] Of(string? set) => [.. runs.Where(run => set is null || IsOf(run, set))];
     }

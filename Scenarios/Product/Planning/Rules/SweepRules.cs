@@ -35,12 +35,11 @@ internal static class SweepRules
     /// </summary>
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
-        if (scenario.Sets[^1].Swept is [] || !scenario.ComparesSets) yield break;
         bool isCurve = AxisOf(scenario) is not null;
+        if (!(isCurve || scenario.Sets[^1].Swept.Count > 0) || !scenario.ComparesSets) yield break;
         if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario.Decides is [])) yield break;
-        long rivals = !isCurve ? scenario.Sets.Count : scenario.Sets
-            .CountBy(set => SweepCurve.PlaceOf(SweepFactors.LevelsOf(set)), StringComparer.Ordinal)
-            .Max(one => one.Value);
+        long rivals = !isCurve ? scenario.Sets.Count
+            : Cells(scenario).CountBy(SweepCurve.PlaceOf, StringComparer.Ordinal).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int fewest = SequentialTest.Fewest(Family.EvidenceAmong(pairs));
         if (pairs > 0 && scenario.Seeds.Count < fewest)

@@ -31,7 +31,8 @@ public static class ExpandedFile
             if (ofStudy.Length > 0)
                 text.Append("# Assumptions that change the upgrade are left out; expand one with --scenario "
                     + $"{study.NameInFile}@{ofStudy[0].Name.Text}={ofStudy[0].Instead[0].Name.Text}.\n");
-            written.AddRange(ScenariosOf(file, study, names, text).Select(one => one.With("assumed",
+            IEnumerable<YamlMapping> ordinary = ScenariosOf(file, study, names, text);
+            written.AddRange(ordinary.Select(one => SweepLines.SpeltOut(one, study)).Select(one => one.With("assumed",
                 one.Find("assumed")?.Each.OfType<YamlMapping>()
                     .Where(entry => !ofStudy.Any(left => left.Name.At == entry.Find("name")?.At)))));
         }

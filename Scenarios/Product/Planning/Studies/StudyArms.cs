@@ -54,6 +54,7 @@ internal static class StudyArms
     /// <exception cref="ScenarioException">A key names an unknown arm or needs more arms.</exception>
     public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
     {
+        var lines = SweepLines.Of(arms);
         WrittenLimit[] expected = [.. text.Expectations.Select(one => Resolved(one.Written!))];
         WrittenLimit[] limits = [.. text.Limits.Select(Resolved)];
         if (arms.Count == 1 && text.Challenge is [{ At: var challenge }, ..])
@@ -71,8 +72,8 @@ internal static class StudyArms
 
         WrittenLimit Resolved(WrittenLimit bound)
         {
-            bound.Renamed(LabelOf).Check(text, [.. arms.Select(arm => arm.Label)]);
-            return bound.Renamed(name => SetCalled(name, arms));
+            bound.Renamed(LabelOf).Check(text, [.. lines.Names, .. arms.Select(arm => arm.Label)]);
+            return lines.Resolved(bound.Renamed(name => SetCalled(name, arms)));
         }
 
         string LabelOf(string name) =>

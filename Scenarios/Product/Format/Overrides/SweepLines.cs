@@ -1,0 +1,97 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Lets a bound name a line of a sweep under <c>set</c> or <c>than</c>, and so apply at each level.</summary>
+internal sealed class SweepLines
+{
+    private const string SetKey = "set", ThanKey = "than";
+
+    private readonly Point[] points;
+
+    /// <summary>The name of a set means that set, even if a line has it too.</summary>
+    private SweepLines(IEnumerable<Point> all, IEnumerable<string> sets)
+    {
+        HashSet<string> taken = new(sets.Append(""), StringComparer.Ordinal);
+        points = [.. all.Where(point => !taken.Contains(point.Line)).Distinct()];
+    }
+
+    public IEnumerable<string> Names => points.Select(point => point.Line).Distinct(StringComparer.Ordinal);
+
+    public static SweepLines Of(IReadOnlyList<WrittenSet> sets) =>
+        new(sets.SelectMany(PointsOf), sets.Select(set => set.Name));
+
+    public static SweepLines Of(IReadOnlyList<StudyArm> arms) => new(
+        arms.Where(arm => arm.Factors.Count > 0)
+            .Select(arm => new Point(arm.Set, arm.Series, string.Join('\n', arm.Factors.Select(level => level.Text)))),
+        arms.Select(arm => arm.Set));
+
+    /// <summary>A bound with the sets that it judges, if it names a line.</summary>
+    /// <exception cref="ScenarioException">It would judge none.</exception>
+    public WrittenLimit Resolved(WrittenLimit bound)
+    {
+        if (Pairs(bound.Set?.Text, bound.Than?.Text) is not { } pairs) return bound;
+        if (pairs is [])
+            throw bound.Than!.At.Error($"no other set is compared with '{bound.Than.Text}' at a level of the sweep; "
+                + "name another under 'set' or 'than'");
+        return bound with { Pairs = pairs.ToDictionary(StringComparer.Ordinal) };
+    }
+
+    /// <summary>A scenario's keys with an entry for each set of such a bound, for a file without the sweep.</summary>
+    public static YamlMapping SpeltOut(YamlMapping keys, Scenario scenario)
+    {
+        SweepLines lines = scenario.Arms.Count > 0 ? Of(scenario.Arms)
+            : Of(scenario.Sets.Select(set => set.Written).OfType<WrittenSet>().ToArray());
+        foreach (string key in (string[])["expect", "limits"])
+        {
+            if (keys.Find(key) is { } list && lines.points.Length > 0)
+                keys = keys.With(key, list.Each.OfType<YamlMapping>().SelectMany(lines.SpeltOut));
+        }
+
+        return keys;
+    }
+
+    private IEnumerable<YamlMapping> SpeltOut(YamlMapping entry)
+    {
+        return Pairs(NameUnder(SetKey), NameUnder(ThanKey))
+            ?.Select(pair => entry.With(SetKey, pair.Set).With(ThanKey, pair.Than)) ?? [entry];
+
+        string? NameUnder(string key) => entry.Find(key) is YamlScalar name ? Scalars.SetCalled(name.Text) : null;
+    }
+
+    /// <summary>Each judged set with its reference; null unless one of the names is a line.</summary>
+    private (string Set, string? Than)[]? Pairs(string? set, string? than)
+    {
+        var references = On(than).ToDictionary(point => point.Level, point => point.Set, StringComparer.Ordinal);
+        string[] own = [.. On(set).Select(point => point.Set)];
+        if (references.Count == 0)
+            return own is [] ? null : [.. own.Where(one => !Same(one, than)).Select(one => (one, than))];
+        return
+        [
+            .. from point in points
+               where set is null || own.Append(set).Contains(point.Set, StringComparer.Ordinal)
+               let reference = references.GetValueOrDefault(point.Level)
+               where reference is not null && !Same(point.Set, reference)
+               select (point.Set, reference),
+        ];
+    }
+
+    private IEnumerable<Point> On(string? line) => points.Where(point => Same(point.Line, line));
+
+    /// <summary>A swept set lies on the line of its listed set, and on a curve's line of the same choices.</summary>
+    private static IEnumerable<Point> PointsOf(WrittenSet set)
+    {
+        if (set.Levels.Count == 0) yield break;
+        yield return new Point(set.Name, set.Series ?? "", SweepFormat.NameOf(set.Levels));
+
+        var isChoice = set.Levels.ToLookup(level => SweepFactors.LevelOf(level).Kind is FactorKind.Choice);
+        if (isChoice.Count < 2) yield break;
+        string line = (set.Series is null ? "" : $"{set.Series}+") + SweepFormat.NameOf(isChoice[true]);
+        yield return new Point(set.Name, line, SweepFormat.NameOf(isChoice[false]));
+    }
+
+    private static bool Same(string one, string? other) => one.Equals(other, StringComparison.Ordinal);
+
+    private sealed record Point(string Set, string Line, string Level);
+}
