@@ -85,12 +85,16 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
             PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
                 && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,
-            Sample = rule.EndsByItself && arm.Change is { } change ? RiskSample.Of(change, runs, counted) : null,
+            Sample = rule.EndsByItself ? RiskSample.Of(arm, runs, counted) : null,
         };
 
         Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
-            [.. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero)).OfType<(Bounded, double)>()],
-            metric, nodes, isZero);
+            [
+                .. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero))
+                    .OfType<(Bounded Count, double Worst)>()
+                    .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable))),
+            ],
+            metric, role.Exposable ?? nodes, isZero);
     }
 
     private static KindRate? RiskOf(WindowedCase[] exposed) =>

@@ -35,12 +35,15 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
     {
+        window = window.For(plan);
         RunHalt? halt = RunHalt.Of(run, window);
         bool isCutShort = halt is { CutsWindowShort: true };
         UnobservedNode[] unobserved = plan is null || isCutShort ? []
             : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
-        WindowedCase[] cases = [.. WindowedCase.Of(run, window, plan, unobserved)];
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
+        CaseRisks risks = new(run, plan, rule);
+        WindowedCase[] cases =
+            [.. WindowedCase.Of(run, window, plan, unobserved).Select(one => one with { Risk = risks.Of(one) })];
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {

@@ -67,6 +67,9 @@ public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int P
 
     /// <summary>The name without the condition.</summary>
     internal string OwnName { get => field ?? Name; init; }
+
+    /// <summary>Its cell of a sweep; empty without one.</summary>
+    internal string Cell { get; init; } = "";
 }
 
 /// <summary>How often nodes diverged under one strategy, grid cell or parameter set.</summary>
@@ -239,9 +242,16 @@ public sealed record DivergenceArm
     /// <summary>The rate of some cases; null if there were none.</summary>
     internal KindRate? Of(RatePerCase rate) => rate.IsOfExposed ? Exposure?.Risk : Of(rate.Role)?.Of(rate);
 
+    /// <summary>The mean calculated risk of the cases behind a rate of execution nodes. Null without cases, with a
+    /// bug, and where exposure does not end.</summary>
+    internal Bounded? CalculatedRisk(RatePerCase rate) => rate.Role is Role.Execution && Exposure is { IsSplit: true }
+        ? CaseRisk.Mean(Counted.SelectMany(run => run.CasesOf(rate)))
+        : null;
+
     internal static DivergenceArm Of(
         ArmRuns arm, DivergenceWindow window, (Role Role, int Nodes)[] roles, IReadOnlySet<Role> needFirstStarts)
     {
+        window = window.For(arm.Plans.FirstOrDefault());
         Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
         RunHalt?[] halts = [.. runs.Select(run => RunHalt.Of(run, window))];
         ILookup<ulong, RunSpec> bySeed = arm.Plans.ToLookup(plan => plan.Seed);
@@ -257,8 +267,10 @@ public sealed record DivergenceArm
         ];
         bool[] halted = [.. counted.Select(run => run.IsCutShort)];
         IReadOnlyList<RunSpec> plans = runs.All(WindowValues.TookEffect) ? arm.Plans : [];
-        RoleDivergence[] byRole =
-            [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, counted, window, plans))];
+        int? exposable =
+            ExposableNodes.Common(runs.Select(run => ExposableNodes.Of(run, bySeed[run.Key.Seed].FirstOrDefault())));
+        RoleDivergence[] byRole = [.. roles.Select(role =>
+            RoleDivergence.Of(role.Role, role.Nodes, counted, role.Role is Role.Execution ? exposable : null, plans))];
         return new DivergenceArm
         {
             Name = arm.Name,
@@ -332,6 +344,9 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     /// </summary>
     internal StructuralZero? ByConstruction { get; init; }
 
+    /// <inheritdoc cref="Measurement.ExposableNodes"/>
+    internal int? Exposable { get; private init; }
+
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
@@ -352,31 +367,33 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     };
 
     internal static RoleDivergence Of(
-        Role role, int nodes, CountedRun[] runs, DivergenceWindow window, IReadOnlyList<RunSpec> plans)
+        Role role, int nodes, CountedRun[] runs, int? exposable, IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(one => one.Case.Role == role)];
         StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases);
         Func<CountedRun, bool> mayRise = _ => reason is null;
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];
-        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, mayRise),
-            NodesWith(one => one.Case.Exposure is { } time
-                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From))), mayRise),
+        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, mayRise, exposable),
+            NodesWith(one => one.ExposedInWindow, mayRise, exposable),
             kinds, [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])
         {
             Stuck = cases.All(one => one.Case.Group is not null)
-                ? NodesWith(one => one.StuckInWindow, run => run.IsCutShort)
+                ? NodesWith(one => one.StuckInWindow, run => run.IsCutShort, most: null)
                 : null,
+            Exposable = exposable,
             ByConstruction = reason,
             Rejoins = KindRate.Sum([.. kinds.Where(rate => rate.Kind.Traits().IsRejoin)],
                 cases.Where(one => one.Case.Kind.Traits().IsRejoin)),
         };
 
-        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored) => Frequency.Of(
-        [
-            .. from run in runs
-               let count = run.OfNodes(role, nodes, isSo)
-               select isCensored(run) ? count : count with { Censored = 0 },
-        ]);
+        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored, int? most)
+        {
+            IEnumerable<RateCount> counts =
+                from run in runs
+                let count = run.OfNodes(role, nodes, isSo)
+                select isCensored(run) ? count : count with { Censored = 0 };
+            return Frequency.OfNodes([.. counts], most);
+        }
     }
 }

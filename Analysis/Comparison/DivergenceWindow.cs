@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -28,8 +29,34 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>The time compression factor, which converts the follow-up from simulated to real time.</summary>
     internal int Factor { get; init; } = 1;
 
+    /// <summary>The longer window, in simulated time, for which runs wait so that nodes can return from their time
+    /// offline; null for none. Its further blocks do not count.</summary>
+    internal DivergenceWindow? Overtime { get; init; }
+
+    /// <summary>How many of the last blocks count only as far as the memory of a run's own bug reaches.</summary>
+    internal ulong BugMemory { get; init; }
+
     /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
     internal SimTime ObservedUntil => LastEntry + FollowUp.Times(Factor);
+
+    /// <summary>The window of one run, without the blocks that only another set's bug needs.</summary>
+    internal DivergenceWindow For(RunSpec? plan)
+    {
+        if (BugMemory == 0 || plan?.Upgrade is not { } upgrade) return this;
+        ulong own = upgrade.Images.SelectMany(image => image.Bugs).Max(bug => bug.Conditions?.Memory) ?? 0;
+        return this with { LastHeight = LastHeight - BugMemory + ulong.Min(own, BugMemory), BugMemory = 0 };
+    }
+
+    /// <summary>Gives the time until which a node is followed. Only those with a time offline get the overtime.
+    /// </summary>
+    internal Func<string, SimTime> FollowedUntil(RunSpec? plan)
+    {
+        if (Overtime is null || plan?.Upgrade?.Operators.Restarts is not { Lasting: not null } outages)
+            return _ => Until;
+        HashSet<string> returning = new(
+            plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Select(node => node.Name), StringComparer.Ordinal);
+        return node => returning.Contains(node) ? Overtime.Until : Until;
+    }
 
     /// <summary>
     /// Whether a run ended too early: before any node executed <c>LastHeight</c> or, if heights are unavailable, before

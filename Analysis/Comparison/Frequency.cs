@@ -33,6 +33,24 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
             Censored = runs.Sum(run => run.Censored),
         }.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
 
+    /// <summary>The share of equally many nodes per run, of which only some can have the event.</summary>
+    /// <param name="most">How many can in a run; null for all.</param>
+    internal static Frequency OfNodes(RateCount[] runs, int? most)
+    {
+        Frequency all = Of(runs);
+        if (most is not { } limit) return all;
+        Estimate observed = Interval(run => run.Events);
+        return all with
+        {
+            Rate = all.Rate! with { Low = observed.Low, High = observed.High },
+            Censored = runs.Sum(run => int.Min(run.Censored, limit - run.Events)),
+            WorstHigh = Interval(run => run.AtWorst.Events).High,
+        };
+
+        Estimate Interval(Func<RateCount, double> events) =>
+            ClusteredRate.OfShares([.. runs.Select(run => events(run) / run.Total)], (double)limit / runs[0].Total)!;
+    }
+
     /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
     internal Frequency AtWorst((int Events, int Cases)[] runs) =>
         runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Of(runs)!.High };

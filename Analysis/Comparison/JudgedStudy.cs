@@ -343,15 +343,21 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     }
 
     private static JudgedMetric Judge(
-        MetricComparison metric, Differences[][] differences, Family family, Criteria criteria)
+        MetricComparison metric, Differences[][] differences, Family family, Criteria criteria) =>
+        Judge(metric, differences, (_, _) => family, criteria);
+
+    private static JudgedMetric Judge(
+        MetricComparison metric, Differences[][] differences, Func<int, int, Family> familyOf, Criteria criteria)
     {
         Criterion criterion = criteria.Of(metric.Metric);
         double? margin = criteria.MarginOf(metric);
         return new JudgedMetric(metric.Metric, criterion, margin, metric.Sets[0], [.. differences.Select((others, i) =>
-            others.Select((pairs, k) => Judge(metric.Sets[i], metric.Sets[i + 1 + k], pairs)).ToArray())]);
+            others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())]);
 
-        Judged Judge(SetFigure against, SetFigure set, Differences pairs)
+        Judged Judge(int earlier, int later, Differences pairs)
         {
+            (SetFigure against, SetFigure set) = (metric.Sets[earlier], metric.Sets[later]);
+            Family family = familyOf(earlier, later);
             bool isMeasured = (set.Estimate ?? against.Estimate) is not null;
             double p = family.AdjustedP(pairs);
             (Claim claim, int? needed) = pairs.Unpaired > 0 && isMeasured ? (Claim.Incomplete, null)

@@ -49,7 +49,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
         {
             Groups = !isSplit ? [] : [.. cases.GroupBy(one => one.Case.Group!.Value).OrderBy(same => Rank(same.Key))
                 .Select(same => Rate([.. same], same.Key)).Where(rate => rate.HasCases)],
-            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(WentWrong)
+            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(one => WentWrong(one.Case))
                 && ofRole.GroupBy(one => (one.Run, one.Case.Node)).Any(node =>
                     node.SkipWhile(one => one.Case.Kind != kind).Any(one => one.Case.Kind == CaseKind.Upgrade
                         && one.IsCounted)),
@@ -89,7 +89,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
-        cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))
+        cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one.Case))
             ? null
             : reason;
 
@@ -105,5 +105,5 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
         (true, _) => 3,
     };
 
-    private static bool WentWrong(WindowedCase one) => one.Case is not { Divergence: null, Exposure: null };
+    internal static bool WentWrong(DivergenceCase one) => one is not { Divergence: null, Exposure: null };
 }

@@ -33,6 +33,13 @@ internal static class RatioOfSums
     public static Measurement[] Counted(IEnumerable<Measurement> runs, string metric) =>
         [.. runs.Where(run => run.Counts?.ContainsKey(metric) is true && run[metric] is not null)];
 
+    /// <summary>A run with one rate as its only value.</summary>
+    public static Measurement Only(Measurement run, MetricDefinition rate, RateCount count) => run with
+    {
+        Values = [new MetricValue(rate.Name, (double)count.Events / count.Total)],
+        Counts = new Dictionary<string, RateCount>(StringComparer.Ordinal) { [rate.Name] = count },
+    };
+
     public static bool HasCase(Measurement run, string metric) => run.Counts?.GetValueOrDefault(metric).Total > 0;
 
     /// <summary>Whether a run's rate is zero by construction.</summary>

@@ -17,16 +17,23 @@ internal sealed record RealChange(double Share, double SystemShare, double Block
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
+
+    /// <inheritdoc cref="ArmRuns.Cell"/>
+    public string Cell { get; init; } = "";
+
+    /// <summary>The time offline, if the start ends an outage that lasts until the activation.</summary>
+    public SimDuration? Offline { get; init; }
 }
 
 /// <summary>An arm's exposed starts, and the blocks and chunks that such starts executed.</summary>
 internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart> Starts, long Blocks, long Chunks)
 {
-    /// <summary>Collects the starts; null without any.</summary>
+    /// <summary>Collects the starts; null without any, or without a formula for them.</summary>
     /// <param name="runs">The runs behind <paramref name="counted"/>.</param>
-    public static RiskSample? Of(RealChange change, Measurement[] runs, CountedRun[] counted)
+    public static RiskSample? Of(ArmRuns arm, Measurement[] runs, CountedRun[] counted)
     {
-        ExposedStart[] starts = [.. runs.Zip(counted).SelectMany(run => StartsOf(run.First, run.Second, change))];
+        if (arm.Change is not { } change) return null;
+        ExposedStart[] starts = [.. runs.Zip(counted).SelectMany(run => StartsOf(run.First, run.Second, arm))];
         // A process that inherits a diverged state records its blocks, but not their chunks.
         ProcessStart[] processes = [.. runs.SelectMany(run => run.Starts)
             .Where(one => one is { Role: Role.Execution, IsExposed: true } && one.ExposedChunks >= one.ExposedBlocks)];
@@ -35,14 +42,29 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
             change, starts, processes.Sum(one => one.ExposedBlocks), processes.Sum(one => one.ExposedChunks));
     }
 
-    private static IEnumerable<ExposedStart> StartsOf(Measurement run, CountedRun counted, RealChange change)
+    /// <summary>The simulated blocks up to the activation that a node had not yet executed with the image that it
+    /// starts; null unless it starts before the run's only activation.</summary>
+    public static long? BlocksBehind(DivergenceCase start, Measurement run)
     {
-        if (run.Upgrade!.Changes is not [{ Height: { } activation }]) return [];
-        double secondsPerBlock = change.BlockSeconds * (run.Clock?.Factor ?? 1);
+        if (run.Upgrade!.Changes is not [{ Height: { } activation }]) return null;
+        if (start.StateHeight + 1 is not { } next || next >= activation) return null;
+        ulong until = ulong.Min(activation, CountedRun.TriedAbove(start, run) + 1 ?? activation);
+        return long.Max(0, (long)until - (long)next);
+    }
+
+    private static IEnumerable<ExposedStart> StartsOf(Measurement run, CountedRun counted, ArmRuns arm)
+    {
+        double secondsPerBlock = arm.Change!.BlockSeconds * (run.Clock?.Factor ?? 1);
+        SimDuration? offline =
+            arm.Plans is [{ Upgrade.Operators.Restarts: { MeanUptime: null } once }, ..] ? once.Lasting : null;
         return from start in counted.CasesOf(ExposureMetrics.Risk)
-               let next = start.Case.StateHeight + 1
-               where start is { IsCounted: true, Case.Exposure: not null } && next < activation
-               let until = ulong.Min(activation, CountedRun.TriedAbove(start.Case, run) + 1 ?? activation)
-               select new ExposedStart(start, (until - next.Value) * secondsPerBlock);
+               where start is { IsCounted: true, Case.Exposure: not null }
+               let blocks = BlocksBehind(start.Case, run)
+               where blocks is not null
+               select new ExposedStart(start, blocks.Value * secondsPerBlock)
+               {
+                   Cell = arm.Cell,
+                   Offline = start.Case.Kind is CaseKind.Restart ? offline : null,
+               };
     }
 }

@@ -87,7 +87,12 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
         double ceiling = set.Ceiling(metric);
         if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
-            return UpgradeCounts.Mean([.. runs.Zip(set.AtWorst(metric.Name))], metric, nodes, isZero: ceiling == 0);
+        {
+            return UpgradeCounts.Mean(
+                [.. runs.Zip(set.AtWorst(metric.Name))], metric, set.Exposable ?? nodes, isZero: ceiling == 0);
+        }
+
+        double most = set.PlannedLimit(metric.Name) ?? 1;
         Estimate? observed = Of([.. runs.Select(one => one.Value)]);
         int censored = runs.Count(run => run.Bound is not Bound.None);
         if (censored == 0) return observed;
@@ -100,7 +105,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         };
 
         Estimate? Of(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
-            ? ClusteredRate.OfShares(values) is { } rate ? rate with { IsRange = true } : null
+            ? ClusteredRate.OfShares(values, most) is { } rate ? rate with { IsRange = true } : null
             : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
             : BoundedMean.Of(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
@@ -227,8 +232,26 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
 
+    /// <inheritdoc cref="Measurement.ExposableNodes"/>
+    internal int? Exposable { get; } =
+        ExposableNodes.Common(Runs.Where(run => run.Extent is not null).Select(run => run.ExposableNodes));
+
+    /// <summary>A metric's value if all <see cref="Exposable"/> nodes diverge; null if they do not limit it.</summary>
+    internal double? PlannedLimit(string metric)
+    {
+        if (Exposable is not { } nodes) return null;
+        if (ExposureMetrics.IsCount(metric)) return nodes;
+        return metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal)
+            ? (double)nodes / ExecutionNodes
+            : null;
+    }
+
+    private double AtWorst(Measurement run, string metric, Bounded value) => value.Bound is Bound.None ? value.Value
+        : ExposableNodes.Limited(value.Value, CensoredValues.AtWorst(run, metric, value), PlannedLimit(metric));
+
     private double LeastCeiling(MetricDefinition metric)
     {
+        if (PlannedLimit(metric.Name) is { } limit) return limit;
         if (ExposureMetrics.IsCount(metric.Name)) return ExecutionNodes ?? 1;
         if (metric == WindowMetrics.Paused) return Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds;
         if (metric != WindowMetrics.FinalizationStall) return 1;
@@ -237,7 +260,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
-        [.. Measured(metric).Select(one => CensoredValues.AtWorst(one.Run, metric, one.Value))];
+        [.. Measured(metric).Select(one => AtWorst(one.Run, metric, one.Value))];
 
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -259,8 +282,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             pairs.Add(new Pair(own, theirs, isSame)
             {
-                AtWorst = (CensoredValues.AtWorst(run, metric, own),
-                    CensoredValues.AtWorst(paired.Run, metric, theirs)),
+                AtWorst = (AtWorst(run, metric, own), other.AtWorst(paired.Run, metric, theirs)),
             });
         }
 

@@ -57,6 +57,13 @@ internal sealed class StructuralZeros
             ? one
             : null;
 
+    /// <summary>Whether a plan rules out that one execution node diverges.</summary>
+    public static bool Spares(RunSpec run, int node) => !run.MayDisputeLeaders
+        && new StructuralZeros(run, Role.Execution) { OnlyNode = node }.Of(kind: null, group: null) is not null;
+
+    /// <summary>The node in question; null for all nodes of the role.</summary>
+    private int? OnlyNode { get; init; }
+
     private Image Old => upgrade.Images[0];
 
     /// <summary>Whether there are two images, only the second has new rules, and the strategy determines when they
@@ -123,9 +130,9 @@ internal sealed class StructuralZeros
 
     private bool LosesDisk => run.NodeFaults.Any(one => one.Effect.Loses == DiskLoss.Everything && Has(one.Nodes));
 
-    private bool Joins => run.Nodes.Any(node => node.Role == role && node.FirstEpoch > 0);
+    private bool Joins => run.Nodes.Index().Any(one => one.Item.FirstEpoch > 0 && IsInQuestion(one.Index));
 
-    private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsOfRole(one.Index));
+    private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsInQuestion(one.Index));
 
     /// <summary>
     /// Whether a maximum version can force a node back to the old image, other than at the version boundary.
@@ -166,11 +173,11 @@ internal sealed class StructuralZeros
     {
         foreach (int node in nodes.Members)
         {
-            if (IsOfRole(node)) return true;
+            if (IsInQuestion(node)) return true;
         }
 
         return false;
     }
 
-    private bool IsOfRole(int node) => run.Nodes[node].Role == role;
+    private bool IsInQuestion(int node) => OnlyNode is { } only ? node == only : run.Nodes[node].Role == role;
 }

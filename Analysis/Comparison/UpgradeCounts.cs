@@ -23,6 +23,7 @@ internal static class UpgradeCounts
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>
     /// <remarks>The interval of diverged nodes is that of their share, so the two never disagree. Its upper end takes
     /// the worst case of each censored run.</remarks>
+    /// <param name="nodes">The execution nodes that can diverge in a run.</param>
     public static Estimate? Mean(
         IReadOnlyList<(Bounded Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
     {

@@ -15,6 +15,7 @@ public static class WindowValues
     public static Measurement Of(Measurement run, RunSpec plan, DivergenceWindow window, TimeCompression? compression)
     {
         if (run is { Divergence: null } or { ForkedSince: not null }) return run with { RuledOut = [] };
+        window = window.For(plan);
         var counted = CountedRun.Of(run, plan, window);
         IReadOnlyList<WindowedCase> cases = counted.Cases;
         MetricSheet sheet = new();
@@ -39,8 +40,9 @@ public static class WindowValues
         // Runs recorded by FlowSim 0.2.0 have no case groups, and do not say which nodes were stuck.
         if (cases.All(one => one.Case.Group is not null))
             sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
+        Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
-            && start.StartedAtSeconds <= window.Until.TotalSeconds));
+            && start.StartedAtSeconds <= followedUntil(start.Node).TotalSeconds));
         sheet.Put(WindowMetrics.Actions,
             run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Sum(node => ActionsAt([.. node])));
         if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)
@@ -56,6 +58,7 @@ public static class WindowValues
             RuledOut = ruledOut,
             Unobserved = UnobservedParts(counted, plan),
             Risk = risk,
+            ExposableNodes = ExposableNodes.Of(run, plan),
             Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count,
                 plan.Nodes.Count(node => node.Role == Role.Execution)),
             PlannedPause = plan.Upgrade?.Operators is { } operators

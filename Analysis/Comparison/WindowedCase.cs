@@ -48,6 +48,12 @@ public sealed record WindowedCase(
     /// <summary>Whether the node was stuck when the window closed, whenever the case began.</summary>
     internal bool StuckInWindow { get; init; }
 
+    /// <summary>Whether the node used the wrong rules in the window, with or without effect.</summary>
+    internal bool ExposedInWindow { get; private init; }
+
+    /// <inheritdoc cref="CaseRisks.Of"/>
+    internal CaseRisk? Risk { get; init; }
+
     /// <summary>The original case in simulated time, if this one was converted to real time.</summary>
     internal WindowedCase? Simulated { get; init; }
 
@@ -103,6 +109,7 @@ public sealed record WindowedCase(
         bool endedEarly = window.Outlasts(run);
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null
             : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
+        Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         HashSet<string> stuck = new(StringComparer.Ordinal);
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
         foreach (DivergenceCase one in run.Divergence!.Cases.Concat(unfinished.Where(one => one.BeganAt >= course.End)))
@@ -116,11 +123,18 @@ public sealed record WindowedCase(
                 : OutcomeOf(one, hasDiverged, isAwaited);
             if (one.BeganAt >= course.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
             yield return new WindowedCase(run.Key, one, outcome, hasDiverged, course.End)
-            { StuckInWindow = IsStuck(one), IsUnfinished = isUnfinished };
+            {
+                StuckInWindow = IsStuck(one),
+                IsUnfinished = isUnfinished,
+                ExposedInWindow = IsExposed(one, hasDiverged),
+            };
         }
 
+        bool IsExposed(DivergenceCase one, bool hasDiverged) => one.Exposure is { } time
+            && (hasDiverged || (time.From <= followedUntil(one.Node) && !(time.Until < window.From)));
+
         bool IsStuck(DivergenceCase one) => one.IsStuck
-            && (one.Idle?.From <= window.Until || (one.ObservedAt is null && !window.Precedes(one)));
+            && (one.Idle?.From <= followedUntil(one.Node) || (one.ObservedAt is null && !window.Precedes(one)));
 
         bool HasDiverged(DivergenceCase one, bool isAwaited)
         {
@@ -142,7 +156,8 @@ public sealed record WindowedCase(
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             if (IsStuck(one)) return stuck.Add(one.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
-            SimTime last = isAwaited ? course.End : close, until = isAwaited ? last : SimTime.Min(window.Until, close);
+            SimTime last = isAwaited ? course.End : close;
+            SimTime until = isAwaited ? last : SimTime.Min(followedUntil(one.Node), close);
             bool isOpen = !(one.EndedAt <= (cut ?? last));
             if (isOpen && !(one.ObservedAt <= last))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;

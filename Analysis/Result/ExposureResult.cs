@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
@@ -15,6 +16,19 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
         IntervalEstimate.Of(arm.Diverged, ExposureMetrics.Diverged)!,
         IntervalEstimate.Of(arm.Starts, ExposureMetrics.Starts), RateResult.Of(arm.Risk),
         [.. arm.Kinds.Select(one => new StartRisk(one.Kind, RateResult.Of(one.Risk)!, one.DivergedNodes))]);
+}
+
+/// <summary>The mean calculated risk of the cases behind a rate. It ranks nothing.</summary>
+internal sealed record CalculatedRisk(string Metric, double Value, Bound Censoring)
+{
+    /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
+    public static CalculatedRisk[] Of(DivergenceArm arm) =>
+    [
+        .. from rate in RateMetrics.PerCase.Append(RateMetrics.ExposedStart)
+           let risk = arm.CalculatedRisk(rate)
+           where risk is not null
+           select new CalculatedRisk(rate.Metric.Name, risk.Value.Value, risk.Value.Bound),
+    ];
 }
 
 /// <inheritdoc cref="KindExposure"/>

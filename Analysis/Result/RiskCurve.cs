@@ -3,7 +3,7 @@ using FlowSim.Analysis.Divergence;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Exposed starts that were about equally far behind.</summary>
+/// <summary>The exposed starts of one swept value or time offline, or else those about equally far behind.</summary>
 /// <param name="SecondsBehind">Their median.</param>
 /// <param name="Censored">Starts that might still have diverged.</param>
 internal sealed record RiskBin(double SecondsBehind, Frequency Diverged, int Censored);
@@ -27,8 +27,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     /// <summary>The simulated risks. Arms share their seeds, so the intervals treat a seed as one observation.
     /// </summary>
-    public IEnumerable<RiskBin> Bins => Starts.OrderBy(one => one.SecondsBehind)
-        .GroupBy(one => Steps.Count(step => step <= one.SecondsBehind)).Select(bin => BinOf([.. bin]));
+    public IReadOnlyList<RiskBin> Bins { get; private init; } = [];
 
     /// <summary>The curves of a result, the smallest share of changed chunks first; none without an exposed start.
     /// </summary>
@@ -63,11 +62,30 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     private static RiskCurve Pooled(RiskSample[] samples)
     {
-        // Arms that differ only in what follows a start repeat it.
-        ExposedStart[] starts = [.. samples.SelectMany(sample => sample.Starts).DistinctBy(one =>
-            (one.Start.Run.Seed, one.Start.Case.Node, one.Start.Case.BeganAt, one.SecondsBehind, one.Start.Outcome))];
+        ExposedStart[] all = [.. samples.SelectMany(sample => sample.Starts)];
         double chunksPerBlock = (double)samples.Sum(one => one.Chunks) / samples.Sum(one => one.Blocks);
-        return new RiskCurve(samples[0].Change, chunksPerBlock, starts);
+        return new RiskCurve(samples[0].Change, chunksPerBlock, Distinct(all))
+        {
+            Bins = [.. BinsOf(all).OrderBy(bin => bin.SecondsBehind)],
+        };
+    }
+
+    /// <summary>Arms that differ only in what follows a start repeat it.</summary>
+    private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(one =>
+        (one.Start.Run.Seed, one.Start.Case.Node, one.Start.Case.BeganAt, one.SecondsBehind, one.Start.Outcome))];
+
+    private static IEnumerable<RiskBin> BinsOf(ExposedStart[] starts)
+    {
+        bool isSwept = starts.DistinctBy(one => one.Cell, StringComparer.Ordinal).Skip(1).Any();
+        bool hasOnlyOutages = starts.All(one => one.Offline is not null);
+        return starts.OrderBy(one => one.SecondsBehind).GroupBy(MarkOf).Select(mark => BinOf(Distinct(mark)));
+
+        (string? Cell, SimDuration? Offline, int? Step) MarkOf(ExposedStart start)
+        {
+            if (isSwept) return (start.Cell, hasOnlyOutages ? start.Offline : null, null);
+            if (start.Offline is not null) return (null, start.Offline, null);
+            return (null, null, Steps.Count(step => step <= start.SecondsBehind));
+        }
     }
 
     private static RiskBin BinOf(ExposedStart[] ordered)

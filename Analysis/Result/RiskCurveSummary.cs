@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Comparison;
+
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A <see cref="RiskCurve"/> in a few numbers, for its table and for result.json.</summary>
@@ -14,6 +16,7 @@ internal sealed record RiskCurveSummary(double Share, double ChunksPerSecond, IR
 
     public static RiskCurveSummary Of(RiskCurve curve) => new(
         curve.Change.Share, curve.ChunksPerSecond, [.. Times.Select(curve.At)], curve.Starts.Count,
-        curve.Starts.Count(one => one.HasDiverged), curve.Bins.Sum(bin => bin.Censored),
+        curve.Starts.Count(one => one.HasDiverged),
+        curve.Starts.Count(one => one.Start.Outcome is CaseOutcome.Censored),
         curve.Starts.Sum(one => curve.At(one.SecondsBehind)));
 }

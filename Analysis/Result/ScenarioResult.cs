@@ -5,29 +5,6 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The kind of question that a result answers.</summary>
-public enum StudyKind
-{
-    /// <summary>One parameter set.</summary>
-    Single,
-
-    /// <summary>Several parameter sets, listed or from a sweep.</summary>
-    Comparison,
-
-    Map,
-
-    Grid,
-
-    /// <summary>An <c>upgrade-study</c>.</summary>
-    Divergence,
-
-    Tune,
-
-    Sensitivity,
-
-    Robustness,
-}
-
 /// <summary>Everything that the runs of one scenario show. Terminal, Markdown, HTML, JSON and the exit code all come
 /// from it.</summary>
 public sealed record ScenarioResult
@@ -281,6 +258,11 @@ public sealed record ScenarioResult
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<RiskCurveSummary>? RiskCurves =>
         Divergence is { } rates && RiskCurve.Of(rates) is [_, ..] all ? [.. all.Select(RiskCurveSummary.Of)] : null;
+
+    internal DivergedRuns DivergedRuns { get; init; } = DivergedRuns.None;
+
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<Contrast>? DivergedRunContrasts => DivergedRuns.Listed is [_, ..] some ? some : null;
 
     /// <summary>The runs, by condition and set.</summary>
     [JsonIgnore]

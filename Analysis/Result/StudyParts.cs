@@ -70,6 +70,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 Recovery = RecoveryResult.Of(arm.Recovery),
                 Impact = ImpactResult.Of(arm.Impact),
                 Exposure = ExposureResult.Of(arm.Exposure),
+                CalculatedRisks = CalculatedRisk.Of(arm),
             }),
         ])
     { LastHeight = result.Window.LastHeight };
@@ -129,6 +130,9 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>The diverged execution nodes per upgrade, with exposure and risk; null without such nodes.</summary>
     [System.Text.Json.Serialization.JsonInclude]
     internal ExposureResult? Exposure { get; init; }
+
+    [System.Text.Json.Serialization.JsonInclude]
+    internal IReadOnlyList<CalculatedRisk> CalculatedRisks { get; init; } = [];
 }
 
 /// <summary>The divergence rates of one node role.</summary>

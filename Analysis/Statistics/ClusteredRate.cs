@@ -22,6 +22,14 @@ internal static class ClusteredRate
     /// <summary>The rate and its interval from per-run shares, for runs with equally many cases.</summary>
     public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
 
+    /// <summary>The same if no run's share can exceed a limit, which then is the worst case.</summary>
+    public static Estimate? OfShares(IReadOnlyList<double> shares, double most)
+    {
+        if (most == 1) return OfShares(shares);
+        if (OfShares(shares.Select(share => Math.Min(1, share / most))) is not { } part) return null;
+        return part with { Value = shares.Average(), Low = most * part.Low, High = most * part.High };
+    }
+
     private static Estimate? OfSample((double Events, double Cases)[] sample)
     {
         if (sample.Length == 0) return null;

@@ -67,6 +67,7 @@ internal static class FilesPage
             ["`METRIC:min`, `METRIC:max`", "With late operators or a phase, the smallest and largest value of a run."],
             ["`schedule-drift:pooled`", "The drift of all runs together, if they are off schedule."],
             ["`METRIC:KIND`", "Exposure and risk by kind of start, such as `restore`, and for `other` starts."],
+            ["`METRIC:calculated`", "The mean calculated risk of a rate's cases, if exposure ends without a bug."],
             ["`MEASURE:before`, `:during`, `:peak`, `:after`, `:change`", "The values of `rollout-impact.csv`."],
             ["`METRIC:at-SHARE`, `critical-chunks:cap`", "The halt risk and downtime by share of changed chunks, and "
                 + "the most critical chunks that their intervals allow a run."],

@@ -56,6 +56,11 @@ public static class DivergenceCasesCsv
             row => row.Case.Divergence?.Trigger is { Blocks: > 0 and var blocks }
                 ? blocks.ToString(CultureInfo.InvariantCulture)
                 : null),
+        new("exposed-chunks", "The real chunks that the case put under the wrong rules, also under time compression. "
+            + "They include the old blocks that a diverged execution node did not reach. Empty if unknown.",
+            row => row.Risk?.Chunks) { IsAfter040 = true },
+        new("calculated-risk", "The chance that the release changes any of them, leaving out bugs.",
+            row => row.Risk?.Chance) { IsAfter040 = true },
     ];
 
     public static void Write(TextWriter text, DivergenceResult result) =>

@@ -21,7 +21,17 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.RuleRollouts?.SelectMany(Outcomes) ?? [],
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
         .. LatencySubject.IsOf(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
+        .. result.Conditions.SelectMany(condition => result.Sets.SelectMany(set => Calculated(set, condition))),
     ];
+
+    private IEnumerable<EstimateRow> Calculated(string set, string condition)
+    {
+        if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return [];
+        return from risk in CalculatedRisk.Of(arm)
+               where risk.Value > 0
+               let mean = new IntervalEstimate(risk.Value, Statistic.Mean, arm.Runs) { Censoring = risk.Censoring }
+               select Of(set, condition, MetricCatalogue.Named(risk.Metric)).Part("calculated", mean);
+    }
 
     private IEnumerable<EstimateRow> OfArm(string set, string condition)
     {

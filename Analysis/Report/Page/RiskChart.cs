@@ -47,5 +47,5 @@ internal sealed record RiskTick(double Seconds, string Label);
 internal sealed record RiskLine(Series Series, IReadOnlyList<double[]> Formula, IReadOnlyList<RiskMark> Marks,
     IReadOnlyList<double> Diverged, IReadOnlyList<double> Others);
 
-/// <summary>The simulated risk of starts that were about equally far behind.</summary>
+/// <summary>The simulated risk of a <see cref="RiskBin"/>.</summary>
 internal sealed record RiskMark(double Seconds, Mark Risk);

@@ -9,14 +9,14 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>The paired tests of a check: each metric of each changed set against the baseline.</summary>
 /// <remarks>
 /// The tests share one family-wise error rate, so that a large file raises no extra false alarms. The primary metrics
-/// get most of that rate, as in <c>compare</c>.
+/// get most of that rate, as in <c>compare</c>. As there, the share of runs with a divergence has a family of its own.
 /// </remarks>
 internal sealed class ChangeTests
 {
     private const string Baseline = "baseline";
     private const string Tonight = "tonight";
 
-    private readonly MovedFigure[] judged;
+    private readonly MovedFigure[] judged, divergedRuns;
 
     /// <summary>Tests the metrics of all changed sets.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
@@ -27,7 +27,9 @@ internal sealed class ChangeTests
             .OrderByDescending(one => one.IsPrimary)];
         Family family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
             pairs.Count(one => one.IsPrimary));
-        judged = [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
+        divergedRuns = DivergedRuns(runs, criteria);
+        judged = [.. pairs.Where(one => one.IsBeyondMargin)
+            .Select(one => Find(divergedRuns, one.Key, one.Metric) ?? one.Judge(family))];
         var places = MetricCatalogue.WithPeriods.Index().ToDictionary(one => one.Item, one => one.Index);
         Moved =
         [
@@ -52,7 +54,7 @@ internal sealed class ChangeTests
 
     /// <summary>A metric's paired test in the given run's set; null if the change is within the margin.</summary>
     public MovedFigure? Find(RunKey run, MetricDefinition metric) =>
-        Array.Find(judged, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
+        Find(judged, run, metric) ?? Find(divergedRuns, run, metric);
 
     public static int PlaceOf(Claim claim) => claim switch
     {
@@ -63,9 +65,40 @@ internal sealed class ChangeTests
         _ => throw new InvalidOperationException($"{claim} has no place"),
     };
 
+    private static MovedFigure? Find(MovedFigure[] tests, RunKey run, MetricDefinition metric) =>
+        Array.Find(tests, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
+
+    private static MovedFigure[] DivergedRuns(
+        IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
+    {
+        MetricDefinition share = RateMetrics.DivergedRun;
+        Pairs[] pairs =
+        [
+            .. from set in ChangedSets(runs)
+               let own = criteria[set[0].Key.Scenario]
+               let sides = Sides(set, DivergedRun.AddedTo)
+               let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, own, longer: 0)
+               where paired is not null
+               select paired with { IsPrimary = own.IsPrimary(share.Name) },
+        ];
+        Family family = new([[.. pairs.Select(one => one.Differences)]], decisive: 1);
+        return [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
+    }
+
+    /// <param name="completed">Adds a derived metric to one side of a pair.</param>
+    private static (SetOfRuns Before, SetOfRuns Now) Sides(
+        ComparedRun[] set, Func<RunLine, ComparedRun, RunLine> completed)
+    {
+        return (Side(Baseline, run => run.Before!), Side(Tonight, run => run.Now!));
+
+        // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
+        SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
+            completed(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
+    }
+
     private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
     {
-        SetOfRuns before = Side(Baseline, run => run.Before!), now = Side(Tonight, run => run.Now!);
+        (SetOfRuns before, SetOfRuns now) = Sides(set, SafetyMeasure.WithHalt);
         int longer = Pairs.Of(set[0].Key, before, now, Standstill.Tells, criteria, 0) is { Differences: var waits }
             ? Standstill.Longer(waits)
             : 0;
@@ -88,10 +121,6 @@ internal sealed class ChangeTests
 
         MetricDefinition? First(params MetricDefinition[] metrics) =>
             Array.Find(metrics, metric => pairs.Any(one => one.Metric == metric));
-
-        // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
-        SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
-            SafetyMeasure.WithHalt(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>

@@ -110,7 +110,9 @@ public sealed partial record CheckJson(
         [.. check.Missed.Select(note => note.Line)], check.Turned, [.. check.Found.Select(note => note.Line)],
         [.. check.Failed.Select(note => note.Line)])
     {
-        Safety = [.. check.Safety.Select(Count.Of)],
+        // Released entries keep their places.
+        Safety = [.. check.Safety.OrderBy(one => one.Measure.Metric == Analysis.Metrics.RateMetrics.DivergedRun)
+            .Select(Count.Of)],
         NewSeeds = [.. check.NewRuns.Select(run =>
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],

@@ -93,7 +93,7 @@ public static class CheckText
             .. Counted(check.Changed.SelectMany(run => run.NewlyWrong).Where(IsGravest))
                 .Select(wrong => Wrong(wrong.Word, wrong.Count)),
             .. told.Select(one => one.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{one.Run.Scenario}, ")
-                + $"set {one.Run.Set}") + $" ({one.Significance})"),
+                + $"set {one.Run.Set}") + one.Verdict),
             .. check.Safety.Count - told.Length is > 0 and var more
                 ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
                 : (string[])[],

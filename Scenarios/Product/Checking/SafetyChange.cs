@@ -33,6 +33,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
             ]),
         (
             [
+                new(RateMetrics.DivergedRun, "runs with a divergence", _ => 1),
                 new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),
                 new(WindowMetrics.Verifiers, "diverged verification nodes", run => CountedWindow.Of(run)?.Verifiers),
             ],
@@ -117,7 +118,18 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
     public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
 
-    public string Text => $"{What} ({Significance})";
+    /// <summary>Whether it only gives the nodes behind a significant change in the runs with a divergence.</summary>
+    public bool IsDetail { get; private init; }
+
+    /// <summary>The significance in parentheses; empty if the verdict on the runs has settled it.</summary>
+    public string Verdict => IsDetail && !IsSignificant ? "" : $" ({Significance})";
+
+    public string Text => What + Verdict;
+
+    private bool CountsDivergedNodes =>
+        Measure.Metric == WindowMetrics.Diverged || Measure.Metric == WindowMetrics.Verifiers;
+
+    private Claim Direction => IsRise ? Claim.Worse : Claim.Better;
 
     /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
@@ -134,6 +146,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
                 {
                     Test = tests.Find(one.Run, one.Measure.Metric),
                     IsScreened = screened.Contains(one.Run.Scenario),
+                    IsDetail = one.CountsDivergedNodes && !screened.Contains(one.Run.Scenario)
+                        && tests.Find(one.Run, RateMetrics.DivergedRun)?.Claim == one.Direction,
                 })
                 .OrderByDescending(one => one.IsRise).ThenBy(one => order.IndexOf(one.Measure))
                 .ThenByDescending(one => Math.Abs(one.Now.Rate - one.Before.Rate)),
@@ -150,7 +164,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
             && set.Any(run => run.Now!.Is(WrongRun.ChainStopped) || run.Before!.Is(WrongRun.ChainStopped))) yield break;
         (RunLine Before, RunLine Now)[] pairs =
-            [.. set.Select(run => (SafetyMeasure.WithHalt(run.Before!, run), SafetyMeasure.WithHalt(run.Now!, run)))];
+            [.. set.Select(run => (Completed(run.Before!, run), Completed(run.Now!, run)))];
         foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
         {
             SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];
@@ -158,6 +172,9 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
             if (inRun.Select(Totals).OfType<SafetyChange>().FirstOrDefault() is { } whole && Differs(whole)
                 && !changes.Any(one => one.IsRise == whole.IsRise)) yield return whole;
         }
+
+        static RunLine Completed(RunLine run, ComparedRun pair) =>
+            DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
 
         static bool Differs(SafetyChange one) => one.Before.Rate != one.Now.Rate;
 

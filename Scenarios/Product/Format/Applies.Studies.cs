@@ -39,7 +39,8 @@ internal static partial class Applies
         "execution or verification nodes restart with 'for'", "no execution or verification node stays offline",
         "write 'for' under 'restarts', with such nodes in 'of'", (study, use) => study.ChoosesImage
             && use.Spec.Upgrade!.Operators.Restarts is { Nodes: var nodes }
-            && (use.Run.Includes(nodes, Role.Execution) || use.Run.Includes(nodes, Role.Verification))));
+            && (use.Run.Includes(nodes, Role.Execution) || use.Run.Includes(nodes, Role.Verification))))
+        .Unless(use => use.Run.Study?.Restarts is { IsImplied: true });
 
     public static RunCondition WithExecutingRoles => InStudy("the release reaches nodes that compute results",
         "the release reaches no node that computes results", "add execution or verification to 'roles'",

@@ -17,11 +17,19 @@ internal static class DivergenceWindowFormat
         "The last block whose result counts, whenever it is executed. A run of a fixed time goes on until "
             + $"{FollowUp} after the last progress on these blocks.", true);
 
+    private static readonly Field<DivergenceWindow> Overtime = new("overtime", Applies.Always,
+        new Section<DivergenceWindow>("the overtime of a window", [During, LastHeight], OfBlocks),
+        "Written by 'flowsim plan --expand'. Runs wait for this longer window, but count only what the nodes of "
+            + "'restarts' with 'for' do with the blocks of the shorter one.");
+
+    private static readonly Field<long> BugMemory = new("bug-memory", Applies.Always,
+        Scalars.Whole(0, 1_000_000_000_000), "Written by 'flowsim plan --expand'. This many of the last blocks count "
+            + "only as far as the 'memory' of a set's own bug reaches.", "0");
+
     public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
             new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes), null,
-            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight], at =>
-                Closed(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) })),
+            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight, Overtime, BugMemory], Build)),
         $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
@@ -30,8 +38,28 @@ internal static class DivergenceWindowFormat
     public static object Written(DivergenceWindow window)
     {
         string during = WindowFormat.Format(new Window(window.From, window.Until));
-        return window.LastHeight is { } last ? Yaml.Mapping((During.Key, during), (LastHeight.Key, last)) : during;
+        if (window.LastHeight is not { } last) return during;
+        return Yaml.Mapping((During.Key, during), (LastHeight.Key, last),
+            (Overtime.Key, window.Overtime is { } longer ? Written(longer) : null),
+            (BugMemory.Key, window.BugMemory > 0 ? window.BugMemory : null));
     }
+
+    private static DivergenceWindow Build(Values at)
+    {
+        DivergenceWindow window = OfBlocks(at) with
+        {
+            Overtime = at.Has(Overtime) ? at.Get(Overtime) : null,
+            BugMemory = (ulong)at.Or(BugMemory, 0),
+        };
+        if (window.Overtime?.Until < window.Until || window.Overtime?.LastHeight < window.LastHeight)
+            throw at.Error("'overtime' ends before the window does; lengthen it, or remove it", Overtime);
+        if (window.BugMemory >= window.LastHeight)
+            throw at.Error("'bug-memory' must be less than 'last-height'", BugMemory);
+        return window;
+    }
+
+    private static DivergenceWindow OfBlocks(Values at) =>
+        Closed(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
 
     private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
         window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp

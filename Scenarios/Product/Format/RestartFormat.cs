@@ -16,6 +16,10 @@ internal sealed record StudyRestarts(
     /// </summary>
     public bool? WrittenNewImage { get; init; }
 
+    /// <summary>Whether <c>returns-with</c> is written without <c>every</c> and <c>for</c>, so that nodes restart
+    /// at the default rate.</summary>
+    public bool IsImplied { get; init; }
+
     public bool ReturnsWithNewImage => For is not null && WrittenNewImage is not false;
 
     /// <summary>Whether all nodes restart at random after an ordinary downtime, as <c>crash-every</c> has them do.
@@ -167,6 +171,7 @@ internal static class RestartFormat
         at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(Of) is { } text ? (at.Get(Of), text) : null)
     {
         WrittenNewImage = at.Has(ReturnsWith) ? at.Get(ReturnsWith) : null,
+        IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),
     };
 
     private static WrittenRestarts Build(Values at)

@@ -29,6 +29,10 @@ internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)
     public bool IsPerRow { get; init; }
 
     public RunCondition And(RunCondition other) => new([.. all, .. other.All]);
+
+    /// <summary>This condition, except where the key has an effect merely by being written.</summary>
+    public RunCondition Unless(Func<KeyUse, bool> isExempt) =>
+        new([.. all.Select(need => need with { Holds = use => isExempt(use) || need.Holds(use) })]);
 }
 
 /// <summary>A written key in one of the runs that it reaches.</summary>

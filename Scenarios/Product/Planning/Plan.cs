@@ -217,7 +217,7 @@ public static class Plan
         ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
         ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
         AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
-        Stop = scenario.DivergenceWindow?.LastHeight is { } last
+        Stop = (scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow)?.LastHeight is { } last
             ? set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) }
             : set.Timeline.Stop,
         LinkFaults = resolved.LinkFaults,

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
@@ -59,10 +60,25 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     /// <summary>A divergence window, in simulated nanoseconds.</summary>
     internal sealed record Period(long From, long Until, ulong? LastHeight)
     {
-        public static Period Of(DivergenceWindow window) =>
-            new(window.From.Nanoseconds, window.Until.Nanoseconds, window.LastHeight);
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public Period? Overtime { get; init; }
 
-        public DivergenceWindow Read() => new(new SimTime(From), new SimTime(Until)) { LastHeight = LastHeight };
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public ulong BugMemory { get; init; }
+
+        public static Period Of(DivergenceWindow window) =>
+            new(window.From.Nanoseconds, window.Until.Nanoseconds, window.LastHeight)
+            {
+                Overtime = window.Overtime is { } longer ? Of(longer) : null,
+                BugMemory = window.BugMemory,
+            };
+
+        public DivergenceWindow Read() => new(new SimTime(From), new SimTime(Until))
+        {
+            LastHeight = LastHeight,
+            Overtime = Overtime?.Read(),
+            BugMemory = BugMemory,
+        };
     }
 
     internal sealed record Clock(int Factor, bool ShortensDowntimes, bool ExceedsRule);

@@ -36,6 +36,7 @@ internal static class DivergenceEvaluation
                 Nodes = set.First().Run.Met.Nodes,
                 Plans = [.. set.Select(run => run.Run.Spec)],
                 Change = ChangeOf(set.First().Run),
+                Cell = SweptCellOf(set.First().Run),
             }),
         ];
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
@@ -70,6 +71,11 @@ internal static class DivergenceEvaluation
             Sensitivity.Between(old.OnChunk(isSystem: true), next.OnChunk(isSystem: true)),
             run.Set.Epoch.TargetView.TotalSeconds, run.Spec.Pipeline?.Workload.CallsPerThousandSeconds ?? 0);
     }
+
+    private static string SweptCellOf(PlannedRun run) =>
+        run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal)) is { } own
+            ? string.Join('+', own.Factors.Select(level => level.Text))
+            : SweepFormat.NameOf(run.Set.Swept);
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>
         run.Scenario == scenario ? "" : $"@{run.Scenario.World}";

@@ -92,7 +92,11 @@ internal static class Evaluation
             })]);
         }
 
-        result = result with { HaltRisk = HaltRiskResult.Of(result, judged) };
+        result = result with
+        {
+            HaltRisk = HaltRiskResult.Of(result, judged),
+            DivergedRuns = DivergedRuns.Of(result, judged),
+        };
         result = SweepEvaluation.AddedTo(result, on, judged);
         if (on.IsStudy) framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         return framed with

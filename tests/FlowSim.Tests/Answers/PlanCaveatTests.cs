@@ -19,7 +19,8 @@ public sealed class PlanCaveatTests
     }
 
     [TestCase(OfConsensus + "late: { share: 20%, by: 10s } }", "seeds: [1]", null)]
-    [TestCase("strategies: hcu, change: { chunks-affected: 0.01% }", "seeds: [1]", "few-affected-chunks")]
+    [TestCase("strategies: hcu, change: { bug: { chunks-affected: 0.01% } }", "seeds: [1]", "few-affected-chunks")]
+    [TestCase("strategies: hcu, restarts: { returns-with: image-on-disk }", "seeds: [1]", "time-offline")]
     [TestCase("strategies: hcu", "divergence-window: 0s..100s", "short-window")]
     [TestCase("strategies: hcu, restores: { every: 5m, backup-age: 30m }", "seeds: [1]", "old-backups")]
     [TestCase("strategies: rolling, change: { chunks-affected: 0% }, rollout: { roles: [execution], "

@@ -156,4 +156,13 @@ internal static class Kept
         while (csv.Read()) rows.Add(csv.Record!);
         return [.. rows];
     }
+
+    /// <summary>The columns and members of a scenario that a correction changed: only one of its nodes can diverge,
+    /// but intervals and censoring allowed for all.</summary>
+    public static string[] Narrowed(string path) => path.StartsWith("studies/offline", StringComparison.Ordinal)
+        ? ["low", "high", "low95", "high95", "qualifiers", "censoring", "censored"]
+        : [];
+
+    public static bool IsNarrowed(string path, string change) =>
+        Narrowed(path).Any(name => change.Contains($"{name}: ", StringComparison.Ordinal));
 }

@@ -102,6 +102,7 @@ public sealed class RepeatedCommandTests(string commit)
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
             .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms", StringComparison.Ordinal))
             .Where(change => !Kept.HasUnjudgedSchedule(name) || !Kept.IsOfSchedule(change))
+            .Where(change => !Kept.IsNarrowed(name, change))
             // A correction: times during a stall were multiplied by the compression factor.
             .Where(change => name is not "compressed/compressed/divergence-cases.csv"
                 || !Regex.IsMatch(change, @", (\w+-at|idle-\w+) \[s\]: '[\d.]+' instead of '[\d.]+'",
@@ -132,7 +133,7 @@ public sealed class RepeatedCommandTests(string commit)
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
                     "file", "program", "answer", "historyNotes")
                 .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
-                .Where(change => !Kept.IsRewording(change))
+                .Where(change => !Kept.IsRewording(change) && !Kept.IsNarrowed(name, change))
                 // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
                 .Where(change => name is not "studies/late/result.json"
                     || !change.Contains(".claims: ", StringComparison.Ordinal))

@@ -305,13 +305,13 @@ public sealed class StoredStudyTests
             : ["high", "low", "difference-high", "difference-low", "verdict", "lower", "censoring", "censored",
                 "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
-            AssertSame(released, now, table, table is "arms.csv" ? corrected : []);
+            AssertSame(released, now, table, [.. table is "arms.csv" ? corrected : [], .. Kept.Narrowed(scenario)]);
         // No node can diverge in any set of this study, so no number of seeds separates them.
         if (scenario is "swaps/swaps") corrected = ["decision.seedsNeeded"];
         // 0.6.0 answered this study of late operators with its halts, and not with its stalls.
         string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
-            !Kept.IsRewording(change)
+            !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change)
             && !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
             Is.Empty, scenario);
         Assert.That(Scenario(now)["notStored"]?.ToJsonString(),

@@ -12,14 +12,16 @@ public sealed class CheckSafetyTests
     [Test, Long]
     public void Older_backups_raise_divergence_in_every_format()
     {
-        const string Rise = "diverged execution nodes rose from 0 of 6 to 2 of 6 (inconclusive)";
+        const string Rise = "runs with a divergence rose from 0 of 1 to 1 of 1 (inconclusive)";
+        const string Nodes = "diverged execution nodes rose from 0 of 6 to 2 of 6 (inconclusive)";
         using Tiny tiny = new(Study("30s"));
         Assert.That(Check("--accept", "first").Code, Is.EqualTo(ExitCode.Ok));
         string stored = File.ReadAllText(tiny.PathOf("s.baseline"));
         File.WriteAllText(tiny.Scenario, Study("4m"));
         (int code, _, string error) = Check();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(error.TrimStart(), Does.StartWith($"{tiny.Scenario}: {Rise}; the divergence window changed too; "));
+        Assert.That(error.TrimStart(),
+            Does.StartWith($"{tiny.Scenario}: {Rise}; {Nodes}; the divergence window changed too; "));
         Assert.That(Text("s/check.md"), Does.StartWith($"### s.yaml: {Rise}"));
         Assert.That(Text("s.html"), Does.Match($"id=\"news\" class=\"worse\">Check of [-0-9]+: {Regex.Escape(Rise)}"));
         Assert.That(XDocument.Parse(Text("s/check.xml")).Descendants("failure").Single().Attribute("message")!.Value,
@@ -37,7 +39,7 @@ public sealed class CheckSafetyTests
         // The share of chunks is part of the set's name.
         Check("--accept", "second");
         File.WriteAllText(tiny.Scenario, Study("4m", chunks: "0.001%"));
-        Assert.That(Check().Error, Does.Contain(": diverged execution nodes fell from 2 of 6 to 0 of 6 (")
+        Assert.That(Check().Error, Does.Contain("; diverged execution nodes fell from 2 of 6 to 0 of 6 (")
             .And.Not.Contain("window changed"));
 
         static string Study(string age, string chunks = "10%") =>
@@ -55,14 +57,26 @@ public sealed class CheckSafetyTests
             seed => [(Share, 0), ("halted", 0), ("incorrect-seal", 0), ("finality-p50", 9 + seed / 100.0)],
             seed => [(Share, 0.5), ("halted", seed == 1 ? 1 : 0), ("incorrect-seal", 0), ("finality-p50", 2)]));
         Assert.That(answer, Does.StartWith($"halted runs rose from 0 of {seeds} to 1 of {seeds} (inconclusive")
-            .And.Contain($"; diverged execution nodes rose from 0 of {6 * seeds} to {3 * seeds} of {6 * seeds} "
+            .And.Contain($"; runs with a divergence rose from 0 of {seeds} to {seeds} of {seeds} "
                 + $"({verdict}").And.Not.Contain("better").And.Not.Contain("incorrect seal"));
     }
+
+    [TestCase(8, "8 of 8 (significant); diverged execution nodes rose from 0 of 48 to 8 of 48;")]
+    [TestCase(2, "2 of 8 (inconclusive")]
+    public void The_share_of_runs_has_its_own_verdict(int diverged, string words) => Assert.That(
+        CheckText.Answer(Of(8, seed => [(Share, 0), ("finality-p50", 2 + seed / 100.0)],
+            seed => [(Share, seed <= diverged ? 1 / 6.0 : 0), ("finality-p50", 2)], decides: "finality-p50")),
+        Does.StartWith($"runs with a divergence rose from 0 of 8 to {words}"));
+
+    [Test]
+    public void Runs_that_halt_first_show_no_fall_in_divergence() => Assert.That(
+        Of(12, _ => [(Share, 0.5), ("halted", 0)], _ => [(Share, 0), ("halted", 1)]).Safety
+            .Single(change => change.Measure.Metric == RateMetrics.DivergedRun).IsSignificant, Is.False);
 
     [Test]
     public void A_rise_outside_the_window_comes_before_a_fall_within_it() => Assert.That(
         CheckText.Answer(Of(2, _ => [(Share, 0.5), ("diverged-nodes", 3)], _ => [(Share, 0), ("diverged-nodes", 4)])),
-        Does.Match(@"^diverged nodes of any role in whole runs rose from 6 to 8 \(.*fell from 6 of 12 to 0 of 12"));
+        Does.Match(@"^diverged nodes of any role in whole runs rose from 6 to 8 \(.*fell from 2 of 2 to 0 of 2"));
 
     [TestCase(false, 1)]
     [TestCase(null, 0)]

@@ -131,40 +131,25 @@ internal static class StudyNotes
                 + "the change; check 'upgrades-passed' before comparing its rates");
     }
 
-    /// <summary>Warns if too few chunks are affected for any node to be likely to diverge.</summary>
-    /// <remarks>A rule change matters during the rollout, a bug until the window ends.</remarks>
+    /// <summary>Warns if a bug affects so few chunks that many runs do not test it.</summary>
     private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
+        if (real.Study.Change.Bug is not { ChunksAffected: > 0 and var share }) yield break;
         // Warn below this expected number of affected chunks. It is lower for rollouts of an hour or more, where a
         // small risk is a valid result.
         double enough = real.Clock.HasRealDurations || real.Clock.HasLongOutages ? 0.05 : 1;
-        SimDuration offline = real.All.Max(one => one.Restarts?.For) ?? SimDuration.Zero;
         // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
         // own collection.
-        double perSecond = (1 / world.TargetView.TotalSeconds)
-            + (world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
-        (long Share, SimDuration Time, string Key, string Span, string Effect)[] causes =
-        [
-            (study.CountsCriticalChunks || study.Change.ChangesSystemChunk || !study.ChangesResults ? 0
-                : study.Change.ChunksAffected,
-                SimDuration.Max(waves.Length, offline), "'chunks-affected",
-                offline > waves.Length ? "offline" : "of the rollout",
-                "will show exposure but hardly any divergence from the change"),
-            (study.Change.Bug?.ChunksAffected ?? 0, real.WindowUntil - real.WavesFrom,
-                "the bug's 'chunks-affected", "after the first wave begins", "will seldom trigger the bug"),
-        ];
-        foreach ((long share, SimDuration time, string key, string span, string effect) in causes)
-        {
-            double chunks = perSecond * time.TotalSeconds;
-            double affected = chunks * share / StudyFormat.Everything;
-            if (share == 0 || affected >= enough) continue;
-            yield return new Note(key,
-                $"with {key}: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
-                + Invariant($"affected chunk on average among the up to {chunks:0} chunks in the ")
-                + $"{StudyText.Span(time)} {span}, so the study {effect}; write a larger share, a longer "
-                + $"'{(waves.OneByOne is null ? "over" : "soak")}' under 'rollout', or a higher workload 'rate' "
-                + "under 'pipeline'");
-        }
+        double perSecond = (1 / real.World.TargetView.TotalSeconds)
+            + (real.World.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
+        SimDuration time = real.WindowUntil - real.WavesFrom;
+        double chunks = perSecond * time.TotalSeconds;
+        if (chunks * share / StudyFormat.Everything >= enough) yield break;
+        yield return new Note("rare bug",
+            $"with the bug's 'chunks-affected: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
+            + Invariant($"affected chunk on average among the up to {chunks:0} chunks in the {StudyText.Span(time)} ")
+            + "after the first wave begins, so many runs do not trigger the bug; write a larger share, a longer "
+            + $"'{(real.Waves.OneByOne is null ? "over" : "soak")}' under 'rollout', or a higher workload 'rate' "
+            + "under 'pipeline'");
     }
 }

@@ -73,7 +73,7 @@ internal static class StudyOutages
         _ => SimDuration.Zero,
     };
 
-    /// <summary>How long the window stays open after the last node has gone offline: for its return, for catching up,
+    /// <summary>How long a run goes on after the last node has gone offline: for its return, for catching up,
     /// which takes up to a quarter of the time offline, and for its upgrade at the height.</summary>
     /// <param name="variant">The study in simulated time.</param>
     public static SimDuration Overtime(StudyVariant variant) =>
@@ -114,10 +114,14 @@ internal static class StudyOutages
         return $"{what} takes {whom} offline {sets.Text(one => When(one.Study.Restarts!))}.";
     }
 
-    /// <summary>Warns of outages that stall the network, that seldom span the activation, or that are rounded.
+    /// <summary>Warns of outages that are not meant, stall the network, seldom span the activation, or are rounded.
     /// </summary>
     public static IEnumerable<Note> Notes(RealStudy real)
     {
+        if (real.Study.Restarts is { IsImplied: true, Every: { } usual } implied)
+            yield return new Note("implied restarts", $"without 'every', 'restarts' restarts {Whom(implied)} every "
+                + $"{StudyText.Interval(usual)} on average, and 'returns-with' needs 'for'; for one outage, write "
+                + $"'{RestartFormat.Example}'");
         if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
         SimDuration block = real.Clock.Real(real.World.TargetView);
         if (restarts.Every is null && offline < block)

@@ -104,7 +104,10 @@ internal static class StudyText
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
                 + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
-        if (real.Period.LastEvent is { } last)
+        if (real.Period.Window.Overtime is { Until: var followed })
+            yield return $"The window ends at {Span(real.WindowUntil)}. Nodes that return from an outage have until "
+                + $"{Span(StudySchedule.Seconds(clock.Real(followed - SimTime.Zero)))} to process its blocks.";
+        else if (real.Period.LastEvent is { } last)
             yield return $"Nodes go offline until {Span(StudySchedule.Seconds(clock.Real(last)))} at the latest, and "
                 + $"the window stays open for their return until {Span(real.WindowUntil)}.";
         else if (schedule.Observe is { } observe && !real.Period.IsWritten)
@@ -230,16 +233,17 @@ internal static class StudyText
             : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
     }
 
-    /// <summary>Warns what a network with fewer consensus, collection or access nodes cannot show (docs/evidence.md).
-    /// </summary>
+    /// <summary>Warns what a network with fewer consensus or collection nodes cannot show (docs/evidence.md). Access
+    /// nodes are in no quorum, so they alone are no reason.</summary>
     public static IEnumerable<string> Reduction(StudyWorld world)
     {
         Role[] roles = [Role.Consensus, Role.Collection, Role.Access];
         int CountOf(Role role) => world.Nodes.Count(node => node.Role == role);
-        string[] fewer = [.. roles.Where(role => CountOf(role) < world.CountInProfile(role)).Select(role =>
+        Role[] reduced = Array.FindAll(roles, role => CountOf(role) < world.CountInProfile(role));
+        if (reduced is [] or [Role.Access]) yield break;
+        string[] fewer = [.. reduced.Select(role =>
             FormattableString.Invariant($"{CountOf(role)} of {world.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
-        if (fewer.Length == 0) yield break;
         yield return $"Reduced network ({string.Join(", ", fewer)} nodes): quorum loss, DKG failure and halt times "
             + "need the full one.";
     }

@@ -28,7 +28,7 @@ public sealed class StudyAssumptionTests
 
     [TestCase("nodes: { consensus: 8, collection: 2, access: 2 }",
         "8 of 94 consensus, 2 of 25 collection, 2 of 115 access")]
-    [TestCase("nodes: { access: 2, execution: 5 }", "2 of 115 access")]
+    [TestCase("nodes: { access: 2, execution: 5 }", null)]
     [TestCase("nodes: { consensus: 100, execution: 5 }", null)]
     public void A_reduced_study_says_so(string nodes, string? counts) => Assert.That(
         ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026", StringComparison.Ordinal))

@@ -143,14 +143,10 @@ public sealed class StudyFormatTests
         Assert.That(runs[0].Scenario.StudyAssumptions[0], Does.EndWith(assumption));
     }
 
-    /// <summary>180 s have 225 system chunks and up to 90 collections: one affected chunk takes 0.32%.</summary>
-    [TestCase("chunks-affected: 0.01%", "up to 315 chunks in the 180 s of the rollout")]
-    [TestCase("chunks-affected: 0.31%", "exposure but hardly any divergence")]
-    [TestCase("chunks-affected: 0.32%", null)]
-    [TestCase("chunks-affected: 0%", null)]
-    [TestCase("bug: { chunks-affected: 0.01% }", "will seldom trigger the bug")]
+    [TestCase("chunks-affected: 0.1%", null)]
+    [TestCase("bug: { chunks-affected: 0.01% }", "many runs do not trigger the bug")]
     [TestCase("bug: { chunks-affected: 0.3% }", null)]
-    public void Fewer_than_one_affected_chunk_is_noted(string change, string? note) => Assert.That(
+    public void Only_a_bug_in_few_chunks_is_noted(string change, string? note) => Assert.That(
         Warnings(Runs($"change: {{ {change} }}")).SingleOrDefault(), note is null ? Is.Null : Does.Contain(note));
 
     [Test]

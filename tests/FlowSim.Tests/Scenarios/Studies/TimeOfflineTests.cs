@@ -76,9 +76,20 @@ public sealed class TimeOfflineTests
     [TestCase(Daily, "offline at the activation in only 1 of 25 runs")]
     [TestCase("restarts: { every: 10m, for: 10m }", "50% of the consensus nodes are offline")]
     [TestCase("restarts: { every: upgrade, for: 1m, of: { role: consensus, count: 2 } }", "40% of the consensus nodes")]
-    [TestCase("restarts: { returns-with: image-on-disk }", ".returns-with' (image-on-disk) has no effect")]
+    [TestCase("restarts: { every: 1h, returns-with: image-on-disk }", ".returns-with' (image-on-disk) has no effect")]
     public void A_study_that_would_miss_the_question_gets_a_note(string study, string words) =>
         Assert.That(Warnings(Runs($"strategies: hcu, {study}")), Has.One.Contains(words));
+
+    [Test]
+    public void Restarts_without_a_rate_keep_the_usual_one_and_say_so([Values("hcu", "rolling")] string strategy)
+    {
+        IReadOnlyList<PlannedRun> With(string restarts) => Runs($"strategies: {strategy}",
+            $"sets: [ {{ name: plain }}, {{ name: careful, upgrade-study: {{ restarts: {{ {restarts} }} }} }} ]");
+        IReadOnlyList<PlannedRun> runs = With("returns-with: image-on-disk");
+
+        Assert.That(runs[1].Asked, Is.EqualTo(With("every: 30m")[1].Asked).And.Not.EqualTo(runs[0].Asked));
+        Assert.That(Warnings(runs), Has.One.Contains("every node every 30 min").And.None.Contains("no effect"));
+    }
 
     [Test]
     public void The_usual_study_has_no_note_and_states_what_it_assumes()
@@ -130,8 +141,9 @@ public sealed class TimeOfflineTests
     {
         PlannedRun run = Runs($"strategies: hcu, {Daily}", MinuteToDay, window)[^1];
         SimTime back = RestartsOf(run).During.Until + RestartsOf(run).Lasting!.Value;
-        Assert.That(run.Scenario.DivergenceWindow!.Until, Is.GreaterThan(back + DivergenceWindow.FollowUp));
-        Assert.That(run.End, Is.GreaterThan(run.Scenario.DivergenceWindow.Until));
+        DivergenceWindow followed = run.Scenario.DivergenceWindow!.Overtime ?? run.Scenario.DivergenceWindow;
+        Assert.That(followed.Until, Is.GreaterThan(back + DivergenceWindow.FollowUp));
+        Assert.That(run.End, Is.GreaterThan(followed.Until));
     }
 
     [TestCase($"strategies: [hcu, rolling, protocol-version], {Once}, rollout: {{ over: 4h }}", "")]

@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The real chunks that a case has under the wrong rules, and the chance that those change any of them.
+/// </summary>
+internal readonly record struct CaseRisk(double Chunks, double Chance)
+{
+    /// <summary>The mean chance of the counted cases; null without any. An unknown one makes it a lower bound.
+    /// </summary>
+    public static Bounded? Mean(IEnumerable<WindowedCase> cases)
+    {
+        CaseRisk?[] risks = [.. cases.Where(one => one.IsCounted).Select(one => one.Risk)];
+        if (risks.All(risk => risk is null)) return null;
+        double mean = risks.Average(risk => risk?.Chance ?? 0);
+        return new Bounded(mean, risks.Any(risk => risk is null) ? Bound.AtLeast : Bound.None);
+    }
+}
+
+/// <summary>Calculates the risk of a run's cases from the chunks of their processes.</summary>
+internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule)
+{
+    private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
+
+    /// <summary>A case's risk; null if it is unknown, or the node inherited a diverged state.</summary>
+    public CaseRisk? Of(WindowedCase one)
+    {
+        DivergenceCase start = one.Case;
+        if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;
+        // Around the height, a verification node's chunks stand for no fixed number of real ones.
+        if (start is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
+            return null;
+        if (start.Exposure is null) return IsUnknown(one) ? null : new CaseRisk(0, 0);
+
+        ProcessStart[] own = [.. processes[start]];
+        if (own is []) return null;
+        long processed = own.Sum(process => process.ExposedBlocks);
+        double scale = (double)BlocksAtRisk(one, processed) / processed;
+        if (scale == 0) return new CaseRisk(0, 0);
+        double chunks = own.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
+        double logOfNone = own.Sum(process => Sensitivity.LogOfNone(process.ManifestChance));
+        return new CaseRisk(Math.Round(scale * chunks), Sensitivity.OfAny(scale * logOfNone));
+    }
+
+    private static ILookup<DivergenceCase?, ProcessStart> ByCase(Measurement run)
+    {
+        var exposed = run.Divergence!.Cases.Where(one => one.Exposure is not null)
+            .ToLookup(one => one.Node, StringComparer.Ordinal);
+        return run.Starts.Where(process => process.IsExposed && !InheritsDivergence(process))
+            .ToLookup(process => CaseOf(process.StartedAtSeconds, exposed[process.Node]));
+    }
+
+    private static bool InheritsDivergence(ProcessStart process) =>
+        process.ManifestAtSeconds <= process.StartedAtSeconds;
+
+    /// <summary>The case whose exposure a process began or continued, or else the next one.</summary>
+    private static DivergenceCase? CaseOf(double started, IEnumerable<DivergenceCase> exposed) =>
+        exposed.LastOrDefault(one =>
+            one.BeganAt.TotalSeconds <= started && !(one.Exposure!.Value.Until?.TotalSeconds <= started))
+        ?? exposed.FirstOrDefault(one => one.BeganAt.TotalSeconds > started);
+
+    /// <summary>Whether a case without an exposure had yet to show one, or got a diverged state from elsewhere.
+    /// </summary>
+    private bool IsUnknown(WindowedCase one) => (rule.EndsByItself && one.Case.Divergence is not null)
+        || (one.Case is { ObservedAt: null, EndedAt: null } && one.Case.Group?.IsStateOld is not false);
+
+    /// <summary>A node that diverges exits before the last old block. Those that it skips still count, or the risk
+    /// would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
+    private long BlocksAtRisk(WindowedCase one, long processed)
+    {
+        if (!rule.Replays(one.Case) || RiskSample.BlocksBehind(one.Case, run) is not { } behind) return processed;
+        bool isCutShort = one.Case.Divergence is not null || one.Case.Exposure is { Until: null };
+        return isCutShort ? behind : long.Min(behind, processed);
+    }
+}

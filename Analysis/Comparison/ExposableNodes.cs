@@ -1,0 +1,37 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Counts the execution nodes that can diverge, if the plan rules that out for the others. Intervals allow for
+/// a rare run in which these diverge together, and not all nodes.</summary>
+internal static class ExposableNodes
+{
+    /// <summary>A run's count; null if it is all nodes or none, or if the run contradicts it.</summary>
+    public static int? Of(Measurement run, RunSpec? plan)
+    {
+        // A recovery may give any node another image or state.
+        if (plan?.Upgrade is not { Strategy: HeightCoordinatedUpgrade, Runbook: null }) return null;
+        if (!WindowValues.TookEffect(run) || HasOutagesOfOtherRoles(plan)) return null;
+
+        int[] all = [.. Enumerable.Range(0, plan.Nodes.Count).Where(node => plan.Nodes[node].Role is Role.Execution)];
+        HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
+            .Select(node => plan.Nodes[node].Name), StringComparer.Ordinal);
+        if (safe.Count == 0 || safe.Count == all.Length) return null;
+        bool isContradicted = run.Divergence!.Cases.Any(one => KindRate.WentWrong(one) && safe.Contains(one.Node));
+        return isContradicted ? null : all.Length - safe.Count;
+    }
+
+    /// <summary>The count of a set's runs; null if they differ, as other seeds may then expose more.</summary>
+    public static int? Common(IEnumerable<int?> runs) => runs.Distinct().Take(2).ToArray() is [var only] ? only : null;
+
+    /// <summary>The worst case of a censored value, within the limit that the exposable nodes set, if any.</summary>
+    public static double Limited(double observed, double worst, double? limit) =>
+        limit is { } most ? Math.Max(observed, Math.Min(worst, most)) : worst;
+
+    /// <summary>Whether other seeds may take execution nodes offline instead.</summary>
+    private static bool HasOutagesOfOtherRoles(RunSpec plan) =>
+        plan.Upgrade!.Operators.Restarts is { Lasting: not null } outages
+        && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Any(node => node.Role is not Role.Execution);
+}

@@ -1,0 +1,50 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The paired verdicts on the share of runs with a divergence, whichever metrics decide.</summary>
+internal sealed class DivergedRuns
+{
+    public static readonly DivergedRuns None = new([], []);
+
+    private readonly (JudgedThere There, JudgedMetric Share)[] worlds;
+
+    private DivergedRuns((JudgedThere There, JudgedMetric Share)[] worlds, IEnumerable<(string, string)> listed)
+    {
+        this.worlds = worlds;
+        Listed = [.. listed.SelectMany(Everywhere).OfType<Contrast>()];
+
+        IEnumerable<Contrast?> Everywhere((string Set, string Reference) pair) =>
+            worlds.Select(world => Between(pair.Set, pair.Reference, world.There.Name));
+    }
+
+    /// <summary>Each set against the baseline, and the last level of each swept series against its first.</summary>
+    public IReadOnlyList<Contrast> Listed { get; }
+
+    public static DivergedRuns Of(ScenarioResult result, JudgedStudy judged)
+    {
+        if (result is not { Divergence: { } rates, Sets.Count: > 1 }) return None;
+        var counts = rates.Arms.SelectMany(arm => arm.Counted).DistinctBy(run => run.Key)
+            .ToDictionary(run => run.Key, run => run.Divergence);
+        var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy, StringComparer.Ordinal);
+        IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
+            .Select(line => (line[^1].Set, line[0].Set));
+        return new DivergedRuns([.. judged.Worlds.Select(there => (there, ShareIn(there.Judged)))],
+            result.Sets.Select(set => (set, result.Sets[0])).Union(ends));
+
+        JudgedMetric ShareIn(JudgedStudy study) =>
+            study.DivergedRuns(counts, [.. study.Study.Sets.Select(set => strategies[set].FirstOrDefault(""))]);
+    }
+
+    /// <summary>Compares any two sets; null if their runs cannot be paired.</summary>
+    /// <param name="condition">Null for the base case.</param>
+    public Contrast? Between(string set, string reference, string? condition = null)
+    {
+        int at = Array.FindIndex(worlds, one => condition?.Equals(one.There.Name, StringComparison.Ordinal) ?? true);
+        if (at < 0) return null;
+        (JudgedThere there, JudgedMetric share) = worlds[at];
+        var contrast = Contrast.Of(there, share, there.Judged.IndexOf(set), there.Judged.IndexOf(reference));
+        return contrast is { Verdict: Claim.NotMeasured } ? null : contrast;
+    }
+}
