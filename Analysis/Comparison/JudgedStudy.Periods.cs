@@ -75,7 +75,9 @@ public sealed partial record JudgedStudy
             Between(Groups, metric, Criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];
         int decisive = kept.Length + ranking.Length;
         Family main = Joined([.. kept, .. differences[..told.Length]], decisive);
-        Family all = Joined([.. kept, .. differences, .. whole[Decisive..]], decisive);
+        IEnumerable<Differences[][]> notNewer = whole.Where((_, i) =>
+            i >= Decisive && MetricTable.ReleaseOf(metrics[i].Metric) <= MetricTable.PeriodsRelease);
+        Family all = Joined([.. kept, .. differences, .. notNewer], decisive);
         JudgedMetric[] judged = [.. added.Select((metric, i) =>
             Judge(metric, differences[i], i < told.Length ? main : all, Criteria) with { Place = PlaceOf(metric) })];
         judged = Reserved(judged, Study, Groups, Criteria);

@@ -128,12 +128,12 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
         bool isRecoveryNew = HasOnlyNewRecovery(runs);
-        int newest = MetricCatalogue.After040.Max(MetricCatalogue.ReleasesAfter040) + (isRecoveryNew ? 1 : 0);
-        Family[] families =
-            [.. Enumerable.Range(0, newest + 1).Select(release => FamilyOf(i => ReleaseOf(i) <= release))];
+        Version[] releases = [.. Enumerable.Range(0, metrics.Length).Select(ReleaseOf)];
+        Dictionary<Version, Family> families = releases.Union([MetricTable.FirstRelease])
+            .ToDictionary(release => release, release => FamilyOf(i => releases[i] <= release));
         JudgedMetric[] judged = [.. metrics.Select((metric, i) =>
-            Judge(metric, differences[i], families[ReleaseOf(i)], criteria) with { Place = i })];
-        Family family = families[0];
+            Judge(metric, differences[i], families[releases[i]], criteria) with { Place = i })];
+        Family family = families[MetricTable.FirstRelease];
         return new JudgedStudy(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
             SequentialTest.Fewest(family.LeastEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
@@ -146,11 +146,12 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         }.WithPeriods(differences);
 
         // A metric takes no share of the error rate from those that were released before it.
-        int ReleaseOf(int i)
+        Version ReleaseOf(int i)
         {
-            if (i < decisive) return 0;
+            if (i < decisive) return MetricTable.FirstRelease;
             MetricDefinition metric = metrics[i].Metric;
-            return isRecoveryNew && Recovery.Has(metric.Name) ? newest : MetricCatalogue.ReleasesAfter040(metric);
+            if (isRecoveryNew && Recovery.Has(metric.Name)) return MetricTable.PeriodsRelease;
+            return MetricTable.ReleaseOf(metric);
         }
 
         Family FamilyOf(Predicate<int> has) => Joined(differences.Where((_, i) => has(i)), decisive);

@@ -10,26 +10,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Every metric, in the order of reports.</summary>
 public static class MetricCatalogue
 {
-    /// <summary>All meters with metrics. To add a metric, write its meter in a new file and list it here.</summary>
+    /// <summary>All meters with metrics. <see cref="MetricTable"/> registers them.</summary>
     public static readonly IReadOnlyList<MeterKind> Meters =
-    [
-        ArrivalObserver.Kind,
-        ConsensusObserver.Kind,
-        PipelineObserver.Kind,
-        EpochObserver.Kind,
-        ExecutionPauses.Kind,
-        DivergenceObserver.Kind,
-        FinalityLag.Kind,
-        SkippedActions.Kind,
-        RecoveryObserver.Kind,
-        ScriptedRecoveries.Kind,
-        IncorrectSeals.Kind,
-        CriticalChunks.Kind,
-        HealthObserver.Kind,
-        ProcedureObserver.Kind,
-        LoadObserver.Kind,
-        LossObserver.Kind,
-    ];
+        [.. MetricTable.Entries.Select(entry => entry.Meter).OfType<MeterKind>()];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
 
@@ -46,25 +29,6 @@ public static class MetricCatalogue
 
     /// <summary>Whether runs have a metric only if their scenario names it.</summary>
     internal static bool IsOnRequest(string metric) => RateMetrics.Has(metric) || ExposureMetrics.IsCount(metric);
-
-    /// <summary>The metrics that release 0.4.0 lacks. A new metric goes at the end, so that it changes neither the
-    /// positions of released columns nor the p-values of released metrics.</summary>
-    internal static readonly IReadOnlyList<MetricDefinition> After040 =
-    [
-        ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
-        ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
-        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min, HealthObserver.Symptoms,
-        .. ProcedureObserver.Kind.Metrics, .. LoadObserver.Kind.Metrics, .. LossObserver.Kind.Metrics,
-    ];
-
-    /// <summary>How many releases after 0.4.0 a metric was added: 0, 1 for 0.5.0, and so on.</summary>
-    internal static int ReleasesAfter040(MetricDefinition metric) =>
-        metric == LossObserver.Dropped ? 4
-        : metric == LoadObserver.RecoveryTime || metric == LossObserver.Expired ? 3
-        : metric == HealthObserver.Symptoms || metric == WindowMetrics.HaltOrIncorrectSeal
-            || IsOnRequest(metric.Name) || WindowMetrics.OfLiveness.Contains(metric)
-            || ProcedureObserver.Kind.Metrics.Contains(metric) ? 2
-        : After040.Count(one => one == metric);
 
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
     internal static IEnumerable<MetricDefinition> After070(RunSpec spec)

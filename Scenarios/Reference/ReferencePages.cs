@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
@@ -276,21 +275,23 @@ internal static class MetricsPage
 
     private static readonly (string Heading, IReadOnlyList<MetricDefinition> Metrics)[] Groups =
     [
-        ("Health", HealthObserver.Kind.Metrics),
-        ("Transaction latency", ArrivalObserver.Kind.Metrics),
-        ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
-        ("Transactions, execution and seals", [.. PipelineObserver.Kind.Metrics, IncorrectSeals.Count]),
-        ("Load and lost transactions", [.. LoadObserver.Kind.Metrics, .. LossObserver.Kind.Metrics]),
-        ("Epochs and membership", EpochObserver.Kind.Metrics),
-        ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count,
-            .. ProcedureObserver.Kind.Metrics]),
-        ("Recovery", [.. RecoveryMetrics.All, ScriptedRecoveries.Count]),
-        ("Halt risk", CriticalChunks.Kind.Metrics),
+        ("Health", About(MetricTopic.Health)),
+        ("Transaction latency", About(MetricTopic.Latency)),
+        ("Consensus", About(MetricTopic.Consensus)),
+        ("Transactions, execution and seals", About(MetricTopic.Pipeline)),
+        ("Load and lost transactions", About(MetricTopic.Load)),
+        ("Epochs and membership", About(MetricTopic.Epochs)),
+        ("Upgrades", About(MetricTopic.Upgrades)),
+        ("Recovery", About(MetricTopic.Recovery)),
+        ("Halt risk", About(MetricTopic.HaltRisk)),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
         ("Exposure and risk: in every answer on an upgrade, and compared if the scenario names them",
             ExposureMetrics.All),
         ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.Listed),
     ];
+
+    private static MetricDefinition[] About(MetricTopic topic) =>
+        [.. MetricTable.Entries.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Metrics)];
 
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
     {

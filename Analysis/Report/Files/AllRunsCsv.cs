@@ -125,9 +125,10 @@ internal static class AllRunsCsv
         bool hasVariants = rows.Any(row => row.Key.Origin.Alternatives.Any());
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
-        HashSet<string> newer = MetricsAfter070(rows);
+        HashSet<string> measured = MeasuredNames(rows), newer = MetricsAfter070(rows);
         bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(rows.Select(row => row.Run).OfType<Measurement>());
-        ILookup<bool, Column<RunRow>> isNewest = Metrics(rows).ToLookup(one => isRecoveryNew && Recovery.Has(one.Name));
+        ILookup<bool, Column<RunRow>> isNewest = Metrics(measured, MetricCatalogue.Known.Except(MetricTable.Newest))
+            .ToLookup(one => isRecoveryNew && Recovery.Has(one.Name));
         ILookup<bool, Column<RunRow>> isNewer = isNewest[false].ToLookup(column => newer.Contains(column.Name));
         Column<RunRow>[] rest =
         [
@@ -144,7 +145,7 @@ internal static class AllRunsCsv
         [
             .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name, StringComparer.Ordinal),
-            .. isNewest[true], .. PeriodColumns.Of(rows),
+            .. isNewest[true], .. PeriodColumns.Of(rows), .. Metrics(measured, MetricTable.Newest),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 
@@ -232,16 +233,21 @@ internal static class AllRunsCsv
         _ => null,
     };
 
-    private static IEnumerable<Column<RunRow>> Metrics(IReadOnlyList<RunRow> rows)
+    private static HashSet<string> MeasuredNames(IReadOnlyList<RunRow> rows)
     {
         HashSet<string> measured =
             [.. rows.Select(row => row.Run).OfType<Measurement>().SelectMany(ValuesOf, (_, value) => value.Name)];
         // A script that reads these columns must also find them if no run could be judged.
         if (rows.Any(row => row.Run is { } run && ScheduleDrift.IsStored(run)))
             measured.UnionWith([ScheduleDrift.OffSchedule.Name, ScheduleDrift.Drift.Name]);
+        return measured;
+    }
+
+    private static IEnumerable<Column<RunRow>> Metrics(HashSet<string> measured, IEnumerable<MetricDefinition> metrics)
+    {
         // Rows are written one by one, so only the current one's values are kept.
         (Measurement? Run, Dictionary<string, double> Values) current = (null, []);
-        return MetricCatalogue.Known.Where(metric => measured.Contains(metric.Name))
+        return metrics.Where(metric => measured.Contains(metric.Name))
             .Select(metric => new Column<RunRow>(metric.Name, metric.Meaning, row => Find(row.Run, metric.Name)));
 
         double? Find(Measurement? run, string metric)

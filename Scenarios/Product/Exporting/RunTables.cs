@@ -16,11 +16,12 @@ public static class RunTables
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
             + "at least (>=) or at most (<=) the one given, or unknown (?).",
             run => BoundsOf(run.Values.Where(value => !run.IsNew(value.Name)))),
-        .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020),
+        .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020).SkipLast(RunsCsv.NewestColumns),
         Compression<Measurement>(run => run),
         new("bounds-by-period", "Like bounds, for the metrics by period and the recovery from a change.",
             run => BoundsOf(run.NewBounds()))
         { IsAfter040 = true },
+        .. RunsCsv.Columns.TakeLast(RunsCsv.NewestColumns),
     ]));
 
     /// <summary>A row for each view of a run.</summary>

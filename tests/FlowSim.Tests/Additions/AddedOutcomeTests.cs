@@ -46,6 +46,7 @@ public sealed class AddedOutcomeTests
         sources.AddLine("Analysis/Divergence/Outcomes.cs",
             below: "ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,",
             "Installation.Kind,");
+        AddedMetricTests.AddEntry(sources, "[Installation.Kind.Metric]");
     }
 
     [Test]
