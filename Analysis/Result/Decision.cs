@@ -119,6 +119,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// </summary>
     internal IReadOnlyList<(string Set, Harm Harm)> FailsMore { get; init; } = [];
 
+    /// <summary>The leader in each deciding metric under each condition. Only reports need them.</summary>
+    internal Lazy<MetricLead[]> Leads { get; init; } = new([]);
+
     /// <summary>The fewest seeds with which a difference can be significant.</summary>
     public int FewestSeeds { get; init; }
 

@@ -106,11 +106,31 @@ internal sealed class DecisionRule
                    select (set, harm),
             ],
             FewestSeeds = worlds[0].Judged.FewestSeeds,
+            Leads = new(() => [.. Leads(ranking)]),
         };
 
         SetPlace PlaceOf(string set) => !front.Contains(set, StringComparer.Ordinal) ? SetPlace.Beaten
             : outcome is DecisionOutcome.Winner ? SetPlace.Winner
             : SetPlace.Unbeaten;
+    }
+
+    /// <remarks>If limits leave no set, those without a halt are still compared.</remarks>
+    private IEnumerable<MetricLead> Leads(PlacedSet[] ranking)
+    {
+        string[] able = [.. ranking.Where(one => one.IsEligible).Select(one => one.Set)
+            .Where(set => !sets.Any(other => FailsMore(set, other)))];
+        if (able is []) able = [.. ranking.Where(one => one.Place < SetPlace.Halts).Select(one => one.Set)];
+        string[] ruledOut = [.. sets.Except(able, StringComparer.Ordinal)];
+        return from there in worlds
+               from metric in there.Judged.Deciding
+               let ordered = able.OrderBy(set => (Lacks(there, metric, set), Behind(there, metric, set)))
+               select MetricLead.Of([.. ordered], ruledOut, Baseline,
+                   (set, other) => Contrast.Between([there], set, other, _ => [metric]).FirstOrDefault()) into lead
+               where lead is not null
+               select lead;
+
+        static bool Lacks(JudgedThere there, JudgedMetric metric, string set) =>
+            there.Judged.FigureOf(metric, set) is not { Estimate: { } known } figure || 2 * known.N <= figure.Runs;
     }
 
     private DecisionOutcome OutcomeOf(SetPlace?[] excluded, string[] eligible, string[] front, Contrast[][] pairs)

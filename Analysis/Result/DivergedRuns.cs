@@ -20,7 +20,13 @@ internal sealed class DivergedRuns
     }
 
     /// <summary>Each set against the baseline, and the last level of each swept series against its first.</summary>
-    public IReadOnlyList<Contrast> Listed { get; }
+    public IReadOnlyList<Contrast> Listed { get; private init; }
+
+    private Func<string, string> SetOf { get; init; } = label => label;
+
+    /// <summary>The same verdicts under the labels of the sets.</summary>
+    public DivergedRuns Labelled(Func<Contrast, Contrast> label, Func<string, string> setOf) =>
+        new(worlds, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
 
     public static DivergedRuns Of(ScenarioResult result, JudgedStudy judged)
     {
@@ -44,7 +50,9 @@ internal sealed class DivergedRuns
         int at = Array.FindIndex(worlds, one => condition?.Equals(one.There.Name, StringComparison.Ordinal) ?? true);
         if (at < 0) return null;
         (JudgedThere there, JudgedMetric share) = worlds[at];
-        var contrast = Contrast.Of(there, share, there.Judged.IndexOf(set), there.Judged.IndexOf(reference));
-        return contrast is { Verdict: Claim.NotMeasured } ? null : contrast;
+        var contrast = Contrast.Of(there, share, there.Judged.IndexOf(SetOf(set)),
+            there.Judged.IndexOf(SetOf(reference)));
+        if (contrast is null or { Verdict: Claim.NotMeasured }) return null;
+        return contrast with { Set = set, Reference = reference };
     }
 }

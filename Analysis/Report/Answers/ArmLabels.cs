@@ -74,6 +74,7 @@ internal sealed class ArmLabels
             [.. risk.Arms.Select(arm => arm with { Set = Of(arm.Set), SaferThan = Of(arm.SaferThan) })],
             [.. risk.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })]),
         Contrasts = Of(result.Contrasts),
+        DivergedRuns = result.DivergedRuns.Labelled(Of, label => SetOf(label)!),
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
         Limits = [.. result.Limits.Select(Of)],
         Estimates = Of(result.Estimates),
@@ -143,6 +144,8 @@ internal sealed class ArmLabels
         Gains = Of(decision.Gains),
         Costs = Of(decision.Costs),
         Open = Of(decision.Open),
+        Leads = new(() => [.. decision.Leads.Value.Select(one =>
+            one with { Set = Of(one.Set), Rivals = Of(one.Rivals), RuledOut = Of(one.RuledOut) })]),
     };
 
     private RobustnessCase Of(RobustnessCase tested) => tested with

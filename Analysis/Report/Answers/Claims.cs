@@ -92,6 +92,9 @@ internal sealed record Claims(Topic Topic)
     /// <summary>Further sets that look good in the Answer, as those without a divergence do.</summary>
     public IReadOnlyList<string> Praised { get; init; } = [];
 
+    /// <summary>The codes of the findings whose counts the conclusion gives.</summary>
+    public IReadOnlyList<string> ToldProblems { get; init; } = [];
+
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>

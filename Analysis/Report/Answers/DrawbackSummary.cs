@@ -10,32 +10,86 @@ internal static class DrawbackSummary
 {
     private const double LargeShare = 0.5;
 
-    /// <summary>The sentences, and their place. The Answer leaves inconclusive differences to the details, unless
-    /// they are rare harms, which a median hides.</summary>
+    /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
+    /// control, they often move against the latency.</summary>
+    private static readonly string[] Mechanisms =
+    [
+        "finality-p50", "finality-p99", "mean-view-time", "view-time-p99", "protocol-runtime", "publication-delay",
+        "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
+    ];
+
+    /// <summary>The sentences, and their place. The Answer has the costs, and the details all other drawbacks.
+    /// </summary>
     public static (Prose? Text, ClaimPlace Place) Of(ScenarioResult result)
     {
-        if (result.Decision is not { } decision) return (null, ClaimPlace.Details);
-        string[] recommended = DecisionText.Recommended(result, decision);
-        Drawback[] all = [.. result.Drawbacks.Distinct().Where(IsShown)
-            .Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one))
-            .Where(one => recommended is [] || recommended.Contains(one.Contrast.Set, StringComparer.Ordinal))];
-        Drawback[] firm = [.. all.Where(one => one.Kind is not DrawbackKind.NotSignificant)];
-        return firm is [] ? (Sentences(result, all), ClaimPlace.Details) : (Sentences(result, firm), ClaimPlace.Answer);
+        if (Costs(result) is not [_, ..] costs) return (Sentences(result, All(result)), ClaimPlace.Details);
+        Drawback[] valued = [.. Valued(result, costs)];
+        return (Sentences(result, costs, one => Cost(result, one, valued.Contains(one))), ClaimPlace.Answer);
     }
 
+    /// <summary>The metrics of the costs whose values the Answer reads out.</summary>
+    public static IEnumerable<string> Metrics(ScenarioResult result)
+    {
+        if (result is not { Tune: null, Curve: null }) return [];
+        result = result.Lowest?.VersusOwn ?? result;
+        return Valued(result, Costs(result)).Select(one => PeriodMetrics.Plain(one.Contrast.Metric))
+            .Distinct(StringComparer.Ordinal);
+    }
+
+    /// <summary>Some drawbacks, each with its values.</summary>
+    public static Prose Sentences(ScenarioResult result, Drawback[] all) =>
+        Sentences(result, all, one => Cost(result, one, IsMeasured(result, one)));
+
+    private static Drawback[] All(ScenarioResult result)
+    {
+        if (result.Decision is not { } decision) return [];
+        string[] leaders = DecisionText.Recommended(result, decision);
+        if (leaders is not [])
+            leaders = [.. leaders, .. decision.Leads.Value.Where(one => one.IsBest).Select(one => one.Set)];
+        return [.. result.Drawbacks.Distinct().Where(IsShown)
+            .Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one))
+            .Where(one => leaders is [] || leaders.Contains(one.Contrast.Set, StringComparer.Ordinal))];
+    }
+
+    /// <summary>The significant drawbacks that no other sentence tells, and rare harms, which a median hides.</summary>
+    private static Drawback[] Costs(ScenarioResult result)
+    {
+        var quoted = ReadoutValues.Quoted(result).ToHashSet();
+        return [.. All(result).Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))];
+
+        bool IsNew(Drawback one)
+        {
+            (string metric, string set, string condition) =
+                (one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition);
+            if (!result.Decides.Contains(result.RankedAs(metric), StringComparer.Ordinal))
+                return !Mechanisms.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+            if (one.Kind is DrawbackKind.RareHarm) return !one.Contrast.IsMixed;
+            return Tally.Of(metric) is null && !quoted.Contains((metric, set, condition));
+        }
+    }
+
+    /// <summary>Each set's gravest cost, and its further blocks.</summary>
+    private static IEnumerable<Drawback> Valued(ScenarioResult result, Drawback[] costs) => costs.OrderBy(Gravity)
+        .Where(one => one.Kind is not DrawbackKind.RareHarm && IsMeasured(result, one))
+        .DistinctBy(one => (one.Contrast.Set, one.Kind));
+
+    private static bool IsMeasured(ScenarioResult result, Drawback one) =>
+        result.Find(one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition)?.Estimate is not null;
+
+    private static (DrawbackKind, bool, bool) Gravity(Drawback one) => (one.Kind, !one.IsOffSchedule, !one.IsSerious);
+
     /// <summary>Beside a verdict by period, those that include the disturbance have a sentence of their own.</summary>
-    public static Prose Sentences(ScenarioResult result, Drawback[] all) => Prose.Join(" ",
-        all.GroupBy(one => IsPooled(result, one)).OrderBy(same => same.Key)
-            .Select(same => Sentences(result, [.. same], same.Key ? " over the whole run" : "")));
+    private static Prose Sentences(ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase) =>
+        Prose.Join(" ", all.GroupBy(one => IsPooled(result, one)).OrderBy(same => same.Key)
+            .Select(same => Sentences([.. same], phrase, same.Key ? " over the whole run" : "")));
 
     private static bool IsPooled(ScenarioResult result, Drawback one) => result.RankingMetrics.Any(RunPeriods.Has)
         && one.Kind is not DrawbackKind.MoreBlocks && !one.IsOffSchedule
         && !RunPeriods.Has(one.Contrast.Metric) && !Recovery.Has(one.Contrast.Metric)
         && SamplePeriods.Of(result, one.Contrast.Set, one.Contrast.Condition) is { IsDisturbed: true };
 
-    private static Prose Sentences(ScenarioResult result, Drawback[] all, string over) => Prose.Join(" ",
-        all.OrderBy(one => (one.Kind, !one.IsOffSchedule, !one.IsSerious))
-            .GroupBy(one => Phrase(result, one), one => one.Contrast.Set)
+    private static Prose Sentences(Drawback[] all, Func<Drawback, Prose> phrase, string over) => Prose.Join(" ",
+        all.OrderBy(Gravity).GroupBy(phrase, one => one.Contrast.Set)
             .GroupBy(same => Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same => same.Key,
                 StringComparer.Ordinal)
             .Select(sets =>
@@ -46,23 +100,24 @@ internal static class DrawbackSummary
         || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
         || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0);
 
-    private static Prose Phrase(ScenarioResult result, Drawback drawback)
+    private static Prose Cost(ScenarioResult result, Drawback drawback, bool hasValues)
     {
         Contrast contrast = drawback.Contrast;
-        Digits amounts = new(contrast);
+        ResultCells cells = new(result);
+        string called = new ReadoutNames(result).Metric(contrast.Metric);
+        Prose own = cells.Words(contrast.Metric, contrast.Set, contrast.Condition);
+        Prose values = Say($"{own}, vs {cells.Words(contrast.Metric, contrast.Reference, contrast.Condition)}")
+            + $" with {SweepLabels.InFull(result, contrast.Reference)}";
+        string? change = !Strings.Same(contrast.Reference, result.Estimates[0].Set) ? null
+            : cells.Compared(contrast.Metric, contrast.Set, contrast.Condition)?.Change;
         return drawback switch
         {
-            { Kind: DrawbackKind.RareHarm } => $"worse {amounts.Called} in rare runs",
-            { Kind: DrawbackKind.MoreBlocks } => DrawbackText.MoreBlocks(contrast)
-                + (Strings.Same(contrast.Reference, result.Sets[0]) ? "" : $" than with {contrast.Reference}"),
-            { IsOffSchedule: true, Contrast.SetValue: { } error } =>
-                Say($"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}"),
-            { Contrast.Compared: ({ } value, { } reference) } =>
-                Say($"{amounts.Called} {amounts.Of(value).Marked(amounts.Of(value).Number)} vs ")
-                + amounts.Of(reference).Marked(amounts.Text(reference.Value))
-                + (result.Sets is [var first, _] && contrast.Reference.Equals(first, StringComparison.Ordinal) ? ""
-                    : $" with {contrast.Reference}"),
-            _ => $"worse {amounts.Called}",
+            { Kind: DrawbackKind.RareHarm } => $"worse {called} in rare runs",
+            { Kind: DrawbackKind.MoreBlocks } when change is ['+', .. var more] => $"{more} more blocks to execute",
+            { Kind: DrawbackKind.MoreBlocks } => Say($"more blocks to execute ({values})"),
+            _ when !hasValues => $"worse {called}",
+            { IsOffSchedule: true } => Say($"epochs end {own} {(contrast.SetValue < 0 ? "early" : "late")}"),
+            _ => Say($"{called} {values}"),
         } + Digits.Under(contrast, result)
             + (drawback.Kind is DrawbackKind.NotSignificant ? " (inconclusive)" : "");
     }

@@ -26,7 +26,7 @@ internal static class NextSteps
         }
         else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
-            && InconclusiveText.OfLeader(result, result.Decision) is null)
+            && !InconclusiveText.IsLeaderCensored(result, result.Decision))
         {
             string seeds = Invariant($" --seeds {SequentialTest.FewestForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));

@@ -12,6 +12,9 @@ internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
     /// <summary>The estimate that the text gives; null for a label or a count.</summary>
     public Figure? Figure { get; init; }
 
+    /// <summary>The value as a sentence gives it, without its interval.</summary>
+    public Prose Words { get => field ?? Figure?.Words ?? Content; init; }
+
     /// <summary>The change from the baseline, such as <c>-27%</c>; empty for none.</summary>
     public string Change { get; init; } = "";
 

@@ -38,7 +38,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
             .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
-            .Where(one => !DecisionText.GivesValue(decision) || Same(one.Condition, BaseCase))
+            .Where(one => !DecisionText.WinsByExclusion(decision) || Same(one.Condition, BaseCase))
             .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
     ];
 

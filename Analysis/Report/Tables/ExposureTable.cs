@@ -87,12 +87,11 @@ internal sealed class ExposureTable(ScenarioResult result)
         Figure total = Of(own.Diverged).WithInterval(false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
-            KeyCell share = new(Figure.Of(risk)!.WithInterval(false) with { IsNarrow = true });
-            string counts = own.IsSplit ? $" = {DivergenceTable.Counts(risk.Diverged)}" : "";
+            Figure share = Figure.Of(risk)!.WithInterval(false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
                 Starts = own.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
-                Risk = share with { Content = share.Content + counts },
+                Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Figure = share },
             };
         }
 

@@ -12,11 +12,17 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     /// </summary>
     private const int MostSets = 20;
 
+    public ResultCells Cells { get; } = new(result);
+
     public (string Set, string Condition)[] All =>
         field ??= [.. result.Conditions.SelectMany(_ => Shown, (condition, set) => (set, condition))];
 
     private string[] Shown => field ??=
-        [.. sets.Intersect(Leading.Concat(SweepLabels.Ends(result, Leading.Concat(sets))), StringComparer.Ordinal)];
+        [.. sets.Intersect([.. Leading, .. Quoted, .. SweepLabels.Ends(result, Leading.Concat(sets))],
+            StringComparer.Ordinal)];
+
+    private IEnumerable<string> Quoted => sets.Count <= MostSets ? []
+        : ReadoutValues.Quoted(result.Lowest?.VersusOwn ?? result).Select(cell => cell.Set);
 
     private IEnumerable<string> Leading => sets.Take(1).Concat(statement.Favoured)
         .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? []).Concat(sets)
@@ -63,7 +69,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
         KeyTable table = new(caption, [.. labels], [.. columns.Where(IsShown)], Notes(describe))
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
-        return isSplit ? periods.Of(table) : table;
+        if (isSplit) table = periods.Of(table);
+        return table with { Notes = [.. Marks([.. table.Columns.SelectMany(one => one.Cells)]), .. table.Notes] };
 
         bool IsShown(KeyColumn column) => HasText(column) || (isSplit && PeriodRows.IsLatency(column));
     }
@@ -73,6 +80,17 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         Heading = $"{overall.Heading}, over all conditions",
         Cells = [.. All.Select((_, row) => overall.Cells.ElementAtOrDefault(row) ?? new KeyCell(""))],
     };
+
+    private IEnumerable<string> Marks(KeyCell[] cells)
+    {
+        bool areAllEligible = result.Decision is { FailsMore: [] } known && known.Ranking.All(set => set.IsEligible);
+        List<string> sentences = [];
+        if (cells.Any(cell => cell.IsBest))
+            sentences.Add($"* Significantly best{(areAllEligible ? "" : " of the eligible sets")}.");
+        if (cells.Any(cell => cell.Change is not ""))
+            sentences.Add($"Changes are from {SweepLabels.InFull(result, result.Sets[0])}.");
+        return sentences is [] ? [] : [string.Join(' ', sentences)];
+    }
 
     private List<string> Notes(Func<string, string?> describe)
     {

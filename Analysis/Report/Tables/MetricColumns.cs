@@ -18,7 +18,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     public KeyTable Table(SetDescriptions descriptions)
     {
-        string[] asked = [.. result.KeyMetrics.Select(PeriodMetrics.Plain).Distinct(StringComparer.Ordinal)];
+        string[] asked = [.. rows.Cells.Deciding
+            .Union(result.KeyMetrics.Select(PeriodMetrics.Plain), StringComparer.Ordinal)];
         string[] expected = [.. result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric))
             .Except([.. asked, HealthObserver.Symptoms.Name], StringComparer.Ordinal)];
         // Without a primary metric, the conclusion may name the metric that differs most.
@@ -30,11 +31,14 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
                 : BlockFinality)
             .Intersect(result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric), StringComparer.Ordinal)
             .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
-        string main = PeriodMetrics.Plain(result.PrimaryMetrics.Concat(metrics).FirstOrDefault(""));
+        string main = rows.Cells.Deciding.Concat(metrics).FirstOrDefault("");
         List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
         if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null)
-            columns.Insert(1, Paired(result, rows, metrics[0]));
+            columns = [.. Paired(result, rows, columns[0]), .. columns[1..]];
         columns.AddRange(Causes(result, metrics, cause => Of(result, rows, cause, hasBar: false)));
+        string[] costs = [.. DrawbackSummary.Metrics(result)
+            .Where(cost => !columns.Exists(one => Strings.Same(one.Metric, cost)))];
+        columns.AddRange(costs.Select(cost => Of(result, rows, cost, hasBar: false)));
         return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
     }
 
@@ -70,10 +74,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     private static KeyColumn Estimates(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
     {
-        MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
-            .OfType<MetricEstimate>()];
         bool isCompared = ResultTables.IsCompared(result, metric);
-        double? step = hasBar ? ResultTables.SmallestGap(all) : null;
         Digits names = new(metric, []);
         bool isAmbiguous = result.KeyMetrics.Any(ClientLatencies.Has) && !IsSchedule(metric);
         string heading = (isAmbiguous ? null : KeyMetricText.Heading(metric))
@@ -82,23 +83,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
             .Concat(result.Expectations.Select(one => one.Metric)).Select(PeriodMetrics.Plain)
             .Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
-        if (IsSchedule(metric))
-            return rows.Column(heading, (set, condition) => new(KeyMetricText.Schedule(result, set, condition)));
-
-        return rows.Column(heading + CompressionText.ClockOf(result, metric), (set, condition) =>
-        {
-            MetricEstimate? one = result.Find(metric, set, condition);
-            if ((isCompared ? ResultTables.AsCompared(one) : one) is not { Estimate: { } value } shown)
-                return new KeyCell(hasBar ? "-" : "");
-            // A rare harm to the primary metric shows in its mean.
-            MetricEstimate told = hasBar ? shown : shown with { SkewedMean = null };
-            Digits amounts = new(metric, [value.Value], step);
-            return new KeyCell(ResultTables.Cell(result, amounts, told, hasInterval))
-            {
-                Figure = amounts.Of(value),
-                HasBar = hasBar,
-            };
-        });
+        return rows.Column(heading + (IsSchedule(metric) ? "" : CompressionText.ClockOf(result, metric)),
+            (set, condition) => rows.Cells.Compared(metric, set, condition, hasInterval) is { } cell
+                ? cell with { HasBar = hasBar }
+                : new KeyCell(hasBar ? "-" : ""));
     }
 
     private static bool IsSchedule(string metric) => MetricCatalogue.Named(metric) == ScheduleDrift.Drift;
@@ -109,15 +97,32 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
             ? TuneText.Changes(found, hasToday: false)
             : null;
 
-    /// <summary>The differences from the baseline, as the conclusion quotes them.</summary>
-    public static KeyColumn Paired(ScenarioResult result, KeyRows rows, string metric) =>
-        Changes(result, rows, metric) with { Metric = metric, For = other => Changes(result, rows, other) };
+    /// <summary>A metric's column, and beside it the paired differences from the baseline with their intervals. They
+    /// replace the changes in its cells, from which they can differ.</summary>
+    public static KeyColumn[] Paired(ScenarioResult result, KeyRows rows, KeyColumn values)
+    {
+        return
+        [
+            Plain(values) with { For = other => Plain(values.For!(other)) },
+            Changes(values.Metric!) with { Metric = values.Metric, For = Changes },
+        ];
 
-    private static KeyColumn Changes(ScenarioResult result, KeyRows rows, string metric) => rows.Column(
-        ResultTables.Change,
-        (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
-            ? new KeyCell(new Digits(change).Paired(change.Difference)
-                + (change.Verdict is Claim.Better or Claim.Worse || change.Difference.Censoring is Bound.InPart ? ""
-                    : $" {ContrastText.Word(change)}"))
-            : new KeyCell(""));
+        static KeyColumn Plain(KeyColumn column) =>
+            column with { Cells = [.. column.Cells.Select(cell => cell with { Change = "" })] };
+
+        KeyColumn Changes(string metric) => rows.Column(ResultTables.Change,
+            (set, condition) => Change(result.Find(metric, set, condition)?.VersusBaseline));
+    }
+
+    private static KeyCell Change(Contrast? change)
+    {
+        if (change?.Difference is not { } difference) return new KeyCell("");
+        Prose paired = new Digits(change).Paired(difference);
+        if (difference.Censoring is Bound.InPart) return new KeyCell(paired);
+        if (change.Verdict is not (Claim.Better or Claim.Worse)) return new(paired + $" {ContrastText.Word(change)}");
+        double? baseline = difference.Censoring is Bound.None && change.Unit is not "share"
+            ? change.Compared.Reference?.Value
+            : null;
+        return new KeyCell(paired) { Change = ResultCells.Percent(difference.Value, baseline) ?? "" };
+    }
 }

@@ -47,6 +47,18 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     public static bool IsLatency(KeyColumn column) =>
         column is { Metric: { } metric, For: not null } && PeriodMetrics.IsLatency(metric);
 
+    /// <summary>Whether Results has the schedule's recovery, and that stands for the recovery's length.</summary>
+    public static bool IsLengthOfSchedule(ScenarioResult result)
+    {
+        return result.KeyMetrics.Contains(Recovery.Time.Name, StringComparer.Ordinal)
+            && Array.TrueForAll(SamplePeriods.All(result), IsOfSchedule);
+
+        bool IsOfSchedule(SamplePeriods one) => ValueOf(RunPeriods.RecoveryLength, one) is not { } seconds
+            || seconds - ValueOf(Recovery.Time.Name, one) <= Recovery.Time.Criterion.Margin.Width;
+
+        double? ValueOf(string metric, SamplePeriods of) => result.Find(metric, of.Set, of.Condition)?.Estimate?.Value;
+    }
+
     private static bool IsOfRecovery(KeyColumn column) =>
         column.Metric is { } metric && (metric is RunPeriods.RecoveryLength || Recovery.Has(metric));
 
@@ -86,15 +98,10 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     {
         if (table.Columns.Any(column => column.Metric is RunPeriods.RecoveryLength)) return [];
         bool hasSchedule = table.Columns.Any(column => Same(column.Metric, Recovery.Time.Name));
-        if (hasSchedule && Array.TrueForAll(disturbed, IsOfSchedule)) return [];
+        if (IsLengthOfSchedule(result)) return [];
         KeyColumn length = MetricColumns.Of(result, rows, RunPeriods.RecoveryLength, hasBar: false);
         string heading = hasSchedule ? "settled in" : "recovery length";
         return [length with { Heading = heading, Cells = [.. rows.All.Zip(length.Cells, Shown)] }];
-
-        bool IsOfSchedule(SamplePeriods one) => ValueOf(RunPeriods.RecoveryLength, one) is not { } seconds
-            || seconds - ValueOf(Recovery.Time.Name, one) <= Recovery.Time.Criterion.Margin.Width;
-
-        double? ValueOf(string metric, SamplePeriods of) => result.Find(metric, of.Set, of.Condition)?.Estimate?.Value;
 
         KeyCell Shown((string Set, string Condition) row, KeyCell cell)
         {

@@ -21,24 +21,36 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     private readonly ExposureTable exposure = new(result);
 
+    /// <summary>The metrics of the table: diverged runs, those that decide, what explains diverged nodes, and those
+    /// with a limit or a cost.</summary>
+    public static string[] Metrics(ScenarioResult result)
+    {
+        string[] deciding = new ResultCells(result).Deciding is [_, ..] named ? named : [ExposureMetrics.Diverged.Name];
+        List<string> metrics = ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : [];
+        metrics.AddRange(deciding);
+        if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
+        bool isExplained = HasExposure(deciding[0]) || Same(deciding[0], Tally.DivergedRuns.Metric);
+        if (isExplained && ExposureTable.IsInResults(result))
+            metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
+        metrics.AddRange(result.Limits.Select(limit => PeriodMetrics.Plain(limit.Metric)));
+        metrics.AddRange(DrawbackSummary.Metrics(result));
+        return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric), StringComparer.Ordinal)];
+    }
+
+    public static bool IsOfNodes(string metric) =>
+        Same(metric, WindowMetrics.Diverged.Name) || Same(metric, ExposureMetrics.Diverged.Name);
+
     public KeyTable Table(SetDescriptions descriptions)
     {
-        bool isMain = result.PrimaryMetrics is not [var first, ..]
-            || MetricCatalogue.Named(first) == WindowMetrics.Diverged
-            || ExposureMetrics.All.Contains(MetricCatalogue.Named(first));
-        MetricDefinition[] covered =
-            isMain ? [WindowMetrics.Diverged, WindowMetrics.Halted, .. ExposureMetrics.All] : [];
-        ILookup<bool, MetricDefinition> weighted = result.PrimaryMetrics
-            .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal).Select(PeriodMetrics.Plain)
-            .Select(MetricCatalogue.Named).Except(covered)
-            .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
-        KeyColumn[] overall =
-            [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
-        KeyColumn[] named = [.. weighted[false].Select(Column)];
-        if (named is [{ Metric: { } latency }] && ShortRuns.Matter(result))
-            named = [.. named, MetricColumns.Paired(result, rows, latency)];
-        if (!isMain) return Table(descriptions, overall, named);
-        return WithKinds(Table(descriptions, overall, [Nodes(hasBar: true), .. Causes(), .. named]));
+        ILookup<bool, MetricDefinition> weighted =
+            Metrics(result).ToLookup(metric => Digits.IsWeighted(result, metric), MetricCatalogue.Named);
+        KeyColumn[] overall = [.. weighted[true]
+            .Select(metric => rows.Column(metric.Called, set => Cell(metric, set, result.Conditions[0])))];
+        KeyColumn[] named = [.. weighted[false].SelectMany(metric => CalculatedRisk(metric).Prepend(Column(metric)))];
+        if (rows.Cells.Deciding is [_] && named is [{ Metric: not null }, ..] && ShortRuns.Matter(result))
+            named = [.. MetricColumns.Paired(result, rows, named[0]), .. named[1..]];
+        KeyTable table = Table(descriptions, overall, named);
+        return rows.Cells.Deciding.Take(1).All(HasExposure) ? WithKinds(table) : table;
     }
 
     /// <summary>The table of a study in which no node can diverge.</summary>
@@ -62,7 +74,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         string runs = Count(rates.Arms.Max(arm => arm.Runs), "run");
         if (columns.All(column => column.Heading is ResultTables.Change
             || column.Heading.Contains(OfMedianRun, StringComparison.Ordinal))) return runs;
-        return (result.Seeds > 1 ? "means of " : "") + runs + (columns.Any(HasInterval) ? " (95% CI)" : "");
+        bool hasMeans = result.Subject is not AnswerSubject.Risk || Metrics(result).Any(one => Tally.Of(one) is null);
+        return (result.Seeds > 1 && hasMeans ? "means of " : "") + runs + (columns.Any(HasInterval) ? " (95% CI)" : "");
     }
 
     private static bool HasInterval(KeyColumn column) =>
@@ -72,32 +85,22 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null
         : set switch { "hcu" => "height-coordinated upgrade", "rolling" => "node by node", _ => null };
 
-    /// <summary>The diverged nodes of the main role: per upgrade for execution nodes, and otherwise as a share.
-    /// </summary>
-    private KeyColumn Nodes(bool hasBar)
+    private static bool HasExposure(string metric) =>
+        IsOfNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
+
+    /// <summary>The diverged nodes of the main role, if that is not execution.</summary>
+    private KeyColumn OtherNodes() => Column($"diverged {NodesOf(rates.MainRole)}", arm => arm.Of(rates.MainRole) switch
     {
-        if (ExposureTable.Applies(result))
-            return Column(exposure.DivergedHeading, arm => exposure.Total(arm).Diverged with { HasBar = hasBar });
+        null => new KeyCell("-"),
+        { ByConstruction: not null, Nodes.Total: > 0 } => new KeyCell(DivergenceRows.Zero),
+        var role => ExposureTable.Cell(rates, role.Nodes, role.Nodes.Censored) with { HasBar = true },
+    });
 
-        return Column($"diverged {NodesOf(rates.MainRole)}", arm => arm.Of(rates.MainRole) is not { } role
-            ? new KeyCell("-")
-            : Rate(role.Nodes, role.Nodes.Censored, role.ByConstruction) with { HasBar = hasBar });
-    }
-
-    private IEnumerable<KeyColumn> Causes()
+    private IEnumerable<KeyColumn> CalculatedRisk(MetricDefinition metric)
     {
-        if (ExposureTable.IsInResults(result))
-        {
-            yield return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm).Starts);
-            yield return Column(ExposureTable.RiskHeading, arm => exposure.Total(arm).Risk);
-        }
-
-        // Without this column, a row of zeros would read as no divergence.
-        if (rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0 && Leading(rates, arm).Role != rates.MainRole))
-        {
-            yield return Column("runs in which a node of any role diverged",
-                arm => Rate(arm.RunsWithDivergence, arm.RunsWithDivergence.Censored, null));
-        }
+        if (RateMetrics.Find(metric.Name) is not { } rate) yield break;
+        yield return rows.Column($"calculated risk {rate.Heading}",
+            (set, condition) => rows.Cells.CalculatedRisk(rate, set, condition) ?? new KeyCell(""));
     }
 
     /// <summary>Adds a row for each kind of start to the table of a single arm.</summary>
@@ -122,22 +125,14 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         }
     }
 
-    /// <summary>The column of a rate that the scenario names.</summary>
-    private KeyColumn Cases(RatePerCase cases) => Column(
-        $"divergence {cases.Heading}" + PeriodText.Over(result, cases.Metric.Name),
-        arm => arm.Of(cases) is not { } rate ? new KeyCell("")
-            : Rate(rate.Diverged, rate.Censored, rate.ByConstruction) with { HasBar = IsMain(cases.Metric) });
-
-    private KeyCell Rate(Frequency count, int censored, StructuralZero? reason) => reason is not null && count.Total > 0
-        ? new KeyCell(DivergenceRows.Zero) { Figure = Figure.Of(count) }
-        : ExposureTable.Cell(rates, count, censored);
-
     private KeyColumn Column(string heading, Func<DivergenceArm, KeyCell> cell) => rows.Column(heading,
         (set, condition) => ArmTable.ArmOf(result, set, condition) is { } arm ? cell(arm) : new KeyCell("-"));
 
     private KeyColumn Column(MetricDefinition metric)
     {
-        if (metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged) return Nodes(IsMain(metric));
+        if (IsOfNodes(metric.Name) && !ExposureTable.Applies(result)) return OtherNodes();
+        if (metric == ExposureMetrics.Starts && !rows.Cells.Deciding.Contains(metric.Name, StringComparer.Ordinal))
+            return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm).Starts);
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
         {
             string level = metric.CountsCases || result.Seeds == 1 ? "" : OfMedianRun + ResultTables.Interval(result);
@@ -145,19 +140,22 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             return median with { Heading = median.Heading + over + level };
         }
 
-        if (RateMetrics.Find(metric.Name) is { } rate) return Cases(rate);
-        return rows.Column(
-            metric.Called + CompressionText.ClockOf(result, metric.Name) + PeriodText.Over(result, metric.Name),
-            (set, condition) => Mean(metric, set, condition));
+        return rows.Column(Heading(metric), (set, condition) => Cell(metric, set, condition));
+    }
+
+    private string Heading(MetricDefinition metric)
+    {
+        if (Same(ExposureFigures.Shown(result, metric.Name), ExposureMetrics.Diverged.Name))
+            return exposure.DivergedHeading;
+        if (metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric) return metric.Called;
+        string clock = RateMetrics.Has(metric.Name) ? "" : CompressionText.ClockOf(result, metric.Name);
+        return metric.Called + clock + PeriodText.Over(result, metric.Name);
     }
 
     private bool IsMain(MetricDefinition metric) =>
-        Same(metric.Name, result.PrimaryMetrics.Select(PeriodMetrics.Plain).FirstOrDefault());
+        Same(metric.Name, rows.Cells.Deciding.FirstOrDefault(ExposureMetrics.Diverged.Name));
 
-    private KeyCell Mean(MetricDefinition metric, string set, string? condition)
-    {
-        if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return new KeyCell("-");
-        Figure figure = Figure.Of(metric.Name, mean).WithInterval(result.Seeds > 1);
-        return new KeyCell(figure) { HasBar = IsMain(metric) };
-    }
+    private KeyCell Cell(MetricDefinition metric, string set, string condition) =>
+        rows.Cells.Compared(metric.Name, set, condition) is { } cell ? cell with { HasBar = IsMain(metric) }
+            : new KeyCell(RateMetrics.Find(metric.Name) is null ? "-" : "");
 }

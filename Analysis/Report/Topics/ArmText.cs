@@ -17,11 +17,8 @@ internal sealed class ArmText(ScenarioResult result)
     private readonly DowntimeText downtime = new(result);
 
     /// <summary>The rates, with the names that Results and Problems give their sets.</summary>
-    private DivergenceResult ByLabel => divergence with
-    {
-        Arms = [.. divergence.Arms.Select(arm =>
-            arm with { Name = arm.Set.Replace(ArmLabels.NotInFlowGo, "", StringComparison.Ordinal) })],
-    };
+    public static DivergenceResult ByLabel(ScenarioResult result) =>
+        result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
 
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
@@ -33,12 +30,15 @@ internal sealed class ArmText(ScenarioResult result)
 
     private SweepText? Sweep { get; } = new SweepText(result) is { HasLines: true } lines ? lines : null;
 
-    /// <summary>The conclusion on the sets that flow-go supports, if the study has one.</summary>
-    private Prose? Today => result.Decision is { } decision && Sweep is null
-        && !IsRankedAsUsual(result.BestInFlowGo ?? decision) ? downtime.Today() : null;
+    /// <summary>Whether the conclusion is on the sets that flow-go supports.</summary>
+    private bool IsOfToday => result.Decision is { } decision && Sweep is null
+        && !HasNoLeader(result.BestInFlowGo ?? decision) && downtime.AsksAboutToday;
 
-    /// <summary>The conclusion if a difference is significant, or a sweep has a trend; otherwise null.</summary>
-    private Prose? Decided => Today ?? Sweep?.Answer() ?? Verdict(result.Decision!);
+    /// <summary>Whether the decision says more than that it is open.</summary>
+    private bool IsDecided => result.Decision is { } decision
+        && (IsOfToday || Sweep is not null || HasNoLeader(decision) || decision.Winners.Count > 0
+            || DecisionText.Improvement(result, decision) is not null
+            || result.Verdicts.Any(one => Same(one.Set, decision.Ranking[0].Set) && one.IsGain));
 
     /// <summary>What the study says about its arms.</summary>
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
@@ -49,39 +49,75 @@ internal sealed class ArmText(ScenarioResult result)
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence) with { Praised = result.Sets };
 
         Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
-        if (result.Curve is not null) return claims with { Provisos = [("rejoins", RejoinText.Of(ByLabel))] };
-        if (result.Decision is not { } decision)
+        if (result is { Decision: null, Curve: null }) return OfOneArm(claims);
+        Prose? rejoins = RejoinText.Of(ByLabel(result));
+        if (result is not { Curve: null, Decision: { } decision })
+            return claims with { Provisos = [("rejoins", rejoins)] };
+        claims = claims with { Favoured = Favoured(decision) };
+        claims = Sweep is null ? Ranked(claims, decision) : new SweepText(marked).AddedTo(claims) with
         {
-            return claims with
-            {
-                Opening = result is { Downtime: null, HaltRisk: null, Runs: > 1 } ? AskedValue() : null,
-                Conclusion = downtime.OfOneArm() ?? DivergenceAnswer.Conclusion(divergence),
-                Details = [.. DivergenceAnswer.Details(divergence), .. downtime.LeftOut()],
-            };
-        }
+            Details = [.. result.Decides.Select(new ReadoutCounts(result, new(result)).CalculatedRisk),
+                .. LimitText.Standings(result, decision, new(result))],
+            Explanations = LimitText.Exclusions(result, decision.Ranking),
+        };
+        return claims with
+        {
+            Details = [.. downtime.LeftOut(), .. downtime.Failures()],
+            Provisos = [("rejoins", rejoins), .. downtime.BreakEvens().Select(text => ("chances", (Prose?)text))],
+        };
+    }
 
-        bool hasOpening = Sweep is null && result.RankingMetrics.Any(ExposureText.CountsDivergence)
-            && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
+    private Claims Ranked(Claims claims, Decision decision)
+    {
+        // A single set in flow-go has no rival there.
+        Decision told = IsOfToday && result.BestInFlowGo is { Ranking.Count: > 1 } present ? present : decision;
+        bool isAmongAll = ReferenceEquals(told, decision);
+        Readout readout = new(result, told);
+        bool hasDivergence =
+            ReadoutLeads.CountsRuns(result) && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
+        string[] today = isAmongAll && readout.HasVerdict ? [.. InFlowGo()] : [];
         claims = claims with
         {
-            Conclusion = new ArmText(marked).Conclusion(),
-            Opening = hasOpening ? FrequencyText.Of(ByLabel) : null,
-            Favoured = Favoured(decision),
-            Praised = hasOpening ? FrequencyText.Spared(divergence) : Decided is null ? Unharmed : [],
-            Explanations = Sweep is null && Today is null ? CloseLeadersText.Of(result) : [],
-            Details =
-            [
-                HasNoPair ? RejoinText.Of(ByLabel) : null, .. Ranking(decision), .. downtime.LeftOut(),
-                .. downtime.Failures(), .. downtime.BreakEvens(),
-            ],
-            Provisos = [("rejoins", HasNoPair ? null : RejoinText.Of(ByLabel))],
+            Praised = [.. hasDivergence ? FrequencyText.Spared(divergence) : IsDecided ? [] : Unharmed,
+                .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
         };
-        if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking) };
-        bool isRanked = Today is null && Decided is not null;
-        if (isRanked && decision is not { Winners.Count: 1, Gains.Count: 0 })
-            claims = claims with { Minor = [.. Unconfirmed()] };
-        IEnumerable<string> ties = isRanked ? DecisionText.Contention(result, decision) : [];
-        return claims with { Minor = [.. ties, .. LimitText.Exclusions(result, decision.Ranking)] };
+        bool isRanked = IsDecided && !IsOfToday;
+        return readout.AddedTo(claims, isAmongAll ? "" : "With today's flow-go: ") with
+        {
+            Details = [.. today, isAmongAll ? null : downtime.BestChange(), HasNoPair ? RejoinText.Remedy : null],
+            Explanations = [.. CloseLeadersText.Of(result), IsOfToday && isAmongAll ? downtime.BestChange() : null],
+            Provisos = [("seeds", IsDecided || HasNoPair ? null : Advice(readout))],
+            Minor =
+            [
+                .. isRanked ? Unconfirmed().Concat(DecisionText.Contention(result, decision)) : [],
+                .. LimitText.Exclusions(result, decision.Ranking),
+            ],
+        };
+    }
+
+    private Claims OfOneArm(Claims claims)
+    {
+        ReadoutCounts counts = new(result, new ReadoutNames(result));
+        bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
+        string[] asked = hasTable ? [.. result.Decides.Where(IsUntold)] : [];
+        Prose values = Prose.Join(" ", asked.Select(metric =>
+            counts.TallyOf(metric) is { } tally ? counts.Of(tally) : AskedValue(metric)).OfType<Prose>());
+        bool countsRuns = ReadoutLeads.CountsRuns(result);
+        bool showsNodes = UpgradeColumns.Metrics(result).Any(UpgradeColumns.IsOfNodes);
+        Prose rates = result.Runs > 1 && !showsNodes && counts.HasDivergence ? FrequencyText.Of(divergence)
+            : DivergenceText.Conclusion(divergence);
+        Prose? recovery = RecoveryText.Answer(divergence);
+        return claims with
+        {
+            Opening = countsRuns ? null : values,
+            Conclusion = downtime.OfOneArm() ?? recovery ?? rates,
+            Qualifiers = countsRuns && hasTable ? [values, .. result.Decides.Select(counts.CalculatedRisk)] : [],
+            Details = [recovery is null ? null : rates, .. downtime.LeftOut()],
+            ToldProblems = hasTable ? counts.Codes : [],
+        };
+
+        bool IsUntold(string metric) => !UpgradeColumns.IsOfNodes(metric) && !Same(metric, Tally.DivergedRuns.Metric)
+            && !(Same(metric, WindowMetrics.Downtime.Name) && RecoveryText.Answer(divergence) is not null);
     }
 
     private Claims EvidenceOfOne()
@@ -104,18 +140,16 @@ internal sealed class ArmText(ScenarioResult result)
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Caveats = DivergenceAnswer.Gaps(divergence),
-            Key = Sweep?.Key(),
-            Tables = [.. Sweep?.Tables() ?? Tables(isExplained: cases.Length > 0), .. cases],
+            Key = Sweep?.Table.Key(),
+            Tables = [.. Sweep?.Table.All() ?? Tables(isExplained: cases.Length > 0), .. cases],
             Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told), .. Drawbacks(divergence)] : [],
             Notes = [.. Notes(Sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
     }
 
-    /// <summary>The only arm's primary metric; null if the conclusion gives it.</summary>
-    private Prose? AskedValue()
+    /// <summary>The only arm's value of a deciding metric.</summary>
+    private Prose AskedValue(string metric)
     {
-        if (result.RankingMetrics is not [var metric, ..] || Same(metric, WindowMetrics.Diverged.Name)) return null;
-        if (Same(metric, WindowMetrics.Downtime.Name) && RecoveryText.Answer(divergence) is not null) return null;
         var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");
@@ -132,28 +166,12 @@ internal sealed class ArmText(ScenarioResult result)
     private bool HasNoPair =>
         result.Decision!.Outcome is DecisionOutcome.Inconclusive && RejoinText.LeavesNoPair(result, result.Sets);
 
-    private Prose Conclusion() => HasNoPair
-        ? Say($"No winner: the sets cannot be compared in {MetricCatalogue.Named(MainMetric(result)).Called}.")
-        : Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(ByLabel) : Inconclusive(result.Decision!));
-
     private string[] Favoured(Decision decision)
     {
         if (HasNoPair) return [];
         if (Sweep is not null) return Sweep.Compared;
-        if (Today is not null) return downtime.Favoured();
-        return Decided is null && AsksForRates ? [] : DecisionText.Favoured(result, decision);
-    }
-
-    private IEnumerable<Prose> Ranking(Decision decision)
-    {
-        if (HasNoPair) return ["To rank the sets, name another metric under 'decides', such as 'halted'."];
-        if (Sweep is not null) return Sweep.Details();
-        if (Today is not null) return downtime.Changes();
-        List<Prose> lines = [.. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
-        if (Decided is null) lines.Add(AsksForRates ? Inconclusive(decision) : Advice());
-        else if (!IsRankedAsUsual(decision) && decision.NotRuledOut.Count > 0)
-            lines.Add($"{DecisionText.Leaders(result, decision)}.");
-        return [.. lines, .. InFlowGo()];
+        if (IsOfToday) return downtime.Favoured();
+        return !IsDecided && AsksForRates ? [] : DecisionText.Favoured(result, decision);
     }
 
     private IEnumerable<SummaryTable> Tables(bool isExplained)
@@ -165,13 +183,8 @@ internal sealed class ArmText(ScenarioResult result)
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
     /// <summary>An arm's value with its censoring, for a sentence.</summary>
-    public static Prose Value(ScenarioResult result, string metric, string set, string? condition = null)
-    {
-        if (result.Find(metric, set, condition)?.Estimate is not { } mean) return "no result";
-        bool isUnknown = mean is { Value: 0, Censoring: Bound.AtLeast };
-        if (isUnknown && mean.Statistic is Statistic.Share) return "an unknown share";
-        return isUnknown && ExposureMetrics.IsCount(metric) ? "an unknown number" : Figure.Of(metric, mean).Words;
-    }
+    public static Prose Value(ScenarioResult result, string metric, string set, string? condition = null) =>
+        new ResultCells(result).Words(metric, set, condition);
 
     /// <summary>
     /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must
@@ -181,99 +194,13 @@ internal sealed class ArmText(ScenarioResult result)
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 
-    /// <summary>Whether the decision has no leading arm, so it is worded like an ordinary comparison of sets.</summary>
-    private static bool IsRankedAsUsual(Decision decision) =>
+    private static bool HasNoLeader(Decision decision) =>
         decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
         || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0;
 
-    /// <summary>The sentence that states the decision; null if no difference is significant.</summary>
-    private Prose? Verdict(Decision decision)
-    {
-        if (IsRankedAsUsual(decision)) return DecisionText.Answer(result, decision);
-        string leader = DecisionText.Improvement(result, decision)?.Set ?? decision.Ranking[0].Set;
-        Contrast? gain = result.Verdicts.Where(one => Same(one.Set, leader) && one.IsGain)
-            .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
-            .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
-        if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
-        gain = ExposureFigures.Shown(result, gain);
-        string where = PeriodText.OfSet(result, gain.Metric, leader, gain.Condition);
-        string? what = gain.Metric switch
-        {
-            "diverged-execution-share" => "of execution nodes diverge",
-            "diverged-per-upgrade" => $"{OfNodes()}execution nodes diverge per upgrade",
-            "exposed-starts" => "exposed starts per upgrade",
-            "diverged-per-exposed-start" => "of exposed starts diverge",
-            "halted" => "of runs halt",
-            "halt-or-incorrect-seal" => "of runs halt or seal an incorrect result",
-            "halt-risk" => "of upgrades halt",
-            "expected-downtime" => "of downtime per upgrade",
-            _ => RateMetrics.Find(gain.Metric) is { } rate ? $"divergence {rate.Heading}" : null,
-        };
-        if (what is null)
-        {
-            string head = Standing(decision, gain, [leader]) + ContrastText.InTypicalRuns(gain);
-            return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
-        }
-
-        // With few sets, the sentence gives every set's value. With more, it must not hide the leader's equals.
-        bool hasManySets = result.Sets.Count > 3;
-        string standing = Standing(decision, gain, hasManySets ? Sharing(decision, gain) : [leader]);
-        Prose start = $"{standing}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
-        string[] rivals = hasManySets ? [gain.Reference]
-            : [.. result.Sets.Where(set => !Same(set, leader) && !RejoinText.IsUnranked(result, set, gain.Metric))];
-        return $"{start} {Joined(rivals.Select(Under), "and")}.";
-
-        string OfNodes() => ExposureFigures.CommonNodes(divergence) is { } nodes ? Invariant($"of {nodes} ") : "";
-
-        Prose Under(string set) => Value(result, gain.Metric, set, gain.Condition)
-            + (ExposureMetrics.IsCount(gain.Metric)
-                ? PeriodText.Over(divergence, [ArmTable.ArmOf(result, set, gain.Condition)])
-                : "")
-            + $" with {set}";
-    }
-
-    /// <summary>Names the set with a gain, and says how far it leads.</summary>
-    private string Standing(Decision decision, Contrast gain, string[] leaders) => decision.Winners.Count switch
-    {
-        _ when !Same(gain.Set, decision.Ranking[0].Set) => $"{gain.Set} beats {result.Sets[0]}",
-        1 when Same(gain.Set, result.Sets[0]) || decision.Beats(gain.Set, result.Sets[0]) =>
-            $"{gain.Set} {SymptomText.IsBest(result, gain.Set)}",
-        1 => $"{gain.Set} leads",
-        > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(gain.Set) => $"{gain.Set} ties for best",
-        _ when leaders.Length > 1 => $"{Capped(leaders, "and")} are ahead of {gain.Reference}",
-        _ => $"{gain.Set} is ahead of {gain.Reference}",
-    };
-
-    /// <summary>The leading sets that beat the same rival, with the same value.</summary>
-    private string[] Sharing(Decision decision, Contrast gain)
-    {
-        return [.. result.Sets.Intersect(decision.Winners, StringComparer.Ordinal)
-            .Where(set => decision.Beats(set, gain.Reference) && Same(ValueOf(set), ValueOf(gain.Set)))];
-
-        string ValueOf(string set) => Value(result, gain.Metric, set, gain.Condition).Text
-            + PeriodText.OfSet(result, gain.Metric, set, gain.Condition);
-    }
-
-    private Prose Inconclusive(Decision decision)
-    {
-        string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
-        if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
-        if (IsCensored(decision)) return $"No winner: {InconclusiveText.Reason(result, decision)}.";
-        if (AsksForRates) return $"With {seeds}, no strategy is significantly better than another. {Advice()}";
-        if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
-        string shown = ExposureFigures.Shown(result, metric), called = MetricCatalogue.Named(shown).Called;
-        if (Unharmed is [_, ..] safe && safe.Length < result.Sets.Count)
-            return $"Inconclusive with {seeds}. So far, only {Capped(safe, "and")} had no {called}.";
-        return result.Find(metric, leader)?.VersusBaseline
-            is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
-            ? Say($"Inconclusive with {seeds}: {leader} is ahead in {called}, with {Value(result, shown, leader)} vs "
-                + $"{Value(result, shown, result.Sets[0])} with {result.Sets[0]}"
-                + $"{Digits.Under(result.Conditions[0], result, metric)}.")
-            : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
-    }
-
     /// <summary>Whether the answer says that more seeds cannot decide.</summary>
-    public bool IsBeyondSeeds => Decided is null && IsCensored(result.Decision!);
+    public bool IsBeyondSeeds => !IsDecided
+        && (IsCensored(result.Decision!) || !new Readout(result, result.Decision!).NeedsSeeds);
 
     /// <summary>Whether censoring prevents the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
@@ -285,20 +212,21 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsMainMetricFixed => result.Verdicts.Any() && result.Verdicts.All(one =>
         Same(one.Metric, MainMetric(result)) ? one.CannotDiffer : one.Higher + one.Lower == 0);
 
-    private string Advice() => result.Decision! switch
+    private string Advice(Readout readout) => result.Decision! switch
     {
         var decision when IsCensored(decision) && CompressionText.Hidden(result, MainMetric(result)) is not null =>
-            "More seeds cannot decide this. Use 'time-compression: 1'.",
+            "More seeds cannot rank the sets. Use 'time-compression: 1'.",
         var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
-            $"More seeds cannot decide this. Write {UnfinishedFindings.Duration(result)}.",
+            $"More seeds cannot rank the sets. Write {UnfinishedFindings.Duration(result)}.",
         var decision when decision.Open.Any(one => InconclusiveText.WithoutCases(one) is not null) =>
             "Give every set such starts, or name another metric under 'decides'.",
         var decision when decision.Open.Any(IsCensoredByHalts) =>
-            "More seeds cannot decide this. Remove the cause of the halts, or rank by them with 'decides: [halted]'.",
+            "More seeds cannot rank the sets. Remove the cause of the halts, or write 'decides: [halted]'.",
         var decision when IsCensored(decision) =>
-            "More seeds cannot decide this. Lengthen 'duration', or name another metric under 'decides'.",
+            "More seeds cannot rank the sets. Lengthen 'duration', or name another metric under 'decides'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
             + "whatever the seed.",
+        _ when !readout.NeedsSeeds => "More seeds narrow the intervals.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
         _ when Unconfirmed().FirstOrDefault() is { } why => why,
         _ when result.Verdicts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
@@ -321,7 +249,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (sets.Length < 2) return null;
         if (RejoinText.LeavesNoPair(result, sets)) return $"{Capped(sets, "and")} cannot be compared";
         if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
-        return DecisionText.Unseparated(result, sets);
+        return $"the choice is between {Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")}";
     }
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
@@ -345,16 +273,15 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
         const string Start = "In today's flow-go,";
-        string despite = SymptomText.Beside(result, best);
         yield return decision switch
         {
             _ when place > SetPlace.Unbeaten => $"{Start} no set is eligible.",
-            { Ranking.Count: 1 } => $"{Start} only {best} remains{despite}.",
+            { Ranking.Count: 1 } => $"{Start} only {best} remains.",
             _ when SealsOrWorse(decision) is { } choice => $"{Start} {choice}.",
             { Outcome: DecisionOutcome.TradeOff } =>
                 $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
             _ when Tied(decision) is { } tied => $"{Start} {tied}.",
-            _ => $"{Start} {best} {SymptomText.IsBest(result, best)}{despite}.",
+            _ => $"{Start} {best} {SymptomText.IsBest(result, best)}.",
         };
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";

@@ -64,7 +64,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             string[] worse = [.. level.Result.Drawbacks
                 .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
-            bool isBest = symptoms is "" && InconclusiveText.OfLeader(level.Result, decision) is null;
+            bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
                 + (isLimited ? " within the limits" : "") + typically + (symptoms is "" ? "" : despite)

@@ -31,18 +31,15 @@ internal static class DecisionText
         if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
         asked ??= result.HasDefaultMetric ? LimitText.Answer(marked, marked.Decision!) : null;
+        Readout readout = new(result, decision);
+        claims = asked is null ? readout.AddedTo(claims)
+            : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };
         return claims with
         {
-            Conclusion = asked ?? Answer(marked, marked.Decision!),
             Favoured = asked is null ? Favoured(result, decision)
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Details =
-            [
-                asked is null ? null : Answer(result, decision), .. Second(result, decision),
-                InconclusiveText.OfLeader(result, decision),
-            ],
             Explanations = [.. CloseLeadersText.Of(result), .. GainsAndCosts(result, decision)],
-            Provisos = [DefaultMetric(result)],
+            Provisos = [DefaultMetric(result), ("seeds", InconclusiveText.Advice(result, decision))],
             Minor = [.. Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking)],
         };
     }
@@ -66,34 +63,6 @@ internal static class DecisionText
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive),
     ];
-
-    /// <summary>The decision. Where possible, it compares with the baseline.</summary>
-    public static Prose Answer(ScenarioResult result, Decision decision) =>
-        (VersusBaseline(result, decision) ?? WithBaseline(result, decision)) + ".";
-
-    /// <summary>
-    /// A second sentence that ranks the sets, when the report's conclusion only compares with the baseline.
-    /// </summary>
-    public static IEnumerable<Prose> Second(ScenarioResult result, Decision decision)
-    {
-        if (VersusBaseline(result, decision) is null) return [];
-        if (decision.Winners.Count > 1)
-            return Improvement(result, decision) is null ? [] : [$"{Leaders(result, decision)}."];
-        if (decision.Outcome is not DecisionOutcome.Inconclusive) return [$"{Ranking(result, decision)}."];
-        return [$"Which set is best is still open: {InconclusiveText.Reason(result, decision)}."];
-    }
-
-    /// <summary>Names the sets that share the first place, in the file's order.</summary>
-    public static string Leaders(ScenarioResult result, Decision decision)
-    {
-        if (decision.NotRuledOut.Count > 0)
-            return Unseparated(result, [decision.Ranking[0].Set, .. decision.Best, .. decision.NotRuledOut]);
-        return $"{Capped(decision.Best, "and")} tie for {(decision.Best.All(result.MayBeBest) ? "best" : "the lead")}";
-    }
-
-    public static string Unseparated(ScenarioResult result, IEnumerable<string> sets) =>
-        $"{Count(result.Seeds, "seed")} cannot tell which of "
-        + $"{Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")} is best";
 
     /// <summary>
     /// Sentences on the sets that tie for first place or are not ruled out, and how to separate them.
@@ -127,112 +96,13 @@ internal static class DecisionText
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    /// <summary>Compares the sets with the baseline; null if <c>Ranking</c> does, or they cannot be compared.</summary>
-    private static Prose? VersusBaseline(ScenarioResult result, Decision decision)
-    {
-        string baseline = result.Sets[0];
-        if (decision.Unmeasured.Count > 0 || decision.At(SetPlace.MissingRuns).Count > 0) return null;
-        if (Improvement(result, decision) is { } gain && !(decision.Winners is [var only] && Same(only, gain.Set)))
-        {
-            string[] better = Improvers(result, decision);
-            string relation = better.All(result.MayBeBest) ? "better than" : "ahead of";
-            return better.Length == 1 ? Compared(result, $"{gain.Set} is {relation} {baseline}", "it", gain)
-                : Compared(result, $"{Capped(better, "and")} are {relation} {baseline}", gain.Set, gain);
-        }
-
-        if (decision.Winners.Count == 1) return null;
-        if (!decision.PlaceOf(baseline).IsEligible) return VersusIneligible(result, decision);
-        string none = $"No {(decision.Ranking.All(set => set.IsEligible) ? "" : "eligible ")}set is shown to beat "
-            + baseline;
-        if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : none;
-        string[] tied = [.. decision.Winners.Where(set => !Same(set, baseline))];
-        Contrast? loss = result.Verdicts
-            .Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
-            .MaxBy(one => one.Size);
-        return $"{none}: {Capped(tied, "and")} {(tied.Length == 1 ? "is" : "are")} "
-            + (decision.AreEquivalent ? "equivalent to it" : "not yet separated from it")
-            + (loss is null ? "" : Say($", and {loss.Set} {Effect(loss)}{Digits.Under(loss, result)}"));
-    }
-
-    /// <summary>
-    /// The conclusion when the baseline breaks or may break a limit, and no eligible set beats it.
-    /// </summary>
-    private static Prose? VersusIneligible(ScenarioResult result, Decision decision)
-    {
-        string baseline = result.Sets[0];
-        string? breaks = (decision.PlaceOf(baseline).Place, decision.Outcome) switch
-        {
-            (SetPlace.LimitUnconfirmed, _) => "may break",
-            (SetPlace.BreaksLimit, DecisionOutcome.Inconclusive) => "breaks",
-            _ => null,
-        };
-        if (breaks is null || decision.Leader is not { } leader) return null;
-        string text = $"{baseline} {breaks} the limits; {leader} meets them but is "
-            + (decision.Beats(baseline, leader) ? "otherwise worse" : "not shown to beat it");
-        return text + ValueOf(result, leader, hasBaseline: true);
-    }
-
     private static bool IsAbout(Decision decision, string set) =>
         Same(decision.Leader, set) || Same(decision.Reference, set);
-
-    /// <summary>The ranking. Adds that the baseline halts or breaks a limit, if the ranking omits that.</summary>
-    private static Prose WithBaseline(ScenarioResult result, Decision decision)
-    {
-        Prose ranking = Ranking(result, decision);
-        PlacedSet baseline = decision.PlaceOf(result.Sets[0]);
-        if (decision.Leader is null || IsAbout(decision, baseline.Set) || GivesValue(decision)) return ranking;
-        if (baseline.Place is not (SetPlace.BreaksLimit or SetPlace.Halts)) return ranking;
-        return $"{ranking}; {baseline.Set} {(baseline.Place is SetPlace.Halts ? "halts" : "breaks a limit")}";
-    }
-
-    /// <summary>The outcome, as a clause.</summary>
-    private static Prose Ranking(ScenarioResult result, Decision decision) => decision.Outcome switch
-    {
-        DecisionOutcome.Winner => decision.Winners.Count > 1 ? Tie(result, decision) : Winner(result, decision),
-        DecisionOutcome.TradeOff => TradeOff(result, decision),
-        DecisionOutcome.Equivalent => Equivalent(result, decision),
-        DecisionOutcome.Inconclusive => "Inconclusive: " + InconclusiveText.Reason(result, decision),
-        DecisionOutcome.NoneEligible => NoneEligible(result, decision),
-        DecisionOutcome.Unranked => Unranked(result, decision),
-        var outcome => throw new InvalidOperationException($"{outcome} has no text"),
-    };
-
-    /// <summary>
-    /// A verdict and its evidence. Typical runs miss rare outages, so without a verdict on
-    /// means they call no set better.
-    /// </summary>
-    private static Prose Compared(
-        ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
-    {
-        string where = Digits.Under(change, result);
-        if (change.IsOfMostRuns && OutageText.AreRare(result))
-            return $"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}";
-        return $"{verdict}{InTypicalRuns(change)}: {subject} {Effect(change)}{than}{where}";
-    }
 
     public static string NotMeasured(string metric) => RateMetrics.Find(metric) is not { IsOfExposed: false }
         ? $"no run measured {metric}; lengthen the runs, or "
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'")
         : $"no run measured {metric}, as no node of its role had such a start; name another metric under 'decides'";
-
-    private static string Disqualified(Decision decision) =>
-        $"Incorrect seals rule out {Capped(decision.At(SetPlace.SealsIncorrectly), "and")}";
-
-    private static string NoneEligible(ScenarioResult result, Decision decision)
-    {
-        if (decision.At(SetPlace.SealsIncorrectly).Count > 0)
-            return $"{Disqualified(decision)}, and every other set halts or breaks a limit";
-        if (decision.At(SetPlace.Halts).Count == 0) return "No set meets the limits";
-        if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt";
-        ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
-        bool forks = halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork);
-        string verb = forks ? "forks" : "halts";
-        if (halts.Any(one => one.Kind is ProblemKind.ProtocolViolation)) verb = "halts or violates an invariant";
-        return $"No winner: every set {verb} in some runs"
-            + (halts.Select(one => one.Condition).Distinct(StringComparer.Ordinal).ToArray() is [var condition]
-                ? Digits.Under(condition, result)
-                : "");
-    }
 
     private static string Undecided(ScenarioResult result)
     {
@@ -243,122 +113,20 @@ internal static class DecisionText
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 
-    /// <summary>Whether the report's conclusion states the winner's base-case value instead of a difference.</summary>
-    public static bool GivesValue(Decision decision) => decision.Winners.Count == 1
+    /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
+    public static bool WinsByExclusion(Decision decision) => decision.Winners.Count == 1
         && (Rivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0 || decision.Gains.Count == 0);
 
     /// <summary>Sets that beat the winner, but may break a limit.</summary>
     private static string[] Rivals(Decision decision) =>
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
-    private static Prose Winner(ScenarioResult result, Decision decision)
-    {
-        string winner = decision.Winners[0];
-        bool isFullyCompared = InconclusiveText.OfLeader(result, decision) is null;
-        string isBest = $"{winner} {(isFullyCompared ? SymptomText.IsBest(result, winner) : "leads")}";
-        string[] rivals = Rivals(decision);
-        if (rivals.Length > 0)
-        {
-            string start = $"{isBest} within the limits";
-            bool isTypical = result.Seeds < SequentialTest.FewestForMean || result.Verdicts.Any(one =>
-                one.IsOfMostRuns && rivals.Any(rival => Same(rival, one.Set) || Same(rival, one.Reference)));
-            string rest = $"{Capped(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
-                + $"{(isTypical ? "typically " : "")}better but may break one";
-            return $"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}";
-        }
-
-        bool anyHalts = decision.At(SetPlace.Halts).Count > 0;
-        bool hasLimits = decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
-        if (GivesValue(decision))
-        {
-            string only = (decision.At(SetPlace.Beaten).Count, decision.At(SetPlace.SealsIncorrectly).Count) switch
-            {
-                ( > 0, _) when decision.Gains.Count == 0 && decision.PlaceOf(winner).Beats.Count > 0 =>
-                    $"{isBest} if halted runs count at their worst",
-                ( > 0, _) => $"No set beats {winner}",
-                (_, > 0) => $"{Disqualified(decision)}, which leaves {winner}",
-                _ when !hasLimits => $"Only {winner} avoids a halt",
-                _ => $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}",
-            };
-            return only + ValueOf(result, winner);
-        }
-
-        Contrast gain = decision.Gains[0];
-        if (result.Sets.Count > 2 || !result.MayBeBest(winner) || !isFullyCompared)
-        {
-            return Compared(result, isBest + (hasLimits ? " within the limits" : ""), "it", gain,
-                $" vs {gain.Reference}");
-        }
-
-        // With two sets, describe the change from the baseline, as the table does.
-        bool isKept = Same(result.Sets[0], winner);
-        if (isKept) gain = gain.Reversed;
-        return Compared(result, $"{gain.Set} is {(isKept ? "worse" : "better")} than {gain.Reference}", "it", gain);
-    }
-
-    /// <summary>A set's primary metric, as in <c> (median finality latency 1.97 s vs 2.75 s with today)</c>.</summary>
-    private static Prose ValueOf(ScenarioResult result, string set, bool hasBaseline = false) =>
-        result.PrimaryMetrics is [_] && SingleSetText.MainMetric(result) is var metric
-            && result.Find(metric, set)?.Estimate is { } estimate && new Digits(metric, [estimate.Value]) is var amounts
-            ? Say($" ({amounts.Called} {amounts.Text(estimate)}")
-                + (hasBaseline && result.Find(metric, result.Sets[0])?.Estimate is { } baseline
-                    ? Say($" vs {amounts.Text(baseline)} with {result.Sets[0]}")
-                    : "") + $"{Digits.Under(result.Conditions[0], result)})"
-            : "";
-
-    private static Prose Tie(ScenarioResult result, Decision decision) =>
-        Leaders(result, decision) + (decision.Gains is not [var gain, ..] ? "" : Say(
-            $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{InTypicalRuns(gain)}{Digits.Under(gain, result)}"));
-
-    private static Prose TradeOff(ScenarioResult result, Decision decision)
-    {
-        Contrast gain = decision.Gains.FirstOrDefault(one => !one.IsMixed, decision.Gains[0]);
-        Contrast cost = decision.Costs.FirstOrDefault(one => !one.IsMixed, decision.Costs[0]);
-        string head = $"Trade-off: vs {gain.Reference}, {gain.Set}";
-        if ((cost.IsMixed ? cost : gain.IsMixed ? gain : null) is { } mixed)
-        {
-            double mean = mixed.MeanDifference!.Value;
-            Prose average = $"{(mean > 0 ? "raises" : "lowers")} its mean by "
-                + new Digits(mixed.Metric, [], mean).Step(mean);
-            return $"{head} {Effect(mixed, hasAmount: false)} {InPairs(mixed)}{Under(mixed)}, but {average}";
-        }
-
-        Prose gained = Say($"{(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain)}{Under(gain)}");
-        if (IsAbout(decision, result.Sets[0])) return $"{head} {gained} but {Effect(cost)}{Under(cost)}";
-
-        // Between two alternatives, a cost would read as a harm although both may improve on the baseline.
-        return Say($"Trade-off: compared with each other, {gain.Set} {gained}, and {cost.Reference} ")
-            + Say($"{Effect(cost.Reversed)}{Under(cost)}");
-
-        string Under(Contrast contrast) => Digits.Under(contrast, result);
-    }
-
-    private static string Equivalent(ScenarioResult result, Decision decision)
-    {
-        IReadOnlyList<string> sets = [.. result.Sets.Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal)];
-        bool isIdentical = sets.Count == result.Sets.Count && result.Estimates.All(one =>
-            !result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal)
-            || one.VersusBaseline is null or { Verdict: Claim.Identical or Claim.NotMeasured });
-        string what = isIdentical ? Invariant($"identical in all {result.Seeds} paired runs") : "equivalent";
-        string metrics =
-            result.RankingMetrics is [var only] ? MetricCatalogue.Named(only).Called : "all primary metrics";
-        return $"{Capped(sets, "and")} are {what}, in {metrics}";
-    }
-
-    private static Prose Unranked(ScenarioResult result, Decision decision)
-    {
-        Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
-        Prose start = $"{change.Set} {Effect(change)} vs {change.Reference}{Digits.Under(change, result)}";
-        return $"{start}; this metric has no preferred direction";
-    }
-
     private static IEnumerable<Prose> GainsAndCosts(ScenarioResult result, Decision decision) =>
         from side in ((string Verb, IReadOnlyList<Contrast> All)[])[("gains", decision.Gains), ("pays", decision.Costs)]
-        where decision.Outcome is DecisionOutcome.TradeOff
         let changes = side.All.Where(one => !one.IsMixed)
             .Select(one => Say($"{Called(one)} {Change(one)}{Digits.Under(one, result)}")).ToArray()
         where changes.Length > 0
-        select Say($"{decision.Leader} {side.Verb}: {Prose.Join("; ", changes)}.");
+        select Say($"Vs {decision.Reference}, {decision.Leader} {side.Verb}: {Prose.Join("; ", changes)}.");
 
     private static IEnumerable<string> NoDrawback(ScenarioResult result) =>
         from set in result.Decision?.Winners ?? []

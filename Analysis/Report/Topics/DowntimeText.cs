@@ -23,58 +23,26 @@ internal sealed class DowntimeText(ScenarioResult result)
     public Prose? OfOneArm() => result.Downtime is null ? null
         : Say($"The expected downtime is {Value(result.Sets[0])} per upgrade.");
 
-    /// <summary>
-    /// The sentence on the best arm that flow-go supports. Null unless downtime is the only primary metric and some
-    /// arms need changes to flow-go.
-    /// </summary>
-    public Prose? Today()
-    {
-        string[] present = [.. result.Sets.Where(result.IsInFlowGo)];
-        if (result.PrimaryMetrics is not [var only] || !Same(only, Metric) || present.Length == result.Sets.Count
-            || !present.Contains(Best, StringComparer.Ordinal)
-            || result.Divergence!.Arms.Any(arm => arm.HasStoppingVerifiers && result.IsInFlowGo(arm.Set))) return null;
-        string[] others = [.. present.Where(set => !Same(set, Best))];
-        string where = Digits.Under(result.Conditions[0], result, Metric);
-        if (others.Length == 0)
-            return $"With today's flow-go, {Best} has {Value(Best)} of downtime per upgrade{where}.";
-        string[] beaten = [.. others.Where(set => InFlowGo.Beats(Best, set))];
-        string other = beaten.Concat(others).First();
-        Prose values = $"{Value(Best)} of downtime per upgrade{where}, vs {Value(other)} with {other}.";
-        string standing = beaten.Length == others.Length ? SymptomText.IsBest(result, Best) : $"beats {other}";
-        return beaten.Length == 0
-            ? Say($"With today's flow-go, no set is best after {Count(result.Seeds, "seed")}: {Best} has {values}")
-            : Say($"With today's flow-go, {Best} {standing}: {values}");
-    }
+    /// <summary>Whether downtime is the only primary metric, and only some arms need changes to flow-go.</summary>
+    public bool AsksAboutToday => result.PrimaryMetrics is [var only] && Same(only, Metric)
+        && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo)
+        && !result.Divergence!.Arms.Any(arm => arm.HasStoppingVerifiers && result.IsInFlowGo(arm.Set));
 
-    /// <summary>The arms that <see cref="Today"/> may favour: the best, and those that only a failure holds back.
-    /// </summary>
+    /// <summary>The arms that such an answer may favour: the best, and those that only a failure holds back.</summary>
     public string[] Favoured() =>
         [Best, .. InFlowGo.At(SetPlace.Unbeaten).Where(set => result.IsInFlowGo(set) && FailsMore(InFlowGo, set))];
 
-    /// <summary>
-    /// Sentences that follow <see cref="Today"/>: the arms not ruled out, and the best change to flow-go.
-    /// </summary>
-    public IEnumerable<Prose> Changes()
+    /// <summary>Compares the best change to flow-go with the best arm without one; null if there is none.</summary>
+    public Prose? BestChange()
     {
-        string[] open = [.. InFlowGo.Ranking.Skip(1).Where(one => one.IsEligible && result.IsInFlowGo(one.Set)
-            && !InFlowGo.Beats(Best, one.Set) && !FailsMore(InFlowGo, one.Set)).Select(one => one.Set)];
-        if (open.Length > 0)
-        {
-            yield return $"{Best} is not shown to be better than {Joined(open, "or")}" + (InFlowGo.SeedsNeeded
-                is { } needed and < SeedsNeeded.Most ? Invariant($"; about {needed} seeds should decide.") : ".");
-        }
-
         string? changed = result.Decision!.Ranking.Where(one => one.IsEligible).Select(one => one.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
         if (result.Verdicts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
-            == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
-        yield return change.MeanGain > 0
-            ? Say($"The change to flow-go with the lowest estimate is {changed}, "
-                    + $"with {Value(changed!)}{SymptomText.Beside(result, changed!)}")
-                + (result.Decision.Beats(changed!, result.Sets[0]) ? $", which beats {result.Sets[0]}" : "")
-                + $". Its paired difference from {Best} is "
-                + Say($"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}.")
-            : Say($"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.");
+            == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
+        if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
+        return Say($"The change to flow-go with the lowest estimate is {changed}, with {Value(changed!)}")
+            + $"{SymptomText.Beside(result, changed!)}. That is {(change.IsGain ? "" : "not ")}significantly less than "
+            + $"with {Best}.";
     }
 
     /// <summary>Names the conditions that the expected downtime omits for lack of a probability.</summary>

@@ -1,71 +1,100 @@
 using FlowSim.Analysis.Comparison;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says in how many upgrades nodes diverged, with each set and under each condition.</summary>
-internal static class FrequencyText
+/// <summary>Says in how many runs or starts something happened, with each set and under each condition.</summary>
+/// <param name="nameOf">An arm's set, as the sentence names it.</param>
+internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<DivergenceArm, string> nameOf)
 {
-    /// <summary>More counts than this are given as a range. Problems has them all.</summary>
+    /// <summary>Of more counts than this, it gives the highest, the baseline's and the lowest.</summary>
     private const int MostCounts = 4;
 
     /// <summary>The same for conditions that differ in their counts.</summary>
     private const int MostConditions = 3;
 
-    public static string Of(DivergenceResult result)
-    {
-        DivergenceArm[][] conditions = [.. result.Arms.Where(arm => arm.Runs > 0)
-            .GroupBy(arm => arm.Condition, StringComparer.Ordinal).Select(same => same.ToArray())];
-        if (conditions is [var only]) return $"Nodes diverged {Counts(only, isMarked: true)}.";
-        DivergenceArm[] others = [.. conditions.Skip(1).SelectMany(arms => arms)];
-        bool areBugs = !conditions[0].Any(arm => arm.HasBug) && others.All(arm => arm.HasBug);
-        string first = (areBugs ? "Without a bug" : Under([conditions[0][0].Condition]))
-            + $", nodes diverged {Counts(conditions[0], isMarked: true)}.";
-        var alike = conditions.Skip(1)
-            .ToLookup(arms => Counts(arms), arms => arms[0].Condition, StringComparer.Ordinal);
-        if (alike.Count >= MostConditions) return $"{first} Under the other conditions, they did {Range(others)}.";
-        return first + string.Concat(alike.Select(same => $" {Under([.. same])}, they did {same.Key}."));
-    }
+    private readonly DivergenceArm[][] conditions = [.. result.Arms.Where(arm => tally.In(arm) is not null)
+        .GroupBy(arm => arm.Condition, StringComparer.Ordinal).Select(same => same.ToArray())];
+
+    /// <summary>Whether the sentences give every count, and name every set that has an event.</summary>
+    public bool IsComplete => conditions.Length <= MostConditions && conditions.Select(Alike).All(groups =>
+        groups.Length == 1 || groups.SelectMany(same => same).Count(arm => Share(arm) > 0) < MostCounts);
+
+    /// <summary>The runs in which nodes diverged.</summary>
+    public static string Of(DivergenceResult result) => new FrequencyText(result, Tally.DivergedRuns,
+        arm => arm.OwnName + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo)).Sentences();
 
     /// <summary>The sets without a divergence under some condition.</summary>
     public static string[] Spared(DivergenceResult result) =>
         [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events == 0).Select(arm => arm.Set)];
 
-    private static string Under(string?[] conditions) => conditions is [null] ? "In the base case"
-        : $"Under {(conditions is [_] ? "condition " : "")}{Joined(conditions.Select(name => $"'{name}'"), "and")}";
-
-    /// <param name="isMarked">Whether to say which sets flow-go lacks.</param>
-    private static string Counts(DivergenceArm[] arms, bool isMarked = false)
+    /// <summary>Empty if no arm has such a case.</summary>
+    public string Sentences()
     {
-        IGrouping<string, DivergenceArm>[] alike = [.. arms.OrderBy(arm => arm.RunsWithDivergence.Events == 0)
-            .GroupBy(arm => Number(arm) + (arm.Runs == arms[0].Runs ? "" : Total(arm)), StringComparer.Ordinal)];
-        if (alike.Length > MostCounts) return $"{Range(arms)}, depending on the set";
-        if (alike.Length == 1)
-            return $"in {Number(arms[0])}{Total(arms[0])}{(arms.Length > 1 ? " with every set" : "")}";
-        bool isUniform = arms.All(arm => arm.Runs == arms[0].Runs);
-        string[] parts = [.. alike.Select((same, i) => $"in {Number(same.First())}"
-            + $"{(i > 0 && isUniform ? "" : Total(same.First()))} with {OverrideText.Named(same.Select(NameOf))}")];
-        return $"{string.Join(", ", parts[..^1])}, and {parts[^1]}";
-
-        string NameOf(DivergenceArm arm) =>
-            arm.OwnName + (isMarked && arm.Drawback is not null ? ArmLabels.NotInFlowGo : "")
-            + (UpgradeFindings.Unharmed(arm) > 0 ? " (by chance)" : "");
+        if (conditions is []) return "";
+        if (result.Arms.All(arm => Same(arm.Condition, result.Arms[0].Condition)))
+            return $"{Digits.Capitalized(tally.Event)} {Counts(conditions[0])}.";
+        DivergenceArm[] others = [.. conditions.Skip(1).SelectMany(arms => arms)];
+        bool areBugs = others is [_, ..] && !conditions[0].Any(arm => arm.HasBug) && others.All(arm => arm.HasBug);
+        string first = (areBugs ? "Without a bug" : Under([conditions[0][0].Condition]))
+            + $", {tally.Event} {Counts(conditions[0])}.";
+        var alike = conditions.Skip(1).ToLookup(Counts, arms => arms[0].Condition, StringComparer.Ordinal);
+        if (alike.Count >= MostConditions) return $"{first} Under the other conditions, {tally.Event} {Range(others)}.";
+        return first + string.Concat(alike.Select(same => $" {Under([.. same])}, {tally.Event} {same.Key}."));
     }
 
-    private static string Range(DivergenceArm[] arms)
+    private static string Under(string?[] names) => names is [null] ? "In the base case"
+        : $"Under {(names is [_] ? "condition " : "")}{Joined(names.Select(name => $"'{name}'"), "and")}";
+
+    /// <summary>The arms by their counts, the highest first.</summary>
+    private DivergenceArm[][] Alike(DivergenceArm[] arms) => [.. arms.OrderByDescending(Share)
+        .GroupBy(arm => Number(arm) + (Share(arm) > 0 ? Total(arm) : ""), (_, same) => same.ToArray(),
+            StringComparer.Ordinal)];
+
+    private string Counts(DivergenceArm[] arms)
     {
-        DivergenceArm[] all = [.. arms.OrderBy(arm => (double)arm.RunsWithDivergence.Events / arm.Runs)];
-        (string least, string most) = (Number(all[0]) + Total(all[0]), Number(all[^1]) + Total(all[^1]));
+        DivergenceArm[][] alike = Alike(arms);
+        bool hasAll = arms.Length == result.Arms.Count(arm => Same(arm.Condition, arms[0].Condition));
+        if (alike.Length == 1 && hasAll) return $"in {First(arms)}{(arms.Length > 1 ? " with every set" : "")}";
+        DivergenceArm[][] told = alike.Length <= MostCounts ? alike
+            : [.. alike.Where((same, i) => i == 0 || i == alike.Length - 1 || same.Contains(arms[0]))];
+        string[] parts =
+            [.. told.Select((same, i) => $"in {(i == 0 ? First(same) : Later(same[0]))} with {Sets(same)}")];
+        string rest = told.Length < alike.Length ? "; the other sets lie between" : "";
+        return parts is [var only] ? only : $"{string.Join(", ", parts[..^1])}, and {parts[^1]}{rest}";
+
+        string Later(DivergenceArm arm) => Number(arm) + (Share(arm) > 0 ? Total(arm) : "");
+
+        string Sets(DivergenceArm[] same)
+        {
+            bool isRest = hasAll && told == alike && same == alike[^1] && same.Length > 1 && !same.Any(IsLucky);
+            return isRest && Share(same[0]) == 0 && tally != Tally.DivergedRuns ? "the others"
+                : OverrideText.Named(same.Select(arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : "")));
+        }
+    }
+
+    private bool IsLucky(DivergenceArm arm) => tally == Tally.DivergedRuns && UpgradeFindings.Unharmed(arm) > 0;
+
+    private string First(params DivergenceArm[] same) => same.All(arm => Same(Total(arm), Total(same[0])))
+        ? $"{Number(same[0])}{Total(same[0])} {tally.NounFor(tally.In(same[0])!.Total)}"
+        : $"{Number(same[0])} of the {tally.NounFor(0)}";
+
+    private string Range(DivergenceArm[] arms)
+    {
+        (string least, string most) = (First(arms.MinBy(Share)!), First(arms.MaxBy(Share)!));
         return Same(least, most) ? $"in {most} each" : $"in {least} at best, and in {most} at worst";
     }
 
-    private static string Number(DivergenceArm arm) => arm.RunsWithDivergence switch
+    private double Share(DivergenceArm arm) => (double)tally.In(arm)!.Events / tally.In(arm)!.Total;
+
+    private string Number(DivergenceArm arm) => tally.In(arm)! switch
     {
-        { Events: 0, Censored: 0 } when arm.Unobserved + arm.NodesOutsideWindow == 0 => "none",
+        { Events: 0, Censored: 0 } when tally.Code is not null || arm.Unobserved + arm.NodesOutsideWindow == 0 =>
+            "none",
         { Events: 0 } => "an unknown number",
         var some => Invariant($"{(some.Censored > 0 ? "at least " : "")}{some.Events}"),
     };
 
-    private static string Total(DivergenceArm arm) => $" of {Count(arm.Runs, "upgrade")}";
+    private string Total(DivergenceArm arm) => Invariant($" of {tally.In(arm)!.Total}");
 }

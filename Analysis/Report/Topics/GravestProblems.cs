@@ -51,6 +51,7 @@ internal static class GravestProblems
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
+            if (lead.ToldProblems.Contains(harm.Code, StringComparer.Ordinal)) place = ClaimPlace.Details;
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
             {
                 Place = isFirst ? ClaimPlace.Alarm : place,

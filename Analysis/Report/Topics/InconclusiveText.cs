@@ -12,29 +12,36 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Explains why a decision or contrast has no verdict, and how to get one.</summary>
 internal static class InconclusiveText
 {
-    /// <summary>Why a decision is inconclusive.</summary>
-    public static Prose Reason(ScenarioResult result, Decision decision)
+    /// <summary>What prevents any winner, other than small or noisy differences; null for nothing.</summary>
+    public static string? Obstacle(ScenarioResult result, Decision decision)
     {
-        if (Obstacle(result, decision) is { } obstacle) return obstacle;
-        if (decision.Open.FirstOrDefault(one => one.IsOpenOffZero) is not { } open)
+        if (decision.Outcome is DecisionOutcome.NoneEligible) return $"{NoneEligible(result, decision)}.";
+        if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
+            return $"Inconclusive: {partial} lacks some of the runs that other sets have.";
+        if (ShortRuns.Obstacle(result) is { } tooShort) return $"Inconclusive: {tooShort}.";
+        if (decision.Unmeasured is [var unmeasured, ..])
+            return $"Inconclusive: {DecisionText.NotMeasured(unmeasured)}.";
+        return decision.Leader is null
+            ? $"Inconclusive: no set is shown to meet the limits; {LimitText.Advice(result)}."
+            : null;
+    }
+
+    /// <summary>How many seeds an open decision needs, and why; null if more would not help.</summary>
+    public static string? Advice(ScenarioResult result, Decision decision)
+    {
+        if (decision.Outcome is not DecisionOutcome.Inconclusive || Obstacle(result, decision) is not null) return null;
+        if (decision.Open.Where(one => one.Verdict is Claim.Undecided).ToArray() is not [var largest, ..] open)
+            return null;
+        if (result.Seeds < decision.FewestSeeds)
         {
-            Contrast largest = decision.Open[0];
-            bool isClose = CloseLeaders.LeaveNoRival(result) && largest is { Margin: > 0, Size: <= 1 };
-            string differ = isClose ? $"so far differ by less than the {MarginOf(largest)} margin"
-                : "do not differ significantly";
-            return $"{largest.Set} and {largest.Reference} {differ} in {Called(largest)}"
-                + $"{Digits.Under(largest, result)}; "
-                + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds);
+            return Invariant($"A difference needs at least {decision.FewestSeeds} seeds, and equivalence ")
+                + Invariant($"{SequentialTest.FewestForMean}.");
         }
 
-        double mean = open.MeanDifference!.Value;
-        string where = Digits.Under(open, result), seeds = Seeds(open.SeedsNeeded, open.Pairs);
-        bool isReversed = mean * open.Difference!.Value < 0;
-        string start = $"vs {open.Reference}, {open.Set}{(isReversed ? " typically" : "")}";
-        string why = isReversed ? "but rare runs reverse that on average"
-            : Math.Abs(mean) < open.Margin ? $"within the {MarginOf(open)} margin so far"
-            : $"not significantly beyond the {MarginOf(open)} margin";
-        return $"{start} {Effect(open)}{where}, {why}; {seeds}";
+        Contrast told = open.FirstOrDefault(one => one.IsOpenOffZero, largest);
+        string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
+        return $"{told.Set} and {told.Reference} {gap} the {MarginOf(told)} margin in {Called(told)}"
+            + $"{Digits.Under(told, result)}; {Seeds(told.SeedsNeeded, told.Pairs)}.";
     }
 
     /// <summary>
@@ -66,18 +73,14 @@ internal static class InconclusiveText
                 + $"equivalence margin: {Joined(open, "and")}."]
             : [];
 
-    /// <summary>Names a primary metric in which the winner's runs ended too early for a comparison with an eligible
-    /// rival; null if there is none.</summary>
-    public static string? OfLeader(ScenarioResult result, Decision decision)
-    {
-        if (result.Divergence is not null || decision.Winners is not [var leader, ..]) return null;
-        Contrast? open = result.Verdicts.FirstOrDefault(one => Same(one.Set, leader)
+    /// <summary>Whether the winner's runs ended too early to compare it with an eligible rival in a primary metric.
+    /// </summary>
+    public static bool IsLeaderCensored(ScenarioResult result, Decision decision) =>
+        result.Divergence is null && decision.Winners is [var leader, ..]
+        && result.Verdicts.Any(one => Same(one.Set, leader)
             && one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None }
             && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
             && decision.Ranking.Any(rival => rival.IsEligible && Same(rival.Set, one.Reference)));
-        return open is null ? null : $"The runs are too short to rank {leader} in {Called(open)}"
-            + $"{Digits.Under(open, result)}; lengthen 'duration'.";
-    }
 
     /// <summary>The set that has none of the starts which a rate counts; null if both sets have some.</summary>
     public static string? WithoutCases(Contrast contrast)
@@ -97,21 +100,16 @@ internal static class InconclusiveText
             || result.Find(WindowMetrics.Halted.Name, set, contrast.Condition)?.Estimate?.Value > 0;
     }
 
-    /// <summary>Whether the CI of the median change and the observed mean are within the margin.</summary>
-    private static bool IsTypicallyClose(ScenarioResult result, Contrast contrast) =>
-        contrast is { Size: <= 1, Difference: { Statistic: Statistic.Median } median } && contrast.Pairs == result.Seeds
-        && median.Low >= -contrast.Margin && median.High <= contrast.Margin && !HasHalts(result, contrast);
-
-    private static string WhyIncomplete(ScenarioResult result, Contrast contrast)
+    public static string WhyIncomplete(ScenarioResult result, Contrast contrast)
     {
         if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
-        if (HasHalts(result, contrast)) return "runs halted or ended first";
+        if (HasHalts(result, contrast)) return "some halted or ended first";
         Period? period = PeriodMetrics.Find(contrast.Metric)?.Period;
         if (period is Period.After) return "that period is too short; lengthen 'duration'";
         if (period is not null && contrast is { SetValue: null } or { ReferenceValue: null })
             return $"{(contrast.SetValue is null ? contrast.Set : contrast.Reference)} has no such period";
-        return result.Divergence is null ? "runs ended first; lengthen them" : "runs ended first";
+        return result.Divergence is null ? "they ended first; lengthen 'duration'" : "they ended first";
     }
 
     private static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
@@ -123,47 +121,15 @@ internal static class InconclusiveText
         ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")
         : Invariant($"{SeedsNeeded.Most} seeds may not decide");
 
-    /// <summary>A reason for an inconclusive decision other than a small or noisy difference; null for none.</summary>
-    private static Prose? Obstacle(ScenarioResult result, Decision decision)
+    private static string NoneEligible(ScenarioResult result, Decision decision)
     {
-        if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
-            return $"{partial} lacks some of the runs that other sets have";
-        if (ShortRuns.Obstacle(result) is { } tooShort) return tooShort;
-        if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(unmeasured);
-        if (decision.Leader is null) return $"no set is shown to meet the limits; {LimitText.Advice(result)}";
-        if (decision.Open is not [var largest, ..])
-        {
-            return decision.Gains.Count > 0 ? "each set is beaten by another"
-                : "no run measured the primary metrics; name others under 'decides'";
-        }
-
-        if (decision.Gains is [var gain, ..])
-        {
-            Contrast loss = decision.Open.FirstOrDefault(one => one.IsSuspect, largest);
-            return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference}"
-                + $"{Digits.Under(gain, result)} but may be worse in {Called(loss)}"
-                + $"{Digits.Under(loss, result)}; add seeds";
-        }
-
-        if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
-        {
-            string sets = $"{censored.Set} and {censored.Reference}", why = WhyIncomplete(result, censored);
-            string metric = Called(censored) + Digits.Under(censored, result);
-            if (!IsTypicallyClose(result, censored)) return $"{sets} cannot be compared in {metric}, because {why}";
-            return $"in typical runs so far, {sets} differ by less than the {MarginOf(censored)} margin in {metric}, "
-                + $"but their means cannot be compared, because {why}";
-        }
-
-        if (result.Seeds < decision.FewestSeeds)
-        {
-            return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "
-                + Invariant($"{decision.FewestSeeds}, or {SequentialTest.FewestForMean} to show equivalence");
-        }
-
-        return decision.Open.FirstOrDefault(one => one is { IsSignificant: true, IsHigherBetter: not null })
-            is { } unrated
-            ? $"{(unrated.MedianGain > 0 ? unrated.Set : unrated.Reference)} has better {Called(unrated)}, "
-                + "but stalls for longer"
-            : null;
+        if (decision.At(SetPlace.SealsIncorrectly).Count > 0) return "No set is eligible";
+        if (decision.At(SetPlace.Halts).Count == 0) return "No set meets the limits";
+        if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt";
+        ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
+        bool forks = halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork);
+        string verb = forks ? "forks" : "halts";
+        if (halts.Any(one => one.Kind is ProblemKind.ProtocolViolation)) verb = "halts or violates an invariant";
+        return $"No winner: every set {verb} in some runs";
     }
 }

@@ -37,6 +37,32 @@ internal static class LimitText
             : "";
     }
 
+    /// <summary>The Answer's sentences on which sets are eligible. Bounds has the values.</summary>
+    public static IEnumerable<string> Standings(ScenarioResult result, Decision decision, ReadoutNames names)
+    {
+        string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
+        var unmet = decision.Ranking.Where(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
+            .SelectMany(set => Of(result, set.Set).Take(1))
+            .ToLookup(limit => (limit.State, limit.Metric, limit.Condition), limit => limit.Set);
+        foreach (var sets in unmet)
+        {
+            string verb = sets.Key.State is not LimitState.Broken ? "may break" : sets.Count() > 1 ? "break" : "breaks";
+            yield return $"{names.Sets(sets)} {verb} the limit on {MetricCatalogue.Named(sets.Key.Metric).Called}"
+                + $"{Digits.Under(sets.Key.Condition, result)}.";
+        }
+
+        if (decision.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
+            yield return $"Incorrect seals rule out {names.Sets(wrong)}.";
+        if (decision.At(SetPlace.Halts) is [_, ..] halting && halting.Count < decision.Ranking.Count)
+            yield return $"{names.Sets(halting)} {(halting.Count > 1 ? "are" : "is")} ruled out.";
+        bool isRarelyBroken = met.Any(set => RarelyBroken(result, set).Any());
+        if (isRarelyBroken || (met.Length == result.Sets.Count && result.Bounds.Any(one => one.Key is BoundKey.Limits)))
+        {
+            yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the limits"
+                + (isRarelyBroken ? " in typical runs." : ".");
+        }
+    }
+
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
     {

@@ -24,7 +24,7 @@ internal static class PeriodClaims
             Details = result.Subject is AnswerSubject.Impact ? [] : [.. Costs(result, samples), Recovering(result)],
             Qualifiers = [ShortRuns.Sentence(result)],
             Caveats = samples.GroupBy(one => one.Condition, StringComparer.Ordinal)
-                .Select(same => ("period", (Prose?)Times(result, [.. same]))),
+                .Select(same => ("period", (Prose?)(Times(result, [.. same]) + Lengths([.. same])))),
         };
     }
 
@@ -50,22 +50,13 @@ internal static class PeriodClaims
         {
             return during.Where(one => samples.Any(sample => Same(sample.Condition, one.Condition)))
                 .OrderByDescending(one => one.Estimate!.Value).Take(1).Select(one => Say(
-                    $"{Opening(one)}, {Subject(one.Metric)} {Value(one.Metric, one.Estimate!)}."));
+                    $"{Opening(one)}, {Subject(one.Metric)} {Value(result, one)}."));
         }
 
         IEnumerable<MetricEstimate> costs = during.Where(one => one.VersusBaseline is { IsCostOfChange: true })
             .Where(one => Sides(result, one).Any(side => side.HasDuring));
         return Telling(result, costs)
-            .Select(all => Say($"{Opening(all[0])}, {Subject(all[0].Metric)} {Values(all)}.{Lengths(all)}"));
-
-        // A longer disturbance can look milder.
-        Prose Lengths(MetricEstimate[] all)
-        {
-            double[] seconds = [.. all.Select(one => one.Set).Append(result.Sets[0])
-                .Select(set => SamplePeriods.Of(result, set, all[0].Condition)?.DuringSeconds ?? 0)];
-            if (seconds.Contains(0)) return "";
-            return $" These periods last {Joined(seconds.Select(one => Notation.Seconds.Text(one)), "and")}.";
-        }
+            .Select(all => Say($"{Opening(all[0])}, {Subject(all[0].Metric)} {Values(result, all)}."));
 
         string Opening(MetricEstimate one) =>
             $"During the {NameOf(Sides(result, one).SelectMany(side => side.Disturbances))}"
@@ -85,9 +76,10 @@ internal static class PeriodClaims
         [
             .. Telling(result, lengths).Select(all =>
                 Say($"The {(Sides(result, all[0]).Any(side => side.HasSeveral) ? "last " : "")}recovery")
-                + Say($"{Digits.Under(all[0].Condition, result)} takes {Values(all)}.")),
+                + Say($"{Digits.Under(all[0].Condition, result)} takes {Values(result, all)}.")),
             .. Telling(result, latencies).Select(all => Say(
-                $"In the recovery{Digits.Under(all[0].Condition, result)}, {Subject(all[0].Metric)} {Values(all)}.")),
+                $"In the recovery{Digits.Under(all[0].Condition, result)}, {Subject(all[0].Metric)} "
+                + $"{Values(result, all)}.")),
         ];
         return sentences is [] ? null : Join(" ", sentences);
 
@@ -128,12 +120,29 @@ internal static class PeriodClaims
 
     private static string Subject(string metric) => Digits.SubjectOf(PeriodMetrics.Find(metric)!.Latency);
 
-    private static Prose Values(MetricEstimate[] sets)
+    private static Prose Value(ScenarioResult result, MetricEstimate one)
+    {
+        bool isOfSchedule = one.Metric is RunPeriods.RecoveryLength && PeriodRows.IsLengthOfSchedule(result);
+        return new ResultCells(result).Words(isOfSchedule ? Recovery.Time.Name : one.Metric, one.Set, one.Condition);
+    }
+
+    private static Prose Values(ScenarioResult result, MetricEstimate[] sets)
     {
         Contrast first = sets[0].VersusBaseline!;
-        Prose own = Joined(sets.Select(one => Say($"{Value(one.Metric, one.Estimate!)} with {one.Set}")), "and");
-        if (first.Compared.Reference is not { } usual) return own;
-        return $"{own}, vs {Value(first.Metric, usual)} with {first.Reference}";
+        Prose own = Joined(sets.Select(one => Say($"{Value(result, one)} with {one.Set}")), "and");
+        // An undisturbed baseline has one value, which the verdict gives.
+        if (first.Compared.Reference is null || Sides(result, sets[0]) is [_, { IsDisturbed: false }]) return own;
+        return $"{own}, vs {Value(result, sets[0] with { Set = first.Reference })} with {first.Reference}";
+    }
+
+    /// <summary>How long the temporary disturbances last, if that differs. A longer one can look milder.</summary>
+    private static Prose Lengths(SamplePeriods[] sets)
+    {
+        SamplePeriods[] all = [.. sets.Where(one => one.HasDuring).OrderBy(one => one.DuringSeconds)];
+        if (all is not [var shortest, .., var longest] || Length(shortest).Equals(Length(longest))) return "";
+        return $" During lasts from {Length(shortest)} with {shortest.Set} to {Length(longest)} with {longest.Set}.";
+
+        static Prose Length(SamplePeriods one) => Notation.Seconds.Text(one.DuringSeconds ?? 0);
     }
 
     private static string NameOf(IEnumerable<Disturbance> all) =>

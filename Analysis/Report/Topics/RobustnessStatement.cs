@@ -34,7 +34,7 @@ internal static class RobustnessStatement
         if (result.HasUntestedSet) return claims;
         bool isTooSmall = result.Seeds < result.Decision?.FewestSeeds;
         Prose? assumed = result.Decision is not { } decision ? null
-            : Say($"With the assumed model: {DecisionText.Answer(result, decision)}");
+            : Say($"With the assumed model: {new Readout(result, decision).Text()}");
 
         return claims with
         {

@@ -7,10 +7,10 @@ using static FlowSim.Analysis.Report.Prose;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>How the risk of an upgrade depends on the factors of a sweep.</summary>
-internal sealed class SweepText(ScenarioResult result)
+/// <param name="other">The metric to tell; null for the main one.</param>
+internal sealed class SweepText(ScenarioResult result, string? other = null)
 {
-    private readonly string metric = ArmText.MainMetric(result);
-
+    private readonly string metric = other ?? ArmText.MainMetric(result);
     private readonly StudyArm[][] lines =
         [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set, StringComparer.Ordinal)))];
 
@@ -20,9 +20,6 @@ internal sealed class SweepText(ScenarioResult result)
     private string Told => ExposureFigures.Shown(result, metric);
 
     private string Called => MetricCatalogue.Named(Told).Called;
-
-    private IEnumerable<StudyArm[]> BySeries =>
-        lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).SelectMany(same => same);
 
     /// <summary>The series whose metric changes most from the first sweep level to the last.</summary>
     private StudyArm[] Steepest =>
@@ -41,7 +38,7 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
     /// those have no values or are zero by construction.</summary>
-    private static string[] Explained(ScenarioResult result)
+    public static string[] Explained(ScenarioResult result)
     {
         string main = ExposureFigures.Shown(result, ArmText.MainMetric(result));
         MetricDefinition known = MetricCatalogue.Named(main);
@@ -79,17 +76,44 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
     private Contrast? OfSets => Ends(Steepest) is not { IsSignificant: false, Difference.Value: var trend } ends ? null
-        : (from gap in result.Verdicts
+        : (from gap in Contrasts
            where (gap.Metric, gap.Condition) == (metric, ends.Condition)
            let arm = ArmText.ArmOf(result, gap.Set)
-           let other = ArmText.ArmOf(result, gap.Reference)
+           let rival = ArmText.ArmOf(result, gap.Reference)
            let size = Math.Abs(gap.Difference?.Value ?? 0)
-           where arm.Strategy.Equals(other.Strategy, StringComparison.Ordinal)
-               && arm.Factors.SequenceEqual(other.Factors) && size > Math.Abs(trend)
+           where arm.Strategy.Equals(rival.Strategy, StringComparison.Ordinal)
+               && arm.Factors.SequenceEqual(rival.Factors) && size > Math.Abs(trend)
            orderby gap.IsSignificant descending, size descending
            select gap).FirstOrDefault();
 
-    public Prose Answer() => OfSets is not { } gap ? Trend()
+    private IEnumerable<Contrast> Contrasts => result.Verdicts.Concat(result.DivergedRuns.Listed);
+
+    /// <summary>Diverged runs, and then the deciding metrics in the written order.</summary>
+    private string[] Asked => [.. (ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : (string[])[])
+        .Union(result.Decides, StringComparer.Ordinal)];
+
+    /// <summary>Whether the sentence has no verdict of its own, as that on the diverged runs covers it.</summary>
+    private bool FollowsRuns => ReadoutLeads.IsOfDivergence(metric) && !Strings.Same(metric, Asked[0]);
+
+    /// <summary>Adds a sentence for each deciding metric that the sweep changes.</summary>
+    public Claims AddedTo(Claims claims)
+    {
+        SweepText first = new(result, Asked[0]);
+        // The sentence on the gravest problem counts halts and incorrect seals.
+        IEnumerable<SweepText> others = Asked.Skip(1).Where(one => Tally.Of(one)?.Code is null)
+            .Select(one => new SweepText(result, one))
+            .Where(one => one.Ends(one.Steepest)?.Difference?.Value is > 0 or < 0);
+        return claims with
+        {
+            Conclusion = Prose.Join(" ", others.Select(one => one.Sequel(first)).Prepend(first.Answer())),
+            Qualifiers = [first.Highest()],
+            Details = [first.OfSets is null ? null : first.Trend()],
+            Provisos = [("seeds", first.Advice())],
+            Explanations = [LargestChange()],
+        };
+    }
+
+    private Prose Answer() => OfSets is not { } gap ? Trend()
         : Say($"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(Told)))} "
             + $"{ArmText.Value(result, Told, gap.Set, gap.Condition)} with {gap.Set}, vs "
             + $"{ArmText.Value(result, Told, gap.Reference, gap.Condition)} with {gap.Reference}")
@@ -98,6 +122,8 @@ internal sealed class SweepText(ScenarioResult result)
     private Prose Trend()
     {
         StudyArm[] line = Steepest;
+        if (Tally.Of(metric) is not null && Ends(line) is { SetValue: not null, ReferenceValue: not null } counts)
+            return $"Under {NameOf(line)}, {Change(line, counts)}.";
         string subject = Digits.SubjectOf(MetricCatalogue.Named(Told));
         bool isPlural = Digits.IsPlural(MetricCatalogue.Named(Told));
         if (Ends(line) is not { SetValue: not null, ReferenceValue: not null, Difference.Value: not 0 } ends)
@@ -118,109 +144,65 @@ internal sealed class SweepText(ScenarioResult result)
                 + (lines.All(IsFlat) ? "." : "; see the table for the rest.");
         }
 
-        Prose change = Say($"{Called} {(isPlural ? "go" : "goes")} from "
-            + $"{ArmText.Value(result, Told, ends.Reference, ends.Condition)} at {Factor} {line[0].Factors[0].Text}"
-            + $" to {ArmText.Value(result, Told, ends.Set, ends.Condition)} at {line[^1].Factors[0].Text}")
-            + Digits.Under(ends, result) + (ends.IsSignificant ? "" : " (not significant)");
-        return $"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, {change}.";
+        return $"Under {NameOf(line)}, {Change(line, ends)}.";
     }
 
-    public IEnumerable<Prose> Details()
+    /// <summary>The values at both ends of a line.</summary>
+    private Prose Change(StudyArm[] line, Contrast ends)
     {
-        if (OfSets is { } gap)
+        Prose from = ArmText.Value(result, Told, ends.Reference, ends.Condition);
+        Prose until = ArmText.Value(result, Told, ends.Set, ends.Condition);
+        (string first, string last) = ($"{Factor} {line[0].Factors[0].Text}", $"{Factor} {line[^1].Factors[0].Text}");
+        if (Tally.Of(metric) is { } tally)
         {
-            if (!gap.IsSignificant) yield return InconclusiveText.Advice(gap);
-            yield return Trend();
+            return Say($"{tally.Event} in {from} {tally.NounFor(0)} at {first}, and in {until} at {last}")
+                + Digits.Under(ends.Condition, result) + Verdict(ends);
         }
-        else if (Ends(Steepest) is { Difference.Level: { } level } ends
-            && ends is not { IsEqual: true, Difference.Value: 0 })
-        {
-            yield return FormattableString.Invariant($"Largest change across the sweep (paired, {level * 100:0}% CI): ")
-                + Say($"{ArmTable.Difference(ExposureFigures.Shown(result, ends) with { Verdict = Claim.Undecided })}.")
-                + ends switch
-                {
-                    { IsSignificant: true } => "",
-                    { IsOpenOffZero: true } =>
-                        $" Significance also allows for all other pairs of sets ({InconclusiveText.Hint(ends)}).",
-                    _ => $" {InconclusiveText.Advice(ends)}",
-                };
-        }
+
+        string verb = Digits.IsPlural(MetricCatalogue.Named(Told)) ? "go" : "goes";
+        return Say($"{Called}{Digits.Under(ends, result)} {verb} from {from} at {first} to {until} at {last}")
+            + Verdict(ends);
     }
 
-    /// <summary>A table per metric and condition.</summary>
-    public IEnumerable<SummaryTable> Tables() =>
-        from shown in Metrics(result)
-        from condition in result.Conditions
-        where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
-        select Table([shown], [condition]);
+    /// <summary>The trend after that of another metric, whose line it need not name again.</summary>
+    private Prose Sequel(SweepText first) => first.OfSets is null && first.Steepest.SequenceEqual(Steepest)
+        ? Say($"{Digits.Capitalized(Change(Steepest, Ends(Steepest)!))}.")
+        : Trend();
 
-    /// <summary>The primary metric and what explains it, under all conditions; null if the metric is weighted by
-    /// their chances, or a latency needs its periods and causes beside it.</summary>
-    public SummaryTable? Key()
+    /// <summary>The highest count, unless the trend has it.</summary>
+    private Prose? Highest()
     {
-        if (result.Conditions.Count > 1 && Digits.IsWeighted(result, metric)) return null;
-        if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
-        return Table(ExposureTable.IsInResults(result) ? Explained(result) : [Told], result.Conditions);
+        if (Tally.Of(metric) is not { } tally || OfSets is not null || Ends(Steepest) is not { } ends) return null;
+        var worst = lines.SelectMany(line => line, (line, arm) => (Line: line, Arm: arm,
+            Share: result.Find(metric, arm.Set, ends.Condition)?.Estimate?.Value)).MaxBy(one => one.Share);
+        if (!(worst.Share > ends.SetValue && worst.Share > ends.ReferenceValue)) return null;
+        return Say($"The most is {ArmText.Value(result, metric, worst.Arm.Set, ends.Condition)} {tally.NounFor(0)}, ")
+            + $"under {NameOf(worst.Line)} at {Factor} {worst.Arm.Factors[0].Text}.";
     }
 
-    /// <summary>A row per series, condition and metric, and a column per level of the first sweep factor.</summary>
-    private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
+    private static string NameOf(StudyArm[] line) =>
+        line[0].Series + (line[0].Panel is "" ? "" : $" with {line[0].Panel}");
+
+    private string Verdict(Contrast ends)
     {
-        string shown = metrics[0];
-        MetricDefinition definition = MetricCatalogue.Named(shown);
-        string[] levels =
-            [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct(StringComparer.Ordinal)];
-        (StudyArm First, string Condition, string Metric, string[] Sets)[] rows =
-        [
-            .. from line in BySeries
-               from condition in conditions
-               from own in metrics
-               where IsFirst(own) || line.Any(arm => result.Find(own, arm.Set, condition)?.Estimate?.High > 0)
-               select (line[0], condition, own, levels.Select(level => line.FirstOrDefault(arm =>
-                   arm.Factors[0].Text.Equals(level, StringComparison.Ordinal))?.Set ?? "").ToArray()),
-        ];
-        return new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
-                + (definition == WindowMetrics.Halted ? " in the window" : "")
-                + $" by {Factor}{(conditions is [var only] ? Digits.Under(only, result, shown) : Period())} "
-                + $"({(definition.IsOfWindow ? "95" : "90")}% CI)",
-            ["", .. Labels("", ""), .. levels],
-            [.. rows.Select(row => (Prose[])
-            [
-                row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
-                    + (row.First.Panel is "" ? "" : PlainTable.GroupMark + row.First.Panel),
-                .. Labels(Digits.Heading(row.Condition), RowLabel(row.Metric)),
-                .. row.Sets.Select(set => Cell(row.Metric, set, row.Condition)),
-            ])],
-            rows.Any(row => row.Sets.Any(set => Cell(row.Metric, set, row.Condition).Text is DivergenceRows.Zero))
-                ? [DivergenceRows.ZeroNote] : [])
-        { LabelColumns = 1 + Labels("", "").Length };
-
-        string Period() => PeriodText.Over(result, shown);
-
-        bool IsFirst(string own) => own.Equals(shown, StringComparison.Ordinal);
-
-        string[] Labels(string condition, string rate) =>
-            [.. conditions.Count > 1 ? [condition] : (string[])[], .. metrics.Length > 1 ? [rate] : (string[])[]];
+        if (FollowsRuns || ends.IsEqual || ends.CannotDiffer) return "";
+        return ends.IsSignificant ? ", a significant change" : " (not significant)";
     }
 
-    /// <summary>Names a metric among those that explain a divergence, in few words.</summary>
-    private static string RowLabel(string shown) => MetricCatalogue.Named(shown) switch
+    /// <summary>What more seeds can do; null with a verdict.</summary>
+    private string? Advice() => (OfSets ?? Ends(Steepest)) switch
     {
-        var known when known == ExposureMetrics.Diverged => "diverged nodes",
-        var known when known == ExposureMetrics.Starts => "exposed starts",
-        var known when known == ExposureMetrics.Risk.Metric => "risk per start",
-        _ => "of all nodes",
+        null or { IsSignificant: true } or { IsEqual: true, Difference.Value: 0 } => null,
+        { IsOpenOffZero: true } open =>
+            $"Significance also allows for all other pairs of sets ({InconclusiveText.Hint(open)}).",
+        var open => InconclusiveText.Advice(open),
     };
 
-    private Prose Cell(string shown, string set, string condition)
-    {
-        if (result.Find(shown, set, condition)?.Estimate is not { } mean) return "-";
-        if (result.IsCancelled(set, condition)) return OverrideText.NotTested;
-        if (mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(shown))
-            return mean.High == 0 ? DivergenceRows.Zero : Figure.Of(shown, mean).Compact;
-        Digits amounts = new(shown, [mean.Value]);
-        return Figure.Of(mean, amounts.Notation).WithInterval(amounts.IsOfWindow || mean.Censoring is Bound.None).Wide;
-    }
+    private Prose? LargestChange() => Ends(Steepest) is not { Difference.Level: { } level } ends ? null
+        : Say($"Largest change in {Called} across the sweep (paired, {level * 100:0}% CI): ")
+            + Say($"{ArmTable.Difference(ExposureFigures.Shown(result, ends) with { Verdict = Claim.Undecided })}.");
+
+    public SweepTable Table => new(result, lines, Asked);
 
     private bool IsFlat(StudyArm[] line) => result.Conditions.All(condition =>
         !line.DistinctBy(arm => result.Find(metric, arm.Set, condition)?.Estimate?.Value).Skip(1).Any());
@@ -230,7 +212,7 @@ internal sealed class SweepText(ScenarioResult result)
     private Contrast? Ends(StudyArm[] line) =>
         AllEnds(line).MaxBy(one => (one.IsSignificant, Math.Abs(one.Difference?.Value ?? 0), !one.IsEqual));
 
-    private IEnumerable<Contrast> AllEnds(StudyArm[] line) => result.Verdicts
+    private IEnumerable<Contrast> AllEnds(StudyArm[] line) => Contrasts
         .Where(one => (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set))
         .Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue);
 }

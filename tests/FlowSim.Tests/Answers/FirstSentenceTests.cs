@@ -19,8 +19,8 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         Statement said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(said.Answer, Does.StartWith("a is better than today in typical runs: it lowers"));
-        Assert.That(said.Details[0], Does.StartWith("Which set is best is still open: a and noisy"));
+        Assert.That(said.Answer, Does.StartWith("a has a lower median finality latency than today: 2.0"));
+        Assert.That(said.Details[0], Is.EqualTo("10 seeds cannot separate a from noisy."));
     }
 
     [Test]
@@ -34,7 +34,7 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
-    public void A_baseline_that_may_break_a_limit_comes_before_the_open_tie()
+    public void A_baseline_that_may_break_a_limit_is_told_beside_the_open_tie()
     {
         Measurement[] runs =
         [
@@ -47,9 +47,8 @@ public sealed class FirstSentenceTests
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
-        Assert.That(said.Answer, Does.StartWith("today may break the limits; a meets them but is not shown to beat it")
-            .And.EndWith(" s with today)."));
-        Assert.That(said.Details[0], Does.StartWith("Which set is best is still open: "));
+        Assert.That(said.Answer, Does.Contain(" today").And.Contain("10 seeds cannot separate a from noisy.")
+            .And.EndWith("today may break the limit on local timeouts."));
     }
 
     [Test]
@@ -58,7 +57,7 @@ public sealed class FirstSentenceTests
         JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
         Assert.That(Said(judged).Parts.Answer,
-            Has.One.Match("of fast: .*35.0 s early.* 300 vs 100"));
+            Has.One.Match("of fast: .*35.0 s early; worse local timeouts"));
     }
 
     [Test]
@@ -79,29 +78,20 @@ public sealed class FirstSentenceTests
     public void A_tie_among_better_sets_comes_second()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Answer, Does.StartWith("a and b are better than today in typical runs: a lowers"));
-        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("which of a and b"));
+        Assert.That(said.Answer, Does.StartWith("a has a lower median finality latency than today"));
+        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("cannot separate a from b"));
         Assert.That(said.Details, Has.One.StartWith("b is close to a"));
         Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: b."));
-    }
-
-    [Test]
-    public void A_trade_off_among_better_sets_comes_second()
-    {
-        Statement said = Said(Judged([P50, P99], Set("today", (P50, 3), (P99, 9)), Set("a", (P50, 1), (P99, 7)),
-            Set("b", (P50, 2), (P99, 5))));
-        Assert.That(said.Answer, Does.Match("^[ab] and [ab] are better than today"));
-        Assert.That(said.Details[0], Does.Match("^Trade-off: .*a (typically )?lowers median")
-            .And.Match("b (typically )?lowers p99"));
     }
 
     [TestCase(39, true)]
     [TestCase(40, false)]
     public void Better_is_about_typical_runs_below_forty_seeds(int seeds, bool isTypical)
     {
-        string answer = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
-            Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)]))).Answer;
-        Assert.That(answer, Does.StartWith($"a is better than today{(isTypical ? " in typical runs" : "")}: "));
+        Statement said = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
+            Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)])));
+        Assert.That(said.Parts.Assumptions.Select(row => row.Text),
+            Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
     }
 
     [Test]
@@ -112,7 +102,7 @@ public sealed class FirstSentenceTests
             Judged([P50], twins[first], twins[1 - first], Set("long", (P50, 3), (Timeouts, 200))));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
-        Assert.That(ResultText.Of(result).Answer, Does.StartWith($"No set is shown to beat {result.Sets[0]}: "));
+        Assert.That(ResultText.Of(result).Answer, Does.StartWith("a has a lower median finality latency than long"));
     }
 
     [Test]
@@ -136,7 +126,9 @@ public sealed class FirstSentenceTests
             ? FormattableString.Invariant($"about {needed} seeds should decide")
             : "500 seeds may not decide";
         Statement said = ResultText.Of(result);
-        Assert.That(said.Answer, Does.StartWith("Inconclusive").And.Contain("0.050 s margin").And.Contain(seeds));
+        Assert.That(said.Answer, Does.EndWith("10 seeds cannot separate the sets."));
+        Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
+            Does.Contain("0.050 s margin").And.Contain(seeds));
         Assert.That(said.Tables[0].Notes[0], Does.EndWith($"median finality latency (margin 0.050 s; {seeds})."));
         Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
@@ -171,7 +163,7 @@ public sealed class FirstSentenceTests
     {
         JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
-        Assert.That(OfArms(judged).Answer, Does.Match($"^[^.]* in 2 of 20 runs of safe {where}[.] safe leads"));
+        Assert.That(OfArms(judged).Answer, Does.Match($"^[^.]* in 2 of 20 runs of safe {where}[.] safe has "));
 
         static JudgedStudy Study(bool halts) => JudgedStudy.Of(
         [
@@ -186,7 +178,7 @@ public sealed class FirstSentenceTests
         const string Rate = "block-rate";
         Measurement[] runs = [.. Runs("today", 2, _ => [(Rate, 1)]), .. Runs("fast", 2, seed => [(Rate, 2 + seed)])];
         Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { RuledOut = [] })])).Answer,
-            Does.Contain("fast is ahead in block rate"));
+            Does.Match("^Block rate is .* with fast, vs .* with today"));
     }
 
     [Test]

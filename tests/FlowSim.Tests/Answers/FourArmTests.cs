@@ -8,26 +8,32 @@ public sealed class FourArmTests
     private const int Seeds = 20;
     private static readonly string[] Sets = ["a", "b", "c", "d"];
 
-    [TestCase(0, "b and c are ahead of a: 0% of runs halt")]
-    [TestCase(1, "b is ahead of a: 0% of runs halt")]
-    public void Leaders_with_the_same_value_are_named_together(int haltsOfRival, string expected)
+    [TestCase(0, "in 2 of 20 with d, and in none with the others. b halts in significantly fewer runs than a.")]
+    [TestCase(1, "in 20 of 20 runs with a, in 2 of 20 with d, in 1 of 20 with c, and in none with b.")]
+    public void Each_arm_has_its_count_of_halts(int haltsOfRival, string expected)
     {
         int[] halts = [Seeds, 0, haltsOfRival, 2];
         Measurement[] runs = [.. Sets.SelectMany((set, i) =>
             MadeUpArms.Arm(set, Enumerable.Range(0, Seeds).Select(run => (0.0, run < halts[i] ? 1.0 : 0))))];
         var judged = JudgedStudy.Of(runs, Criteria.Usual with { Decides = [WindowMetrics.Halted.Name] });
+        DivergenceResult rates = Rates(0, 0, 0, 0);
         ScenarioResult result = SetEvaluation.Of(judged) with
         {
             Arms = [.. Sets.Select(set => new StudyArm(set, set, "hcu"))],
-            Divergence = Rates(0, 0, 0, 0),
+            Divergence = rates with
+            {
+                Arms = [.. rates.Arms.Zip(halts, (arm, some) =>
+                    arm with { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < some)) })],
+            },
         };
-        Assert.That(new ArmText(result).Of(result).All.Select(claim => claim.Sentence), Has.One.StartsWith(expected));
+        Assert.That(new ArmText(result).Of(result).All.Select(claim => claim.Sentence), Has.One.Contains(expected));
     }
 
     [Test]
-    public void Each_arm_has_its_count_of_upgrades_with_a_divergence() => Assert.That(
+    public void Each_arm_has_its_count_of_runs_with_a_divergence() => Assert.That(
         FrequencyText.Of(Rates(1, 19, 2, 20)),
-        Is.EqualTo("Nodes diverged in 1 of 20 upgrades with a, in 19 with b, in 2 with c, and in 20 with d."));
+        Is.EqualTo("Nodes diverged in 20 of 20 runs with d, in 19 of 20 with b, in 2 of 20 with c, "
+            + "and in 1 of 20 with a."));
 
     private static DivergenceResult Rates(params int[] divergedRuns) =>
         DivergenceResult.Of("made-up", MadeUpRuns.Window, MadeUpRuns.Nodes, [.. Sets.Zip(divergedRuns, Arm)]);

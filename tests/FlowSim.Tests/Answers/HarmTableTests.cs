@@ -97,7 +97,7 @@ public sealed class HarmTableTests
         ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
-        Assert.That(Answer(outcome), Does.Match($"fast is better.*({Words[harm]}).* every set"));
+        Assert.That(Answer(outcome), Does.Match($"fast has the lowest.*({Words[harm]}).* every set"));
         Assert.That(ResultText.Of(outcome.Result).Answer,
             Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is better"));
     }

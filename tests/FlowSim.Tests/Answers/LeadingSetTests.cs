@@ -76,7 +76,7 @@ public sealed class LeadingSetTests
                     flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
             """).Scenarios[0];
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.Contain("are better than today"));
+        Assert.That(statement.Conclusion, Does.Contain("latency than today"));
         string close = statement.Details.Single(one => one.Contains("is close to", StringComparison.Ordinal));
         Assert.That(close, Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));

@@ -46,8 +46,7 @@ public sealed class ReportedCaseTests
                   - { name: KI=0.1, constants: { KI: 0.1 } }
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
-        Assert.That(said.Conclusion, Does.Match(@"^candidate is better than shipped in typical runs: it lowers median "
-            + @"finality latency by 0\.\d+ s "));
+        Assert.That(said.Conclusion, Does.StartWith("candidate has a lower median finality latency than shipped: "));
         Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: KI=0.1 and longer."));
     }
 
@@ -88,10 +87,10 @@ public sealed class ReportedCaseTests
             }, run => run.Spec.Seed);
         ulong[] lucky = [.. hasOutage[false].Take(8)];
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky)}]")).Answer,
-            Does.StartWith("In typical runs, short lowers p99 finality latency")
+            Does.StartWith("In typical runs, short has the lowest p99 finality latency")
                 .And.EndWith(". 0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
-            Does.StartWith("Inconclusive").And.EndWith(". 1 of 9 runs per set had node outages."));
+            Does.Contain("cannot separate").And.EndWith(". 1 of 9 runs per set had node outages."));
 
         static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds, StringComparison.Ordinal);
     }

@@ -34,7 +34,7 @@ public sealed class ShortAnswerTests
     }
 
     [Test]
-    public void Every_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
+    public void Every_table_has_the_paired_change_and_no_other_difference()
     {
         // The medians differ by 1 s, and the median pair by 2 s.
         double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
@@ -48,7 +48,8 @@ public sealed class ShortAnswerTests
             Assert.That(cells, Has.One.StartsWith("-2.00").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
-        Assert.That(said, Does.Contain("by 2.00 s").And.Not.Contain("1.00 s"));
+        Assert.That(said,
+            Does.Contain("-2.00 s (-2.00 to -1.00) -33%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
         Assert.That(result.PartsShown().Results!.Rows[1].Cells[1].Text, Does.StartWith("-2.00 s ("));
     }
 

@@ -41,7 +41,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
-        Assert.That(answer.Answer, Has.One.StartWith("fast leads"));
+        Assert.That(answer.Answer, Has.One.StartWith("fast has the lowest"));
         Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
         Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
         Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));

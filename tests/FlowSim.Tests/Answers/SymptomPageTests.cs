@@ -121,7 +121,7 @@ public sealed class SymptomPageTests
         Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), (Mine, latency)])
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
         PageScenario page = About(Mine, sets);
-        Assert.That(page.Answer[0], Does.StartWith("best is best"));
+        Assert.That(page.Answer[0], Does.StartWith("best has the lowest"));
         Assert.That(page.Overview!.Numbers.Select(one => one.Set), Is.Not.Empty.And.All.EqualTo(Mine));
         Assert.That(page.OfSubject!.Headline, Does.Match(headline));
         Assert.That(page.OfSubject.Drawbacks, Has.Count.EqualTo(drawbacks).And.All.StartWith("Drawback of mine: "));

@@ -21,8 +21,8 @@ public sealed class WeightedDowntimeTests
         JudgedStudy judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
         DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
-        Assert.That(text.Changes().Single().Text, Does.Contain("is ideal, with 0.5 min")
-            .And.Contain("which beats slow. Its paired difference from fast is -10 min"));
+        Assert.That(text.BestChange()!.Text, Does.Contain("is ideal, with 0.5 min")
+            .And.Contain("significantly less than with fast"));
     }
 
     /// <summary>The lines 1,800 and 6,000 p cross at 0.3, and c's line 900 + 3,300 p is never the lowest.</summary>

@@ -53,7 +53,7 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.StartWith("protocol-version (not in flow-go) is best: 0 of 6 execution nodes"));
+        Assert.That(answer, Does.Contain("protocol-version (not in flow-go)").And.Contain("fewest diverged execution"));
         string[] paragraphs = tiny.Html().GetProperty("parts").Texts("answer");
         Assert.That(paragraphs[1], Does.StartWith(answer[..answer.IndexOf(". ", StringComparison.Ordinal)]));
         Assert.That(output, Does.Contain("All verdicts are final"));
@@ -107,7 +107,7 @@ public sealed class StudyVerdictTests
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.Contain("Inconclusive"), "two lines, with one level each");
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("cannot separate"), "two lines, with one level each");
     }
 
     [Test]

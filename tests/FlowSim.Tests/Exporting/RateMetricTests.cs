@@ -229,11 +229,11 @@ public sealed class RateMetricTests
             .Replace("execution: 3", "execution: 6", StringComparison.Ordinal) + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3", StringComparison.Ordinal);
         Statement flat = Of(small.Replace("10%", "0.01%", StringComparison.Ordinal), "[5s, 10s]");
-        Assert.That(flat.Conclusion, Does.StartWith("Inconclusive with 3 seeds: no change"));
+        Assert.That(flat.Conclusion, Does.Contain("in 0 of 3 at backup-age 10s (not significant)"));
         Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]", StringComparison.Ordinal), "[5s, 10s]");
-        Assert.That(ruledOut.Conclusion, Does.Contain("is the same at backup-age 5s and 10s"));
+        Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at backup-age 5s, and in 0 of 3 at"));
         Statement rising = Of(study, "[5s, 90s]");
-        Assert.That(rising.Conclusion, Does.EndWith("(not significant)."));
+        Assert.That(rising.Conclusion, Does.Contain("(not significant)."));
         Assert.That(rising.Details, Has.Some.Match(@"About \d+ seeds should decide\.$"));
 
         static Statement Of(string text, string ages) =>

@@ -12,7 +12,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
     private const string Quantity = $@"(?:at least |at most )?(?>{Numeric})(?:%| pp\b|{Time})?";
 
     /// <summary>A count, and the words after it that name its sets.</summary>
-    private const string Count = @"\bin (?:at least )?(?<n>\d+|none)(?: of (?<m>\d+) (?:run|upgrade)s?|(?= with))"
+    private const string Count = @"\bin (?:at least )?(?<n>\d+|none)(?: of (?<m>\d+))?(?: runs?|(?= with))"
         + @"(?<sets>.*?)(?=,? (?:and )?in (?:at least |an unknown|\d|none)|$)";
 
     /// <summary>The words after a value that name its metric.</summary>
@@ -28,6 +28,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
     [
         .. Repetitions(), .. Praised().Distinct(StringComparer.Ordinal).SelectMany(GravestProblem), .. Counts(),
         .. study.Sentences.SelectMany(Estimates), .. study.Sentences.SelectMany(Changes), .. Unlabelled(),
+        .. Leads(),
     ];
 
     private IEnumerable<string> Repetitions()
@@ -57,7 +58,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
         IEnumerable<string> named =
             from sentence in study.Sentences
             from praise in Pattern(@"\S+( \([^)]*\))? (leads|wins|remains|beats|ranks first|is (best|better|ahead))"
-                + "|^.* are ahead|none (of .*?)?with .*").Matches(sentence)
+                + @"|\S+( \([^)]*\))? (has (the|a|fewer) |\w+ (in )?significantly)|none (of .*?)?with .*")
+                .Matches(sentence)
             from sample in data.Samples
             where sample.Words.All(praise.Value.Names)
             select sample.Set;
@@ -77,11 +79,12 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     private IEnumerable<string> Counts() =>
         from sentence in study.Sentences
-        let subject = Pattern(", they did").Replace(sentence, ", nodes diverged")
-        from harm in KnownHarm.All.Where(one => subject.Says(one.Words)).Take(1)
+        where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ")
+        from harm in KnownHarm.All.Where(one => sentence.Says(one.Words)).Take(1)
         from clause in sentence.Split("; ")
         where !clause.Says("at best")
         from count in Pattern(Count).Matches(clause)
+        where !count.Value.Says("with the others")
         from sample in data.NamedBy(count.Groups["sets"].Value, ConditionIn(clause), clause[..count.Index], "base case")
         where !IsCounted(count, sample, harm.Code)
         select $"wrong count for {sample.Scope}: {sentence}";
@@ -119,6 +122,28 @@ internal sealed class AnswerSentences(RenderedStudy study)
             bool holds = IsEstimate(values, metric, [rest[0], .. subject, "base case"])
                 && rest.Skip(1).Chunk(2).All(other => IsEstimate(other[0], metric, [other[1]]));
             if (!holds) yield return $"wrong {metric}: {sentence}";
+        }
+    }
+
+    /// <summary>Checks the values of a leader and of the set that it beats.</summary>
+    private IEnumerable<string> Leads()
+    {
+        string leader = "";
+        foreach (string sentence in study.Sentences)
+        {
+            Match told = Pattern($@"^(?<set>.*) has (the \w+|a \w+|fewer|more) (?<what>.*?): (?<own>{Quantity})"
+                + $"(?<where>.*?), vs (?<other>{Quantity})(?<rival>.*)").Match(sentence);
+            if (!told.Success || sentence.Says("absolute")) continue;
+            if (Part("set") is not "It also") leader = Part("set");
+            string metric =
+                data.Metrics.Where(one => Part("what").Names(one.Called)).MaxBy(one => one.Called.Length)!.Name;
+            string where = Part("where").Says("base case|under") ? Part("where") : ConditionIn(Part("what"));
+            string rival = Part("what").Split(" than ") is [_, var named] ? named : Part("rival").Split(" and ")[0];
+            if (!IsEstimate(Part("own"), metric, [leader, where, "base case"])
+                || !IsEstimate(Part("other"), metric, [where, rival, "base case"]))
+                yield return $"wrong value: {sentence}";
+
+            string Part(string name) => told.Groups[name].Value;
         }
     }
 

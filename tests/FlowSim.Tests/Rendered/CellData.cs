@@ -42,7 +42,10 @@ internal sealed class CellData(StudyData data)
         ("^diverged$|^execution nodes: distinct nodes|of all nodes$", "diverged-execution-share"),
         ("^verification nodes: distinct nodes", "diverged-verification-share"),
         ("^diverged execution nodes per upgrade", "diverged-per-upgrade"),
-        ("^exposed starts", "exposed-starts"), ("^risk per exposed start", "diverged-per-exposed-start"),
+        ("calculated risk per exposed start", "diverged-per-exposed-start:calculated"),
+        ("calculated risk per rejoin", "diverged-per-rejoin:calculated"),
+        (", diverged nodes$", "diverged-per-upgrade"), (", halted runs$", "halted"),
+        ("(^|, )exposed starts", "exposed-starts"), ("(^|, )risk per exposed start", "diverged-per-exposed-start"),
         ("^runs: any divergence|of any role diverged", "diverged-run"), ("^runs: halted", "halted"),
         ("^runs: incorrect seal", "incorrect-seal"), ("^runs: epoch fallback", "fallback-run"),
         ("^(recovery length|settled in)$", "recovery-length"),
@@ -94,7 +97,10 @@ internal sealed class CellData(StudyData data)
         return SamplesOf(cell).SelectMany(sample => data.EstimatesOf(metric, sample)).SelectMany(Forms);
 
         static Datum[] Forms(CsvRow row) =>
-            [Datum.Of(row), Datum.Of(row).After(row.FindNumber("events"), row.FindNumber("total"))];
+        [
+            Datum.Of(row), Datum.Of(row).After(row.FindNumber("events"), row.FindNumber("total")),
+            Datum.Of(row) with { Numbers = [.. new[] { "events", "total", "low", "high" }.Select(row.FindNumber)] },
+        ];
     }
 
     /// <summary>The metric that a cell's heading, row or caption names; null for none.</summary>
@@ -196,7 +202,7 @@ internal sealed class CellData(StudyData data)
         {
             "diverged" => new Datum(kind.Number("divergedNodes") / runs),
             "exposed" => new Datum(kind.Number("risk.total") / runs),
-            _ => new Datum(kind.Number("risk.share.value"), kind.Number("risk.events"), kind.Number("risk.total")),
+            _ => new Datum(kind.Number("risk.events"), kind.Number("risk.total")),
         });
     }
 

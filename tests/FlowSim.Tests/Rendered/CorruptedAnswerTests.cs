@@ -30,6 +30,7 @@ public sealed class CorruptedAnswerTests
     [TestCase(Conditions, " of 100 s", " of 200 s", "no period")]
     [TestCase(Upgrade, @" \(not in flow-go\)", "", "no 'not in flow-go'")]
     [TestCase(Leader, "^beta$", "alpha", "not in the data")]
+    [TestCase(Leader, @"\) -", ") +", "not the change")]
     [TestCase(Downtime, " min", " s", "not in the data")]
     [TestCase(Compressed, "at least ", "", "no such stall")]
     [TestCase(Compressed, "at least ", "", "no stall has this length and bound")]
@@ -64,9 +65,10 @@ public sealed class CorruptedAnswerTests
 
     [TestCase(Leader, @"Nodes fell behind .*?\.", "", "praised without its nodes-behind")]
     [TestCase(Leader, "runs with beta", "runs with alpha", "wrong count")]
-    [TestCase(Leader, "latency by ", "latency by 1", "wrong change")]
+    [TestCase(Leader, "latency: ", "latency: 1", "wrong value")]
+    [TestCase(Leader, ", vs ", ", vs 1", "wrong value")]
     [TestCase(Stall, "latency is ", "latency is 1", "wrong wait-to-finality-p50")]
-    [TestCase(Upgrade, "2 of 2 upgrades", "2 of 4 upgrades", "wrong count")]
+    [TestCase(Upgrade, "2 of 2 runs", "2 of 4 runs", "wrong count")]
     public void An_answer_that_omits_or_misquotes_fails(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.AnswerSentences, Corrupted(seed, from, to), violation);
 

@@ -15,7 +15,7 @@ public sealed class EditedTourTests
         Answered answer = Delayed($"duration: {duration}", "seeds: 1..10", "sets: [{ name: slow }, { name: same }, "
             + "{ name: fast, epoch: { target-view-time: 600ms }, cruise-ctl-max-view-duration: 710ms }]");
 
-        Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast is best" : "Inconclusive"));
+        Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast has the lowest" : "Inconclusive"));
         Assert.That(answer.Parts.Answer, Has.Exactly(hasRecovered ? 0 : 1).Match("too early.*after the recovery"));
         Assert.That(answer.Text.Names("compare means"), Is.EqualTo(hasRecovered));
         Assert.That(Schedules(answer), Is.All.EqualTo(hasRecovered ? "on time" : "unrecovered in 10 of 10"));

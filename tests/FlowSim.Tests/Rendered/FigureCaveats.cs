@@ -26,9 +26,25 @@ internal sealed class FigureCaveats(RenderedStudy study)
     [
         .. study.Figures.SelectMany(cell => Value(cell, cells.OfResults(cell)).Concat(Caveats(cell))),
         .. DetailFigures.SelectMany(cell => Value(cell, cells.OfMetric(cell, cells.MetricOf(cell)!))),
+        .. study.Figures.Where(cell => cell.Change is not "" && !HasItsChange(cell))
+            .Select(cell => $"not the change from the baseline: {cell}"),
         .. new StallFigures(study).Violations(),
         .. new ExportedEstimates(study).Violations(),
     ];
+
+    private bool HasItsChange(ShownCell cell)
+    {
+        DataSample own = cells.SamplesOf(cell)[0];
+        DataSample baseline = data.Samples.First(one => Same(one.Set, data.Result.Texts("sets").First())
+            && Same(one.Scope.Condition, own.Scope.Condition));
+        string metric = cell.InPeriod(cells.MetricOf(cell) ?? data.Result.Texts("keyMetrics").First());
+        if (data.Estimates.Contains($"{metric}:absolute")) metric += ":absolute";
+        double? change =
+            cell.Heading.Says("paired") ? cells.OfResults(cell).First().Numbers[0] : ValueOf(own) - ValueOf(baseline);
+        return PrintedNumber.In(cell.Change)[0].Is(cell.Change.Says("%") ? change / ValueOf(baseline) : change);
+
+        double? ValueOf(DataSample sample) => data.EstimatesOf(metric, sample).First().FindNumber("value");
+    }
 
     private static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)
     {

@@ -32,7 +32,7 @@ public sealed class LayoutCaseTests
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
                 .Union(["halt", "unsealed-transactions", "divergence"], StringComparer.Ordinal)));
-        Assert.That(parts.Results!.Columns[0].Cells[1].Text, Does.StartWith("≥"));
+        Assert.That(parts.Results!.Columns[1].Cells[1].Text, Does.StartWith("≥"));
         Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
     }
@@ -63,8 +63,8 @@ public sealed class LayoutCaseTests
 
         Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|is ahead)"));
-        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go.*cannot tell"));
+        Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|has|halts in|diverges)"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("3 seeds cannot separate"));
     }
 
     [Test]

@@ -24,8 +24,8 @@ internal static class MarkLegends
     private static IEnumerable<string> InTable(KeyTable? table)
     {
         if (table is null) return [];
-        string shown =
-            string.Join('\n', ShownCell.In(table).Select(cell => $"{cell.Row}\n{cell.Heading}\n{cell.Text}"));
+        string shown = string.Join('\n',
+            ShownCell.In(table).Select(cell => $"{cell.Row}\n{cell.Heading}\n{cell.Text}{cell.Marks}"));
         HashSet<string> marks = [.. Pattern(Mark).Matches($"{table.Caption}\n{shown}").Select(mark => mark.Value)];
         string[] explained = [.. table.Notes.Select(note => Pattern(@"^[^\w']|^[a-z ]+(?=:)").Match(note).Value)];
         return marks.Except(explained, StringComparer.Ordinal).Select(mark => $"no legend for '{mark}'")

@@ -12,7 +12,7 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
     {
         MatchCollection all = TextSearch
             .Pattern($@"(?<![\w.%])(?<ratio>(?<=/))?(?<digits>{Numeric})(?<unit>%| pp\b|{Time})?(?<ratio>/)?")
-            .Matches(text);
+            .Matches(TextSearch.Pattern(@"(?<=^≥?\d+) of (?=\d)").Replace(text, "/"));
         string shared = all.Select(one => one.Groups["unit"].Value).FirstOrDefault(unit => unit is not "", "");
         return [.. all.Select(one => Of(one.Groups["digits"].Value,
             one.Groups["unit"].Success || one.Groups["ratio"].Success ? one.Groups["unit"].Value : shared))];

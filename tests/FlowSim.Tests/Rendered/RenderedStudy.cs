@@ -7,6 +7,12 @@ namespace FlowSim.Tests.Generated;
 /// <summary>A cell of a table, with the words that tell a reader what it is.</summary>
 internal sealed record ShownCell(string Caption, string Row, string Heading, string Text)
 {
+    /// <summary>The change from the baseline that follows the text; empty for none.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>All that follows the text.</summary>
+    public string Marks { get; init; } = "";
+
     /// <summary>The cells that have values. The text columns before them complete the labels of their rows.</summary>
     public static IEnumerable<ShownCell> In(KeyTable? table) =>
         from row in (table?.Rows ?? []).Index()
@@ -16,7 +22,13 @@ internal sealed record ShownCell(string Caption, string Row, string Heading, str
         from column in table!.Columns
         where !column.IsLabel
         let heading = column.Group is "whole run" ? column.Heading : Joined(column.Group, column.Heading)
-        select new ShownCell(table!.Caption, name, heading, column.Cells[row.Index].Text);
+        let parts = Pattern(@"^(?<value>.*?)((?<=\d.*) (?<change>[+-][\d.]+(%| \w+)?))?( \*)?$")
+            .Match(column.Cells[row.Index].Text)
+        select new ShownCell(table!.Caption, name, heading, parts.Groups["value"].Value)
+        {
+            Change = parts.Groups["change"].Value,
+            Marks = parts.Value[parts.Groups["value"].Length..],
+        };
 
     /// <summary>A latency's name in the period that the row or the heading names; any other metric's own.</summary>
     public string InPeriod(string metric)

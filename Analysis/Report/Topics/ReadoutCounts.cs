@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The sentences on the deciding metrics that Results gives as counts of runs or starts.</summary>
+internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
+{
+    private DivergenceResult Rates => result.Divergence!;
+
+    public bool HasDivergence => Rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
+
+    /// <summary>The codes of the findings whose counts the sentences give in full.</summary>
+    public string[] Codes => [.. result.Decides.Select(TallyOf).OfType<Tally>()
+        .Where(tally => TextOf(tally).IsComplete && !IsZero(tally)).Select(tally => tally.Code).OfType<string>()];
+
+    /// <summary>Null unless Results has the metric as a count.</summary>
+    public Tally? TallyOf(string metric) => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
+
+    /// <summary>The count with each set; null if the sentence on a problem has to give them.</summary>
+    public Prose? Of(Tally tally)
+    {
+        if (tally.Code is null) return TextOf(tally).Sentences();
+        if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
+        return $"{Digits.Capitalized(tally.Event)} in no run"
+            + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
+    }
+
+    /// <summary>The calculated risks that Results has beside a deciding metric; null for none.</summary>
+    public Prose? CalculatedRisk(string metric)
+    {
+        if (RateBeside(metric) is not { } rate) return null;
+        ResultCells cells = new(result);
+        var risks = (from condition in result.Conditions
+                     from set in result.Sets
+                     let cell = cells.CalculatedRisk(rate, set, condition)
+                     where cell is not null
+                     orderby cell.Figure!.Value
+                     select (Set: set, Condition: condition, cell.Words)).ToArray();
+        if (risks is []) return null;
+        string start = $"The calculated risk {rate.Heading}";
+        if (risks.Length > 1 && risks[0].Words.Equals(risks[^1].Words))
+            return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(one => one.Set))}.";
+        Prose[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(one => one.Words
+            + (result.Sets.Count > 1 ? $" with {names.Set(one.Set)}" : "") + Digits.Under(one.Condition, result))];
+        return risks.Length > 2 ? Say($"{start} ranges from {ends[0]} to {ends[1]}.")
+            : Say($"{start} is {Joined(ends, "and")}.");
+    }
+
+    /// <summary>Names the beaten rivals that lost in this count, and in no earlier one.</summary>
+    public IEnumerable<Prose> Verdicts(MetricLead[] leads, string metric)
+    {
+        var pairs = leads.Where(lead => TallyOf(lead.Metric) is not null)
+            .SelectMany(lead => lead.Wins, (lead, win) => (Lead: lead, Rival: win.Reference))
+            .GroupBy(one => (one.Lead.Set, one.Rival), one => one.Lead);
+        return from pair in pairs
+               where Same(pair.First().Metric, metric)
+               let conditions = names.Where([.. pair.Where(lead => Same(lead.Metric, metric))])
+               group pair.Key.Rival by (pair.Key.Set, Tally: TallyOf(metric)!, Where: conditions) into rivals
+               let tally = rivals.Key.Tally
+               let less = tally.Rate is { } rate ? $"significantly less often {rate.Heading}"
+                   : "in significantly fewer runs"
+               select Say($"{names.Set(rivals.Key.Set)} {tally.Verb} {less} than {names.Sets(rivals)}")
+                   + $"{rivals.Key.Where}.";
+    }
+
+    /// <summary>A rate's own cases. Unless some rate decides, the first metric has the exposed starts.</summary>
+    private RatePerCase? RateBeside(string metric)
+    {
+        if (!ReadoutLeads.CountsRuns(result)) return null;
+        if (result.Decides.Any(one => RateMetrics.Find(one) is not null)) return RateMetrics.Find(metric);
+        bool hasStarts = UpgradeColumns.Metrics(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
+        return hasStarts && Same(metric, result.Decides[0]) ? RateMetrics.ExposedStart : null;
+    }
+
+    private bool IsZero(Tally tally) => Rates.Arms.All(arm => tally.In(arm) is null or { Events: 0, Censored: 0 });
+
+    private FrequencyText TextOf(Tally tally) => new(Rates, tally, arm => names.Set(arm.Set));
+}

@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Chooses and orders the leads that an answer tells.</summary>
+internal static class ReadoutLeads
+{
+    /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
+    public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
+        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsOfDivergence));
+
+    public static bool IsOfDivergence(string metric) =>
+        ExposureText.CountsDivergence(metric) || Tally.Of(metric) is { Code: null };
+
+    /// <summary>Those in diverged runs, and then the decision's in the order of <c>decides</c>.</summary>
+    public static IEnumerable<MetricLead> Of(ScenarioResult result, Decision? decision)
+    {
+        if (decision is null) return [];
+        string[] order = new ResultCells(result).Deciding;
+        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsShown(result, lead)).OrderBy(lead =>
+            (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
+                PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
+        return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
+            .OrderBy(lead => !Same(lead.Metric, Tally.DivergedRuns.Metric));
+    }
+
+    private static bool IsShown(ScenarioResult result, MetricLead lead)
+    {
+        if (Digits.IsWeighted(result, lead.Metric)) return Same(lead.Condition, result.Conditions[0]);
+        return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
+            || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
+    }
+
+    private static IEnumerable<MetricLead> OfRuns(ScenarioResult result, Decision decision)
+    {
+        ILookup<bool, string> isEligible = decision.Ranking.ToLookup(one => one.IsEligible, one => one.Set);
+        return from condition in CountsRuns(result) ? result.Conditions : []
+               let ordered = isEligible[true].OrderBy(set => AtWorst(set, condition))
+               select MetricLead.Of([.. ordered], [.. isEligible[false]], result.Sets[0],
+                   (set, other) => result.DivergedRuns.Between(set, other, condition)) into lead
+               where lead is not null
+               select lead;
+
+        int AtWorst(string set, string condition) =>
+            PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored
+                : int.MaxValue;
+    }
+}

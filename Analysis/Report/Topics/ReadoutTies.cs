@@ -1,0 +1,139 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says which sets the leaders do not beat, with one sentence for each reason.</summary>
+internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, ReadoutNames names)
+{
+    /// <summary>With more groups of sets, a sentence only names the metrics.</summary>
+    private const int MostGroups = 2;
+
+    private enum Reason : byte
+    {
+        Mixed,
+        Stalls,
+        Undirected,
+        Censored,
+        Seeds,
+        Equivalent,
+        Identical,
+        CannotDiffer,
+    }
+
+    /// <summary>Whether more seeds could settle something that the sentences leave open.</summary>
+    public bool NeedSeeds => Ties.Any(one => ReasonOf(one.Contrast) is Reason.Seeds);
+
+    private Tie[] Ties => field ??= [.. leads.SelectMany(lead => lead.Ties, (lead, one) => new Tie(lead, one))
+        .Where(one => !IsSettledOtherwise(one.Contrast) && !LacksPeriod(one.Contrast))];
+
+    public IEnumerable<string> Sentences() => Ties.GroupBy(one => ReasonOf(one.Contrast)).OrderBy(same => same.Key)
+        .Select(same => Sentence(same.Key, [.. same])).Concat(Impossible());
+
+    private static Reason ReasonOf(Contrast tie) => tie switch
+    {
+        { IsMixed: true } => Reason.Mixed,
+        { IsSignificant: true } => tie.IsHigherBetter is null ? Reason.Undirected : Reason.Stalls,
+        { CannotDiffer: true, AreTwins: false } => Reason.CannotDiffer,
+        { IsEqual: true } => tie.Verdict is Claim.Equivalent ? Reason.Equivalent : Reason.Identical,
+        { Verdict: Claim.Incomplete } => Reason.Censored,
+        { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None } => Reason.Censored,
+        _ => Reason.Seeds,
+    };
+
+    private string Sentence(Reason reason, Tie[] ties)
+    {
+        Contrast first = ties[0].Contrast.MedianGain < 0 ? ties[0].Contrast.Reversed : ties[0].Contrast;
+        return reason switch
+        {
+            Reason.Mixed => $"{Ahead()} in typical runs, but rare runs make it worse on average.",
+            Reason.Stalls => $"{Ahead()}, but stalls for longer.",
+            Reason.Undirected => $"The difference{Scope(ties, "and")} is significant, but has no preferred direction.",
+            Reason.Censored => $"The runs cannot separate {Groups(ties)}, because "
+                + $"{InconclusiveText.WhyIncomplete(result, first)}.",
+            Reason.Seeds => $"{Count(result.Seeds, "seed")} cannot separate {Groups(ties)}.",
+            Reason.Equivalent => Alike(ties, "are equivalent"),
+            Reason.Identical => Alike(ties, "are identical"),
+            _ => Alike(ties, "cannot differ"),
+        };
+
+        string Ahead() => $"{names.Set(first.Set)} is ahead of {names.Set(first.Reference)}{Scope(ties[..1], "and")}";
+    }
+
+    private string Groups(Tie[] ties)
+    {
+        Tie[][] groups = Grouped(ties);
+        if (groups.Length > MostGroups) return $"the leading sets{Scope(ties, "or")}";
+        return string.Join(", or ", groups.Select(same => Sets(same) + Scope(same, "or")));
+
+        string Sets(Tie[] same) => Rivals(same).Count() == result.Sets.Count - 1 ? "the sets"
+            : $"{names.Set(same[0].Lead.Set)} from {names.Sets(Rivals(same))}";
+    }
+
+    private string Alike(Tie[] ties, string predicate) => string.Join(' ',
+        from same in Grouped(ties).Take(MostGroups)
+        let scope = Scope(same, "and") is [_, ..] some ? some : " in that"
+        select $"{names.Sets(Rivals(same).Append(same[0].Lead.Set))} {predicate}{scope}.");
+
+    private static IEnumerable<string> Rivals(Tie[] same) =>
+        same.Where(one => one.Lead == same[0].Lead).Select(one => one.Contrast.Reference);
+
+    /// <summary>The ties of leads that concern the same sets.</summary>
+    private static Tie[][] Grouped(Tie[] ties) =>
+    [
+        .. from own in ties.GroupBy(one => one.Lead)
+           let sets = own.Select(one => one.Contrast.Reference).Append(own.Key.Set).Order(StringComparer.Ordinal)
+           group own by string.Join('\n', sets) into same
+           select same.SelectMany(own => own).ToArray(),
+    ];
+
+    /// <summary>The metrics and conditions of some ties; empty where that is all of them.</summary>
+    private string Scope(Tie[] ties, string conjunction)
+    {
+        MetricLead[] some = [.. ties.Select(one => one.Lead).Distinct()];
+        if (some.Length == leads.Length) return "";
+        ILookup<string, MetricLead> all = leads.ToLookup(Subject, StringComparer.Ordinal);
+        return " " + Joined(some.GroupBy(Subject, StringComparer.Ordinal).Select(same =>
+            ((all.Count > 1 ? $"in {NameOf(same.First())}" : "")
+                + (same.Count() < all[same.Key].Count() ? names.Where([.. same]) : "")).TrimStart())
+            .Select(text => text is "" ? $"in {names.Metric(some[0].Metric)}" : text), conjunction);
+
+        string Subject(MetricLead lead) =>
+            ReadoutLeads.IsOfDivergence(lead.Metric) ? "divergence" : result.RankedAs(lead.Metric);
+
+        string NameOf(MetricLead lead) =>
+            Subject(lead) is "divergence" && all["divergence"].All(some.Contains) ? "divergence"
+                : names.Metric(lead.Metric);
+    }
+
+    /// <summary>Counts of harm go together, so one verdict on a pair suffices unless another count speaks against it.
+    /// </summary>
+    private bool IsSettledOtherwise(Contrast tie) => IsHarm(tie.Metric) && (IsByConstruction(tie)
+        || leads.Where(lead => IsHarm(lead.Metric)).SelectMany(lead => lead.Wins).Any(win =>
+            (win.Set, win.Reference) == (tie.Set, tie.Reference)
+            || ((win.Reference, win.Set) == (tie.Set, tie.Reference) && tie.MeanGain <= 0)));
+
+    private static bool IsHarm(string metric) => ReadoutLeads.IsOfDivergence(metric) || Tally.Of(metric) is not null;
+
+    /// <summary>Against a set in which no execution node can diverge, one that did needs no test.</summary>
+    private bool IsByConstruction(Contrast tie) => ReadoutLeads.CountsRuns(result) && tie.SetValue == 0
+        && PrintedRates.ArmOf(result, tie.Set, tie.Condition)?.Exposure is { IsZero: true }
+        && PrintedRates.ArmOf(result, tie.Reference, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
+
+    private IEnumerable<string> Impossible() =>
+        from lead in leads
+        where Same(lead.Metric, Tally.DivergedRuns.Metric) && lead.Ties.Any(IsByConstruction)
+        group lead by lead.Set into same
+        select $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.";
+
+    /// <summary>Another sentence names the sets whose runs end too early.</summary>
+    private bool LacksPeriod(Contrast tie) => PeriodMetrics.Find(tie.Metric)?.Period is Period.After
+        && tie.Verdict is Claim.Incomplete
+        && ((string[])[tie.Set, tie.Reference])
+            .Any(set => SamplePeriods.Of(result, set, tie.Condition)?.TooShortRuns > 0);
+
+    private sealed record Tie(MetricLead Lead, Contrast Contrast);
+}

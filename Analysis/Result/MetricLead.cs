@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The set that leads in one deciding metric under one condition.</summary>
+/// <param name="Rivals">Its comparisons with the other eligible sets, the best of them first.</param>
+/// <param name="RuledOut">Those with the sets that cannot lead.</param>
+internal sealed record MetricLead(
+    string Metric, string Condition, string Set, IReadOnlyList<Contrast> Rivals, IReadOnlyList<Contrast> RuledOut)
+{
+    /// <summary>Whether the metric compares it with every eligible set.</summary>
+    public bool IsComplete { get; private init; }
+
+    public IEnumerable<Contrast> All => Rivals.Concat(RuledOut);
+
+    public IEnumerable<Contrast> Wins => All.Where(IsWin);
+
+    /// <summary>The comparisons with the eligible sets that it does not beat.</summary>
+    public IEnumerable<Contrast> Ties => Rivals.Where(one => !IsWin(one));
+
+    /// <summary>Whether it is significantly better than every other eligible set.</summary>
+    public bool IsBest => IsComplete && Wins.Any()
+        && (Rivals is [] ? RuledOut : Rivals).All(one => one.Verdict is Claim.Better);
+
+    /// <summary>Chooses the first unbeaten set that beats the baseline, or else any set. So a noisy estimate hides no
+    /// verdict. Null if no two sets are compared.</summary>
+    /// <param name="eligible">In the order of their estimates, the best first.</param>
+    /// <param name="between">Compares a set with another; null if the metric does not.</param>
+    public static MetricLead? Of(
+        string[] eligible, string[] ruledOut, string baseline, Func<string, string, Contrast?> between)
+    {
+        string[] all = [.. eligible, .. ruledOut];
+        IEnumerable<string> compared = eligible.Where(set => Versus(set, all).Any(one => one.SetValue is not null));
+        string? leader = compared.Where(set => Versus(set, [baseline]).Any(IsWin))
+            .Concat(compared.Where(set => Versus(set, eligible).Any(IsWin))).Concat(compared)
+            .FirstOrDefault(IsUnbeaten) ?? compared.FirstOrDefault();
+        if (leader is null) return null;
+        Contrast[] rivals = [.. Versus(leader, eligible)], others = [.. Versus(leader, ruledOut)];
+        Contrast first = rivals.Concat(others).First();
+        return new(first.Metric, first.Condition, leader, rivals, others)
+        { IsComplete = rivals.Length == eligible.Length - 1 };
+
+        bool IsUnbeaten(string set) => !Versus(set, eligible).Any(one => IsWin(one.Reversed));
+
+        IEnumerable<Contrast> Versus(string set, string[] some) =>
+            some.Where(other => !other.Equals(set, StringComparison.Ordinal)).Select(other => between(set, other))
+                .OfType<Contrast>();
+    }
+
+    private static bool IsWin(Contrast one) => one.Verdict is Claim.Better || one.IsBetterAtWorst is true;
+}
