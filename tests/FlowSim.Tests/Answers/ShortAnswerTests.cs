@@ -94,8 +94,8 @@ public sealed class ShortAnswerTests
         PageAnswer all = tiny.PartsShown();
         Assert.That(all.Results!.Rows.Select(row => row.Label),
             Is.EqualTo(["protocol-version (not in flow-go)", "rolling"]));
-        Assert.That(all.Results.Rows[0].Cells[0].Text, Is.EqualTo(DivergenceRows.Zero));
-        Assert.That(all.Results.Rows[1].Cells[0].Bar!.Low, Is.Positive);
+        Assert.That(all.Results.Rows[0].Cells[1].Text, Is.EqualTo(DivergenceRows.Zero));
+        Assert.That(all.Results.Rows[1].Cells[1].Bar!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
         Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
         Assert.That(all.Assumptions.Single(row => row.Label is "release").Text,
@@ -110,7 +110,7 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("old version"));
-        Assert.That(answer.Results!.Rows.Single().Cells[0].Bar!.Value, Is.EqualTo(1));
+        Assert.That(answer.Results!.Rows.Single().Cells[1].Bar!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

@@ -26,7 +26,7 @@ public sealed class TypedAnswerTests
         Statement statement = ResultText.Of(result);
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(Values(statement.Parts.Results!.Columns[0].Cells.Select(cell => cell.Content)),
+        Assert.That(Values(statement.Parts.Results!.Columns[1].Cells.Select(cell => cell.Content)),
             Has.Some.EqualTo(nodes).Within(1e-9));
         Assert.That(Values(statement.Tables[0].Cells[1]), Has.Some.EqualTo(nodes / 3).Within(1e-9));
 

@@ -55,9 +55,10 @@ public sealed class ExposureTests
 
         Assert.That(answer.Table.Rows.Skip(1).Select(row => row.Label.Trim()),
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
-        Assert.That(answer.Table.Columns[0].Cells.Skip(1).Sum(cell => double.Parse(cell.Text.TrimStart('≥'),
+        Assert.That(answer.Table.Columns[1].Cells.Skip(1).Sum(cell => double.Parse(cell.Text.TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
-        Assert.That(answer.Text, Does.Contain($"{Notation.Rate.Text(risk)} (").And.Not.Contain("rejoin"));
+        Assert.That(answer.Text, Does.Contain(Prose.Say($"{risk * exposed.Length:0} of {exposed.Length} ").Text)
+            .And.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
         Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),

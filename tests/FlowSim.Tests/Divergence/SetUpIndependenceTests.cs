@@ -89,7 +89,9 @@ public sealed class SetUpIndependenceTests
     {
         "diverged execution nodes per upgrade" => run => new RateCount(run.DivergedNodes(Role.Execution), 1, 0),
         "exposed starts per upgrade" => run => new RateCount(run.Count(ExposureMetrics.Risk).Total, 1, 0),
-        "risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
+        "runs with a divergence" => run => run.Divergence,
+        "halted runs" => run => new RateCount(run.IsHalted ? 1 : 0, 1, 0),
+        "risk per exposed start" or "calculated risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
         _ => throw new AssertionException($"add the column '{heading}' to this test"),
     };
 

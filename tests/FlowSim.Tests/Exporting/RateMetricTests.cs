@@ -62,8 +62,8 @@ public sealed class RateMetricTests
             }
         }
 
-        // The first row is the base case of hcu, with the smallest share of chunks.
-        Assert.That(ages.Select(column => column.Cells[0].Text.TrimStart('≥', ' ').Split(' ')[0]),
+        // The second row has the nodes in the base case of hcu, with the smallest share of chunks.
+        Assert.That(ages.Select(column => column.Cells[1].Text.TrimStart('≥', ' ').Split(' ')[0]),
             Is.EqualTo(groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)).Select(all =>
                 Notation.MeanCount.Text(all.Average(run => run.Number("execution-nodes-diverged"))).ToString())));
 

@@ -78,7 +78,7 @@ public sealed class LayoutCaseTests
         Assert.That(answer.Result.Contrasts.Select(one => one.Metric), Has.Member("diverged-per-rejoin"));
         Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
             Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
-        Assert.That(answer.Table.Columns.Single(column => column.Heading.Names("per rejoin")).Cells[^1].Text,
+        Assert.That(answer.Table.Columns.Single(column => column.Heading.Says("^divergence per rejoin")).Cells[^1].Text,
             Is.Not.Empty);
     }
 
