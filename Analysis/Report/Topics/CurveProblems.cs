@@ -113,8 +113,9 @@ internal sealed class CurveProblems
         {
             if (!finding.CountsRuns) continue;
             var counts = ProblemRows.Counts(result, ProblemScopes.BySet(result, finding).Occurrences);
+            string name = finding.Code is "limit" ? "a limit is broken" : finding.Code;
             foreach ((FindingScope scope, RunCount count) in counts.OrderByDescending(one => one.Value.Share))
-                yield return new(scope.Set, finding.Code, finding.Code, FindingText.Where(result, scope), count);
+                yield return new(scope.Set, finding.Code, name, FindingText.Where(result, scope), count);
         }
 
         foreach (LimitResult limit in result.Limits.Where(one => one.State is LimitState.Broken))

@@ -58,16 +58,17 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
                 is [{ } period]) typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut, StringComparer.Ordinal)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
-            bool isLimited =
-                decision.Ranking.Any(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
+            int outside = decision.Ranking.Count(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Of(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
                 .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
             bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
+            if (outside == decision.Ranking.Count - 1)
+                return $"only {Named(leaders)} is shown to meet the limits{(symptoms is "" ? "" : despite)}";
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
-                + (isLimited ? " within the limits" : "") + typically + (symptoms is "" ? "" : despite)
+                + (outside > 0 ? " within the limits" : "") + typically + (symptoms is "" ? "" : despite)
                 + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
         }
     }

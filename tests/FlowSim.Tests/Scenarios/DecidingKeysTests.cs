@@ -60,6 +60,8 @@ public sealed class DecidingKeysTests
                 // They need a screening, which takes seconds; UnsafeOrderingsTests tries their values.
                 if (key is "scenarios[]/upgrade-study/rare-cause/allocation"
                     or "scenarios[]/upgrade-study/rare-cause/min-seeds") continue;
+                // Its own keys are tried. As a whole, it takes hundreds of screenings to draw another cause.
+                if (key is "scenarios[]/upgrade-study/rare-cause") continue;
                 // They need a program that registers a procedure; ProcedureFormatTests tries them.
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
                 // It matters only where a set writes a condition's key; OverrideTests tries that.

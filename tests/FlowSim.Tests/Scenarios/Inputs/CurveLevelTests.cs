@@ -55,6 +55,15 @@ public sealed class CurveLevelTests
     }
 
     [Test]
+    public void The_only_set_within_the_limits_is_not_called_best()
+    {
+        ScenarioResult result =
+            Run(Links, Delays, Sets, "limits: [{ metric: wait-to-finality-p50, max: 1%, than: a }]");
+        Assert.That(ResultText.Of(result).Parts.Answer,
+            Does.Contain("At every level, only a is shown to meet the limits."));
+    }
+
+    [Test]
     public void A_bound_that_would_judge_no_set_is_refused() => Assert.That(
         () => Load(Links, Delays, "sets: [{ name: a }]", $"expect: [{Bound("than: a")}]"),
         Throws.InstanceOf<ScenarioException>().With.Message.Contains("no other set is compared with 'a'"));
