@@ -103,7 +103,7 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>The problems that its own sentences tell, so that the Answer does not repeat them.</summary>
+    /// <summary>The first problem of each line of a curve, with its sets. The Answer does not repeat it.</summary>
     public IReadOnlyCollection<(string Code, string? Set)> ToldOnsets { get; init; } = [];
 
     public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);

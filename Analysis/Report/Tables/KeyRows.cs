@@ -22,7 +22,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             StringComparer.Ordinal)];
 
     private IEnumerable<string> Quoted => sets.Count <= MostSets ? []
-        : ReadoutValues.Quoted(result.Lowest?.VersusOwn ?? result).Select(cell => cell.Set);
+        : ReadoutValues.Quoted(result.Lowest?.VersusOwn ?? result).Select(cell => cell.Set)
+            .Concat(LowestCellText.Quoted(result)).Concat(CurveText.Quoted(result));
 
     private IEnumerable<string> Leading => sets.Take(1).Concat(statement.Favoured)
         .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? []).Concat(sets)

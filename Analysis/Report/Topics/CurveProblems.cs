@@ -28,6 +28,9 @@ internal sealed class CurveProblems
         ];
     }
 
+    /// <summary>The code of a problem whose runs another sentence counts; null for none.</summary>
+    public string? Counted { get; init; }
+
     /// <summary>The first problem of each line, with all its sets.</summary>
     public HashSet<(string Code, string? Set)> Told => field ??=
     [
@@ -74,9 +77,9 @@ internal sealed class CurveProblems
             string names = $" with {OverrideText.Named(same.Select(one => one.Line.Name))}";
             if (alike.Length == 1) names = onsets.Length == 1 ? "" : " on every line";
             if (same[0] is not { First: { } problem, Level: { } level }) return $"none was found{names}";
+            RunCount[] counts = [.. same.Select(one => one.First!.Count).OfType<RunCount>()];
             return $"{(place == 0 ? SweepLabels.InWords(level) : level.Text)}{names} "
-                + $"({problem.Name}{InRuns([.. same.Select(one => one.First!.Count).OfType<RunCount>()])}"
-                + $"{problem.Where})";
+                + $"({problem.Name}{(Same(problem.Code, Counted) ? "" : InRuns(counts))}{problem.Where})";
         }
     }
 

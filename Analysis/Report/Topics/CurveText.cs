@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -9,14 +8,14 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a sweep of the environment: the ends of each line, and the verdict at each level.</summary>
 internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
 {
-    /// <summary>Of more lines, the Answer has the two that end lowest and highest.</summary>
-    private const int MostLines = 4;
-
     private readonly CurveLine[] lines = CurveLine.All(result, curve.Axis);
 
     private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
 
-    private CurveProblems Problems => field ??= new(result, lines);
+    private CurveProblems Problems => field ??= new(result, lines)
+    {
+        Counted = metrics is [var first, ..] && Tally.Of(first) is { } tally ? tally.Code ?? "divergence" : null,
+    };
 
     public Claims Of() => Sentences() with
     {
@@ -31,23 +30,28 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
             ? new CurveText(result, curve).Sentences()
             : null;
 
+    /// <summary>The sets whose values the Answer gives; none without a curve.</summary>
+    public static IEnumerable<string> Quoted(ScenarioResult result) =>
+        result.Curve is { } curve ? new CurveText(result, curve).Ends().SelectMany(ends => ends.Quoted) : [];
+
     /// <summary>A study's halts are told as problems, unless they are its main metric.</summary>
     private static IEnumerable<string> Asked(ScenarioResult result)
     {
         if (result.Arms is []) return SweepCurve.MetricsOf(result);
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Metrics(result).Take(1);
-        return result.Decides.Where((metric, i) => i == 0 || !Same(metric, WindowMetrics.Halted.Name))
+        string[] runs = ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : [];
+        return runs.Concat(result.Decides).Where((metric, i) => i == 0 || Tally.Of(metric)?.Code is null)
             .Select(metric => ExposureFigures.Shown(result, metric));
     }
 
     private Claims Sentences() => new(Topic.Sweep)
     {
-        Conclusion = metrics.Select(Ends).FirstOrDefault(),
+        Conclusion = Ends().FirstOrDefault()?.Text(),
         Qualifiers = [Problems.Text()],
         ToldOnsets = Problems.Told,
         Details =
         [
-            .. metrics.Skip(1).Select(Ends), Cause(),
+            .. Ends().Skip(1).Select(ends => ends.Text()), Cause(),
             AnswerSubjects.HasNoRisk(result) ? null : new CurveVerdicts(result, Problems).Of(curve),
         ],
         Drawbacks = curve.Levels.SelectMany(level =>
@@ -66,48 +70,11 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
         return (Label, $"Each level is tested by itself, and a paired change is from its first set.{ranking}");
     }
 
-    /// <summary>The first condition that measures a metric.</summary>
-    private string ConditionOf(string metric) => result.Conditions.FirstOrDefault(
-        condition => result.Sets.Any(set => result.Find(metric, set, condition)?.Compared is not null),
-        result.Conditions[0]);
-
-    private Prose Ends(string metric)
-    {
-        string condition = ConditionOf(metric);
-        IntervalEstimate? At(string set) => result.Find(metric, set, condition)?.Compared;
-        if (result.Sets.All(set => At(set) is null))
-        {
-            return result.Decides is [] ? Say($"No run measured {MetricCatalogue.Named(metric).Called}.")
-                : Say($"{Digits.Capitalized(DecisionText.NotMeasured(metric))}.");
-        }
-
-        CurveLine[] sorted = [.. lines.OrderBy(line => At(line.Points[^1].Set)?.Value ?? double.PositiveInfinity)];
-        CurveLine[] told = lines.Length <= MostLines ? lines : [sorted[0], sorted[^1]];
-        Digits names = new(metric, []);
-        string verb = Digits.IsPlural(MetricCatalogue.Named(metric)) ? "are" : "is";
-        string subject = names.Absolute + names.Called + CompressionText.ClockOf(result, metric)
-            + $"{Digits.Under(condition, result, metric)} {verb}";
-        string rest =
-            told.Length < lines.Length ? $" The other {Count(lines.Length - 2, "line")} end between these." : "";
-        return Join(" ", told.Select((line, i) => Sentence(line, isFirst: i == 0))) + rest;
-
-        Prose Sentence(CurveLine line, bool isFirst)
-        {
-            var (start, end) = (line.Points[0], line.Points[^1]);
-            string opening = (line.Name is "" ? "" : $"with {line.Name}, ")
-                + (isFirst ? subject : verb is "is" ? "it is" : "they are");
-            string level = isFirst ? SweepLabels.InWords(start.Level) : start.Level.Text;
-            Prose last = line.Points.Count == 1 ? "" : Say($" and {Value(end.Set)} at {end.Level.Text}");
-            return $"{Digits.Capitalized(opening)} {Value(start.Set)} at {level}{last}.";
-        }
-
-        Prose Value(string set)
-        {
-            if (At(set) is not { } value) return "not measured";
-            return names.IsOfWindow ? ArmText.Value(result, metric, set, condition)
-                : new Digits(metric, [value.Value]).Text(value);
-        }
-    }
+    /// <summary>A study's table has no rows of zeros for its later metrics.</summary>
+    private IEnumerable<CurveEnds> Ends() =>
+        from metric in metrics.Index()
+        let ends = new CurveEnds(result, lines, metric.Item)
+        select metric.Index > 0 && result.Arms.Count > 0 ? ends.WithoutZeros() : ends;
 
     /// <summary>Explains a finality latency that is lower at a harsher level; null if the runs show no such cause.
     /// </summary>

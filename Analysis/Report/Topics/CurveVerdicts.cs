@@ -29,6 +29,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
         IEnumerable<string> leaders = level.Decision.Winners.Concat(level.Decision.NotRuledOut);
         bool isSaid = level.Decision.Outcome is DecisionOutcome.Winner && leaders.Any(result.IsInFlowGo);
         if (isSaid || level.BestInFlowGo is not { Ranking.Count: > 1 } best) return ofAll;
+        if (best.Outcome is DecisionOutcome.Inconclusive && level.Decision.Outcome == best.Outcome) return ofAll;
         string ofFlowGo = Verdict(level, best);
         return Same(ofFlowGo, ofAll) ? ofAll : $"{ofAll}; among the sets that flow-go has, {ofFlowGo}";
     }

@@ -90,7 +90,8 @@ internal static class GravestProblems
         HashSet<(string?, int)> named = [.. scopes.Select(scope => (scope.Set, counts[scope].Runs))];
         Occurrence[] some = [.. harm.Occurrences
             .Where(one => named.Contains((one.Scope.Set, counts[result.AsSampled(one.Scope)].Runs)))];
-        Prose what = ProblemLabels.Of(result, harm, some);
+        // A curve tells some sets itself, and the figures of the rest alone are not in Problems.
+        Prose what = ProblemLabels.Of(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
         double? onset = some.Min(one => one.Evidence.FirstSeconds);
         string word = what.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
         if (result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 })

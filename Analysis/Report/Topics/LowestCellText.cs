@@ -5,54 +5,83 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Names the lowest cell of a sweep, with or without a verdict, and compares it with the scenario's values.
-/// </summary>
-internal static class LowestCellText
+/// It leaves out what the sentence on the leader says.</summary>
+internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
-    public static Claims? Of(ScenarioResult result)
-    {
-        if (result is not { Lowest: { Cell: var cell } lowest, Subject: AnswerSubject.Metrics }) return null;
-        Digits amounts = new(cell.Metric, [cell.Compared!.Value, lowest.Own?.Compared!.Value],
-            lowest.Change?.Difference?.Value);
-        string metric = amounts.Absolute + amounts.Called + Digits.Under(cell.Condition, result, cell.Metric);
-        string ties = lowest.Ties > 0 ? $" and {Count(lowest.Ties, "other cell")}" : "";
-        Prose first = Say($"The {(lowest.IsHighest ? "highest" : "lowest")} observed {metric} is ")
-            + Say($"{amounts.Text(cell.Compared)}, with {Named(result, cell.Set)}{ties}.");
-        Prose text = first + VersusOwn(result, lowest, amounts);
+    private readonly MetricEstimate cell = lowest.Cell;
 
-        // A cell that something speaks against must not open the Answer.
-        bool isSound = result.Decision?.PlaceOf(cell.Set).IsEligible != false && !result.SymptomsOf(cell.Set).Any();
+    /// <summary>The result whose leaders the Answer tells.</summary>
+    private readonly ScenarioResult ranked = lowest.VersusOwn ?? result;
+
+    public static Claims? Of(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
+        ? new LowestCellText(result, lowest).Sentences()
+        : null;
+
+    /// <summary>The sets that it names.</summary>
+    public static IEnumerable<string> Quoted(ScenarioResult result) =>
+        new[] { result.Lowest?.Cell.Set, result.Lowest?.Own?.Set }.OfType<string>();
+
+    private Claims Sentences()
+    {
         string? baselines = lowest.VersusOwn is null ? null
             : $"The Answer compares with the scenario's own values. Tables and charts compare with {result.Sets[0]}.";
-        Claims claims = new(Topic.Sweep) { MayLead = false, Caveats = [("baseline", baselines)] };
+        Claims claims = new(Topic.Sweep)
+        {
+            MayLead = false,
+            Caveats = [("baseline", baselines)],
+            Explanations = [Difference()],
+        };
+        bool isCalledLowest = !result.HasUntestedSet && ReadoutLeads.Of(ranked, ranked.Decision)
+            .Any(lead => lead.IsBest && IsOf(cell, (lead.Metric, lead.Set, lead.Condition)));
+        if (isCalledLowest) return claims with { Sequels = [Own()] };
+
+        // A cell that something speaks against must not open the Answer.
+        Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
+        bool isSound = result.Decision?.PlaceOf(cell.Set).IsEligible != false && !result.SymptomsOf(cell.Set).Any();
         return isSound ? claims with { Preface = text } : claims with { Details = [text] };
     }
 
-    private static Prose VersusOwn(ScenarioResult result, LowestCell lowest, Digits amounts)
+    private Prose Observed()
     {
-        if (lowest.Own is not { } own) return "";
-        if (own == lowest.Cell)
-            return $" The scenario's own values are {(lowest.Ties > 0 ? "among them" : "that cell")}.";
-        Prose value = $" The scenario's own values, {Named(result, own.Set)}, give {amounts.Text(own.Compared!)}";
-        if (lowest.Change is not { Difference: not null } change) return value + ".";
+        string metric =
+            new ReadoutNames(result).Metric(cell.Metric) + Digits.Under(cell.Condition, result, cell.Metric);
+        string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
+        Prose value = Untold(cell) is { } words ? Say($": {words}") : "";
+        return $"{Named(cell.Set)} {verb} the {(lowest.IsHighest ? "highest" : "lowest")} observed {metric}{value}.";
+    }
+
+    private Prose? Own()
+    {
+        if (lowest.Own is not { } own) return null;
+        if (own != cell && Untold(own) is { } value)
+            return $"The scenario's own values, {Named(own.Set)}, give {value}.";
+        return $"The scenario's own values are {SweepLabels.InFull(result, own.Set)}.";
+    }
+
+    /// <summary>A cell of Results; null if the sentence on the leader has it.</summary>
+    private Prose? Untold(MetricEstimate one) =>
+        !result.HasUntestedSet && ReadoutValues.Quoted(ranked).Any(quoted => IsOf(one, quoted)) ? null
+            : new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
+
+    private bool IsOf(MetricEstimate one, (string Metric, string Set, string Condition) place) =>
+        (one.Metric, one.Set, one.Condition) == (result.RankedAs(place.Metric), place.Set, place.Condition);
+
+    private Prose? Difference()
+    {
+        if (lowest.Own == cell || lowest.Change is not { Difference: not null } change) return null;
         string verdict = change.IsSignificant ? $"is significant{ContrastText.InTypicalRuns(change)}"
             : change.IsEqual ? "is within the equivalence margin"
             : $"has no verdict with {Count(result.Seeds, "seed")}";
-        return $"{value}; the difference {verdict} ({ContrastText.Gap(change)}).";
+        return $"The difference of {SweepLabels.InFull(result, cell.Set)} from the scenario's own values {verdict} "
+            + Say($"({ContrastText.Gap(change)}).");
     }
 
-    /// <summary>A cell with what speaks against it.</summary>
-    private static string Named(ScenarioResult result, string set)
+    /// <summary>A cell, marked if something speaks against it. Other sentences and Problems say what.</summary>
+    private string Named(string set)
     {
-        SetPlace? place = result.Decision?.PlaceOf(set).Place;
-        string[] remarks =
-        [
-            .. ((string[])
-            [
-                result.IsInFlowGo(set) ? "" : "not in flow-go",
-                place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed ? ResultTables.PlaceText(place.Value) : "",
-                SymptomLabel.Of(result.SymptomsOf(set)),
-            ]).Where(remark => remark.Length > 0),
-        ];
+        List<string> remarks = result.IsInFlowGo(set) ? [] : ["not in flow-go"];
+        if (result.Decision?.PlaceOf(set).IsEligible is false) remarks.Add("not eligible");
+        else if (result.SymptomsOf(set).Any()) remarks.Add("see Problems");
         return SweepLabels.InFull(result, set) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");
     }
 }

@@ -1,0 +1,28 @@
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Scenarios.Inputs;
+
+/// <summary>The Answer of a curve or a grid reads out Results.</summary>
+public sealed class SweepAnswerTests
+{
+    private const string Asked = "decides: [wait-to-finality-p50]";
+
+    private const string Views = "target-view-time: [900ms, 850ms, 800ms, 750ms, 700ms, 650ms, 600ms]";
+
+    [TestCase($"sweep: {{ {Views}, persist: [2ms, 20ms, 40ms, 80ms] }}")]
+    [TestCase($"sweep: {{ {Views}, KD: [1, 2, 3, 4] }}")]
+    [TestCase($"{Asked}, sweep: {{ {Views}, KD: [1, 2, 3, 4] }}")]
+    [TestCase($"{Asked}, seeds: 1..8, sweep: {{ target-view-time: [900ms, 800ms, 700ms] }}")]
+    public void Each_latency_is_told_once_and_as_Results_prints_it(string keys)
+    {
+        AnswerParts parts = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]).Parts;
+        string[] printed =
+            [.. Latencies(parts.Results!.Columns.SelectMany(column => column.Cells, (_, cell) => cell.Text))];
+        Assert.That(Latencies(parts.Answer).ToArray(), Is.Not.Empty.And.Unique.And.SubsetOf(printed));
+        Assert.That(Regex.Count(string.Join(' ', parts.Answer), "lowest"), Is.AtMost(1));
+    }
+
+    private static IEnumerable<string> Latencies(IEnumerable<string> texts) =>
+        texts.SelectMany(text => Regex.Matches(text, @"[\d.]+(?=\ss\b)")).Select(match => match.Value);
+}
