@@ -34,15 +34,15 @@ internal sealed class ArmOverview(ScenarioResult result)
     public Overview Of(FigureCharts figures)
     {
         if (BugTable.Applies(result))
-            return Overview.From(figures.Values, new BugOverview(result).Chart, Differences(), Price());
+            return Overview.From(figures.Values, new BugOverview(result).Chart, Differences());
         if (figures.Rates!.IsZeroByConstruction && IsOfDivergence) return OfPrice(figures);
         if (figures.Sweep.Length > 0) return Overview.From(figures.Sweep);
-        return Overview.From(figures.Values ?? figures.Rates.Headline, Differences(), Price());
+        return Overview.From(figures.Values ?? figures.Rates.Headline, Differences());
     }
 
     /// <summary>Each arm's stall of finalization.</summary>
     public Overview OfLiveness(FigureCharts figures) =>
-        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences(), Price());
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences());
 
     /// <summary>The overview of the upgrade's price.</summary>
     public Overview OfPrice(FigureCharts figures) =>
@@ -140,7 +140,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals? Differences() => DifferenceChart.Of(result, "Verdict", result.RankingMetrics);
+    private Intervals? Differences() =>
+        DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices, StringComparer.Ordinal));
 
     private Intervals? Price() => DifferenceChart.Of(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);

@@ -13,12 +13,27 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
 {
     public static Intervals Empty { get; } = new("", "Nothing was measured.", [], []);
 
+    /// <summary>The subplots. Only the first row of a set and condition keeps its problems.</summary>
+    public IReadOnlyList<Facet> Facets { get; init; } = WithProblemsOnce(Facets);
+
     /// <summary>Whether to draw the marks as bars, with facets of the same rows side by side.</summary>
     public bool IsRates { get; init; }
 
     /// <summary>Explains the signs in the rows' values.</summary>
     public IReadOnlyList<string> Notes =>
         [.. KeyLegend.Of(string.Join('\n', Facets.SelectMany(facet => facet.Rows).Select(row => row.Text)))];
+
+    private static Facet[] WithProblemsOnce(IReadOnlyList<Facet> facets)
+    {
+        HashSet<(string Condition, string Set, string Problem)> told = [];
+        return [.. facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(row => Once(facet, row))] })];
+
+        ChartRow Once(Facet facet, ChartRow row)
+        {
+            string[] untold = Array.FindAll(row.Problems.Split("; "), one => told.Add((facet.Title, row.Label, one)));
+            return row with { Problems = ChartRow.Joined(untold) };
+        }
+    }
 }
 
 /// <summary>Rows that share an axis.</summary>
@@ -41,6 +56,9 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>Whether a <see cref="TradeOff"/> draws it on a logarithmic axis.</summary>
     public bool IsLog { get; init; }
 
+    /// <summary>The metric whose values it shows; null for other quantities.</summary>
+    internal string? Metric { get; init; }
+
     internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
 
     /// <summary>All values that the axis must reach.</summary>
@@ -59,17 +77,23 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     /// <summary>The verdict, printed after the value.</summary>
     public string Badge { get; init; } = "";
 
+    /// <summary>That of the verdict.</summary>
     public Tone Tone { get; init; }
+
+    /// <summary>What went wrong in the row's runs, printed in red after the verdict.</summary>
+    public string Problems { get; init; } = "";
 
     /// <summary>Whether the row totals the preceding rows.</summary>
     public bool IsTotal { get; init; }
 
     /// <summary>The value and the verdict in one line.</summary>
-    internal string Caption => Text is "" || Badge is "" ? Text + Badge : $"{Text}; {Badge}";
+    internal string Caption => Joined(Text, Badge);
 
-    /// <summary>The same row with the problems of its runs after its badge.</summary>
-    internal ChartRow With(string problems) => problems is "" ? this
-        : this with { Badge = Badge is "" ? problems : $"{Badge}; {problems}", Tone = Tone.Bad };
+    /// <summary>The same row with further problems.</summary>
+    internal ChartRow With(string problems) => this with { Problems = Joined(Problems, problems) };
+
+    /// <summary>Lists the remarks that are not empty.</summary>
+    internal static string Joined(params string[] remarks) => string.Join("; ", remarks.Where(one => one is not ""));
 }
 
 /// <summary>An estimate in a chart.</summary>

@@ -45,7 +45,8 @@ internal static class DifferenceChart
             ChartRow[] RowsOf(string set, int series)
             {
                 ChartRow own = values.RowOf(series, set, condition);
-                if (series == 0) return own.Badge is "" ? [] : [own with { Text = "baseline", Marks = [] }];
+                if (series == 0)
+                    return own is { Badge: "", Problems: "" } ? [] : [own with { Text = "baseline", Marks = [] }];
                 bool isPaired = own.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
                 if (isPaired && there[set].FirstOrDefault() is { Difference: not null } change)
                     return [RowOf(result, own, change, names)];
@@ -66,11 +67,11 @@ internal static class DifferenceChart
             Set = change.Set,
             Scenario = own.Marks[0].Scenario,
         };
-        Tone tone = ContrastText.ToneOf(change.Verdict);
+        bool isGain = ContrastText.ToneOf(change.Verdict) is Tone.Good && result.MayBeBest(change.Set);
         return new ChartRow(own.Label, figure.Cell.Text, figure.IsUnknown ? [] : [mark])
         {
             Badge = verdict,
-            Tone = tone is Tone.Good && !result.MayBeBest(change.Set) ? Tone.Plain : tone,
-        }.With(own.Badge);
+            Tone = isGain && own.Problems is "" ? Tone.Good : Tone.Plain,
+        }.With(own.Problems);
     }
 }

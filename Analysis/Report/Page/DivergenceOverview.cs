@@ -15,6 +15,9 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>More arms are not split by cause.</summary>
     private const int MostColumns = 4;
 
+    /// <summary>The name of the chart by cause.</summary>
+    private const string Causes = "Divergence";
+
     private readonly DivergenceResult result = whole.Divergence!;
 
     /// <summary>Whether no node could diverge, in any arm.</summary>
@@ -51,7 +54,37 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// </summary>
     public Intervals? Impact => field ??= Changes();
 
-    private Intervals ByCause() => OfRates("Divergence", $"Nodes that diverged{Level}, by cause",
+    /// <summary>Whether a chart is that of divergence by set, and the chart of values has all its metrics.</summary>
+    public bool Repeats(Panel chart, Intervals values)
+    {
+        if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
+        MetricDefinition[] drawn = [.. values.Facets.Select(facet => MetricCatalogue.Named(facet.Metric!))];
+        return NamedRates is []
+            ? result.MainRole is Role.Execution && drawn.Any(CountsNodes)
+            : NamedRates.All(rate => drawn.Contains(rate.Metric));
+    }
+
+    /// <summary>Adds what the chart by set tells to a row of values: counts, stuck nodes, and the link to the cases.
+    /// </summary>
+    public ChartRow WithCases(ChartRow row, string metric, string condition)
+    {
+        if (row.Marks is not [{ Set: { } set } mark] || PrintedRates.ArmOf(whole, set, condition) is not { } arm)
+            return row;
+        RatePerCase? rate = RateMetrics.Find(metric);
+        if (rate is null && !CountsNodes(MetricCatalogue.Named(metric))) return row;
+        int index = result.Arms.TakeWhile(other => !ReferenceEquals(other, arm)).Count();
+        ChartRow counted = rate is null ? Nodes(arm, index) : Cases(arm, index, rate);
+        if (counted.Marks is not [var cases]) return row;
+        return row with
+        {
+            Text = rate is null ? row.Text : counted.Text,
+            Problems = ChartRow.Joined(row.Problems, counted.Problems),
+            Tone = counted.Problems is "" ? row.Tone : Tone.Plain,
+            Marks = [mark with { Opens = cases.Opens }],
+        };
+    }
+
+    private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{Level}, by cause",
         result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? Qualified(arm) : "",
             Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
             (IsInNodes ? "diverged nodes per upgrade" : "diverged nodes (%)") + PeriodText.Over(result, result.Arms))));
@@ -188,8 +221,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         string count = Invariant($"{stuck} stuck");
         return stuck == 0 ? row : row with
         {
-            Badge = count,
-            Tone = Tone.Bad,
+            Badge = "",
+            Problems = count,
             Marks = [.. row.Marks.Select(mark => mark with { Story = $"{mark.Story} Besides, {count}." })],
         };
     }

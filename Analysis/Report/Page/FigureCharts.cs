@@ -28,6 +28,10 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
 
     public IEnumerable<Panel?> All => [.. Sweep, Values, .. TradeOffs, Rates?.Headline, Latency];
 
+    /// <summary>The chart that the report shows for another: the values replace a chart that only repeats them.
+    /// </summary>
+    public Panel PageOf(Panel chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
+
     private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
 
     /// <summary>The metrics of an upgrade study's Answer.</summary>

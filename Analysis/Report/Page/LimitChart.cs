@@ -33,7 +33,7 @@ internal static class LimitChart
                    let badge = SetBadge.Of(result, row.Set)
                    select new ChartRow(row.Set, row.Values is [var only] ? amounts.Cell(only.Estimate).Text : "",
                        [.. row.Values.Select(one => MarkOf(row.Set, one))])
-                   { Badge = badge.Text, Tone = badge.Tone },
+                   { Badge = badge.Rank, Tone = badge.Tone, Problems = badge.Problems },
             ])
             {
                 Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * amounts.Scale,

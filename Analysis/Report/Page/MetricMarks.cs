@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
@@ -18,6 +19,8 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private readonly double? step = !Same(asked, result.RankingMetrics.FirstOrDefault()) ? null
         : ResultTables.SmallestGap(result.Estimates.Where(one => Same(one.Metric, asked)));
 
+    private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
+
     public string Called => (IsAbsolute ? Names.Absolute : "") + Names.Called;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
@@ -30,7 +33,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     public bool IsMeasured => All.Length > 0;
 
     /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
-    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue);
+    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(Occurs);
 
     public bool IsWeighted => Digits.IsWeighted(result, metric);
 
@@ -97,6 +100,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         {
             Band = Allowed(condition) ?? Expected(condition),
             Spans = Spans,
+            Metric = metric,
         };
     }
 
@@ -131,6 +135,24 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         return values.Length is < 2 or > MostDots ? []
             : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
     }
+
+    /// <summary>The axis of a panel of one condition. If that is undisturbed, it names no period.</summary>
+    public string AxisUnder(string condition) => PeriodMetrics.Find(metric) is { } part && !IsDisturbed(condition)
+        ? new Digits(part.Latency.Name, []).Axis
+        : Axis;
+
+    /// <summary>An undisturbed condition has no recovery, and only one latency, which "after" stands for.</summary>
+    private bool Occurs(string condition)
+    {
+        if (disturbed is [] || IsDisturbed(condition)) return true;
+        if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
+            return !result.Decides.Any(one => Same(one, PeriodMetrics.In(part.Latency.Name, Period.After).Name));
+        bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.Has(metric);
+        return !isOfRecovery || result.Decides.Count < 2
+            || result.Sets.Any(set => EstimateOf(set, condition) is { Value: not 0 });
+    }
+
+    private bool IsDisturbed(string condition) => Array.Exists(disturbed, one => Same(one.Condition, condition));
 
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));

@@ -32,8 +32,11 @@ public sealed record KeyNumber(string Label, string Value, string Note)
 }
 
 /// <summary>A set's rank in the decision, with the symptoms that a rival lacks.</summary>
-internal sealed record SetBadge(string Set, string Text, Tone Tone)
+/// <param name="Rank">Empty if a problem rules the set out.</param>
+internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Problems)
 {
+    public string Text => ChartRow.Joined(Rank, Problems);
+
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
         (result.Decision?.Ranking.Select(one => one.Set) ?? result.Committees?.Select(one => one.Set) ?? [])
             .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
@@ -42,20 +45,22 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
     {
         (string rank, Tone tone) = RankOf(result, set);
         string symptoms = SymptomLabel.Of(result.AvoidableSymptomsOf(set));
-        return symptoms.Length == 0 ? new SetBadge(set, rank, tone)
-            : new SetBadge(set, rank.Length == 0 ? symptoms : $"{rank}; {symptoms}", Tone.Bad);
+        return tone is Tone.Bad
+            ? new SetBadge(set, "", Tone.Plain, ChartRow.Joined(rank, symptoms))
+            : new SetBadge(set, rank, symptoms is "" ? tone : Tone.Plain, symptoms);
     }
 
-    /// <summary>Puts a set's rank before the problems in its row of the base case.</summary>
+    /// <summary>Puts a set's rank before the problems in its row.</summary>
     public static ChartRow Ranked(ScenarioResult result, string set, ChartRow row)
     {
         (string rank, Tone tone) = RankOf(result, set);
         SetPlace? place = result.Decision?.PlaceOf(set).Place;
         if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
-        if (place >= SetPlace.Halts) rank = "ruled out";
+        if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
         if (rank is "" or "unbeaten" or "not yet ruled out" or OverrideText.NotTested) return row;
-        if (result.Conditions.Count > 1) rank += " overall";
-        return row.Badge is "" ? row with { Badge = rank, Tone = tone } : row with { Badge = $"{rank}; {row.Badge}" };
+        if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
+        if (tone is Tone.Bad) return row with { Problems = ChartRow.Joined(rank, row.Problems) };
+        return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 
     /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
@@ -117,8 +122,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         // Each of these has a tab, unless the overview shows it already.
         Panel?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
         own = ChangeChart.AddedTo(own.WithRisk(result), result).WithLag(result);
-        own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
-        return own.WithHaltRisk(result);
+        Panel[] charts = [.. own.Charts.Select(figures.PageOf).Distinct()];
+        IEnumerable<Panel> more = own.More.Concat(others.OfType<Panel>()).Select(figures.PageOf);
+        return (own with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
     }
 
     /// <summary>An overview of some charts; null ones are skipped.</summary>

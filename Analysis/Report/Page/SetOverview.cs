@@ -186,7 +186,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     {
         bool isTested = !result.IsCancelled(set, condition);
         ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.In(result, set, condition));
-        string remark = isTested ? SetBadge.Ranked(result, set, row).Badge : OverrideText.NotTested;
+        row = SetBadge.Ranked(result, set, row);
+        string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : OverrideText.NotTested;
         return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
             isTested ? RunsOf(set, condition) : null);
     }

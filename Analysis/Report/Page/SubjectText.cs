@@ -22,7 +22,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         Contrast[] own = [.. shown.Where(one => (one.Set, one.Reference) == (first.Set, first.Reference))
             .Select(labels.Of)];
         string name = own[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
-            + (SetBadge.Of(result, first.Set) is { Tone: Tone.Bad } badge ? $" ({badge.Text})" : "");
+            + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
         Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference)
             .Where(one => ArmText.IsTold(one)
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)

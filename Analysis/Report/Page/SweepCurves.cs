@@ -76,7 +76,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     /// <summary>What a mark, or its absence, cannot show.</summary>
     private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
     {
-        if (row.Marks is []) yield return row.Caption;
+        if (row.Marks is []) yield return ChartRow.Joined(row.Caption, row.Problems);
         if (row.Text is DivergenceRows.Zero) yield return $"0 {DivergenceRows.ByConstruction}";
         if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
     }

@@ -19,13 +19,19 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
     {
         MetricMarks[] all = MarksOf(metrics);
         string title = $"{(result.Sets.Count == 1 ? "Results" : "Each set")}: {MetricMarks.SummaryOf(all)}";
-        return new Intervals("Values", title, AllSeries, [.. all.SelectMany(metric => metric.Conditions, WithRuns)]);
+        DivergenceOverview? rates = result.Divergence is null ? null : new(result);
+        return new Intervals("Values", title, AllSeries, [.. all.SelectMany(metric => metric.Conditions, FacetOf)]);
 
-        Facet WithRuns(MetricMarks metric, string condition) => metric.FacetOf(condition,
-            RowsOf(metric, condition).Select(row => row with
+        Facet FacetOf(MetricMarks metric, string condition)
+        {
+            bool isRanked = Same(condition, result.Conditions[0]);
+            Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked).Select(row => row with
             {
                 Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
             }));
+            return rates is null ? facet
+                : facet with { Rows = [.. facet.Rows.Select(row => rates.WithCases(row, facet.Metric!, condition))] };
+        }
     }
 
     /// <summary>The first primary metric against each other one; none for a single set.</summary>
@@ -33,18 +39,28 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
     {
         MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
         if (result.Sets.Count < 2 || all.Length < 2) return [];
-        TradeView[][] views = [.. result.Conditions.Select(condition => ViewsOf(all, condition))];
-        return [.. all.Skip(1).Select((other, i) => new TradeOff(
-            all.Length == 2 ? "Trade-off" : $"Trade-off: {other.Called}", $"Trade-off: {MetricMarks.SummaryOf(all)}",
-            AllSeries, [.. views.Select(there => there[i])]))];
+        string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => Pairs(other, condition)))];
+        return [.. all.Skip(1).Select(other => new TradeOff("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
+            AllSeries, [.. drawn.Where(condition => Pairs(other, condition)).Select(one => ViewOf(other, one))]))];
+
+        bool Pairs(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
+
+        TradeView ViewOf(MetricMarks other, string condition)
+        {
+            MetricMarks[] there = [.. all.Where(metric => Covers(metric, condition))];
+            return ViewsOf(there, condition, isRanked: Same(condition, drawn[0]))[Array.IndexOf(there, other) - 1];
+        }
     }
+
+    private static bool Covers(MetricMarks metric, string condition) =>
+        metric.IsWeighted || metric.Conditions.Contains(condition, StringComparer.Ordinal);
 
     private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
         .Select(metric => new MetricMarks(result, judged, metric)).DistinctBy(one => one.Axis, StringComparer.Ordinal)];
 
-    private TradeView[] ViewsOf(MetricMarks[] metrics, string condition)
+    private TradeView[] ViewsOf(MetricMarks[] metrics, string condition, bool isRanked)
     {
-        Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition))];
+        Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
         Facet own = axes[metrics[0].IsWeighted ? 1 : 0];
         ChartRow[] points = [.. own.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
         return [.. axes.Skip(1).Select(up => new TradeView(own.Title, axes[0], up, points))];
@@ -55,10 +71,11 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
             select $"{one.Called} {one.Row.Text}");
     }
 
-    private Facet AxisOf(MetricMarks metric, string condition)
+    private Facet AxisOf(MetricMarks metric, string condition, bool isRanked)
     {
         if (metric.IsWeighted) condition = result.Conditions[0];
-        Facet facet = metric.FacetOf(condition, RowsOf(metric, condition));
+        Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked));
+        facet = facet with { Axis = metric.AxisUnder(condition) };
         if (metric.IsWeighted) facet = facet with { Axis = $"{facet.Axis}, {facet.Title}" };
         Facet log = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
         double[] values = [.. facet.Marks.Select(mark => mark.Value)];
@@ -66,17 +83,16 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
         return isWide && log.Extent.Min() > 0 ? log : facet;
     }
 
-    private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition) => result.Sets.Select((set, i) =>
-    {
-        ChartRow row = metric.RowOf(i, set, condition);
-        return Same(condition, result.Conditions[0]) ? SetBadge.Ranked(result, set, row) : row;
-    });
+    private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition, bool isRanked) =>
+        from set in result.Sets.Index()
+        let row = metric.RowOf(set.Index, set.Item, condition)
+        select isRanked ? SetBadge.Ranked(result, set.Item, row) : row;
 }
 
 /// <summary>A labelled point for each set by two metrics, with both confidence intervals.</summary>
 /// <param name="Name">The tab label.</param>
 /// <param name="Series">The sets.</param>
-/// <param name="Views">One for each condition.</param>
+/// <param name="Views">One for each condition that has both metrics.</param>
 internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<TradeView> Views)
     : Panel;
 

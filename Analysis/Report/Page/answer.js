@@ -2,7 +2,8 @@
 
 /**
  * @typedef {{ value: number, low: number | null, high: number | null }} Bar
- * @typedef {{ text: string, tone: number, run: RunKey | null, bar: Bar | null }} KeyCell
+ * @typedef {{ text: string, tone: number, run: RunKey | null, bar: Bar | null, change?: string,
+ *   isBest?: boolean }} KeyCell
  * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
  * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
  *   rows: KeyRow[], sentences: string[], notes: string[] }} KeyTable
@@ -31,6 +32,13 @@ const withAside = text => {
   /** @param {string} part */
   const style = part => ({ class: part.length <= 24 ? 'whole' : '' });
   return [element('span', style(main), main), ...aside ? [' ', element('small', style(aside), aside)] : []];
+};
+
+/** A cell's value, and then its change from the baseline and its mark. @param {KeyCell} cell */
+const cellContent = ({ text, change, isBest }) => {
+  const tail = [change, isBest && '*'].filter(Boolean).join(' ');
+  if (!tail || !text.endsWith(` ${tail}`)) return withAside(text);
+  return [...withAside(text.slice(0, -tail.length - 1)), ' ', element('small', { class: 'whole versus' }, tail)];
 };
 
 /**
@@ -78,10 +86,11 @@ const keyTableOf = (name, table, scenario) => {
   const { columns, rows } = table, bars = barsIn(table);
   const x = scaleOf([0, ...bars.flatMap(bar => [bar.value, bar.low ?? 0, bar.high ?? 0])], 0, 100, 0);
   /** @type {(cell: KeyCell, column: number) => HTMLElement} */
-  const cellOf = ({ text, tone, run, bar }, column) => {
-    const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
+  const cellOf = (cell, column) => {
+    const { tone, run, bar, isBest } = cell;
+    const said = cellContent(cell), kind = columns[column].isText ? 'words' : 'value';
     const content = run ? [button(() => openRun(scenario, run), { title: 'Replay such a run' }, ...said)] : said;
-    return element('td', { class: `${kind} ${toneOf(tone)}` },
+    return element('td', { class: `${kind} ${toneOf(tone)} ${isBest ? 'best' : ''}` },
       // A bar only compares, so a single one would say nothing.
       ...bar && bars.length > 1
         ? [element('div', { class: 'barred' }, element('p', {}, ...content), barOf(bar, x))] : content);
@@ -143,14 +152,14 @@ const listPart = (name, lines) => lines.length === 0 ? [] : [
  * @param {Scenario} scenario
  * @returns {Tab[]}
  */
-const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
+const keyMoment = (scenario, sizes = stageSizes.usual) => runsOf(scenario).slice(0, 1).flatMap(run => {
   if (!run.played) return [];
   const { at, time } = run.played.chapters[run.played.opens];
   return { title: `The nodes at ${time}`, hint: '', draw: host => {
     const nodes = element('div', { class: 'nodes', inert: '' }), still = { ...run, played: undefined };
     const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
     host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
-    drawStage(nodes, still, () => {})(at, [], undefined);
+    drawStage(nodes, still, () => {}, sizes)(at, [], undefined);
   } };
 });
 

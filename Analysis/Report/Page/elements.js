@@ -63,6 +63,13 @@ const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min
 /** The class of a `Tone`. @param {number} tone @returns {ToneClass} */
 const toneOf = tone => tone === 1 ? 'good' : tone === 2 ? 'bad' : '';
 
+/** @typedef {{ text: string, tone: number, rank?: string, problems?: string }} SetBadge Old ones have only a text. */
+
+/** A set's rank, and then its problems in red. @param {SetBadge} badge */
+const badgeOf = ({ text, tone, rank = text, problems = '' }) => [
+  element('span', { class: toneOf(tone) || 'soft' }, rank), rank && problems ? '; ' : '',
+  ...problems ? [element('span', { class: 'bad' }, problems)] : []];
+
 /** Anything but a set has a negative number, and the colours that sets get last. @param {number} colour */
 const colourClass = colour => colour < 0 ? ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'][(-colour - 1) % 6]
   : `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
@@ -111,6 +118,9 @@ const drawCards = (host, tabs) => {
       fill(plot, { tabindex: 0, role: 'group', 'aria-label': heading }, []);
     plot.after(...captionOf(setNotes(`${heading}\n${labelsIn(plot)}`, page.scenarios)));
   }
+  // Neighbours show a note once. It stays in the others for their downloads.
+  const notes = [...host.querySelectorAll('.panel :is(.note, .set-notes)')], texts = notes.map(one => one.textContent);
+  if (cards.length > 1) notes.forEach((note, i) => note.toggleAttribute('hidden', texts.indexOf(texts[i]) < i));
 };
 
 /**

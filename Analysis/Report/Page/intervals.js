@@ -4,7 +4,8 @@
  * @typedef {{ series: number, value: number, story: string, low: number | null, high: number | null,
  *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null,
  *   symptoms?: string, sign?: string }} Mark
- * @typedef {{ label: string, text: string, badge: string, tone: number, isTotal: boolean, marks: Mark[] }} ChartRow
+ * @typedef {{ label: string, text: string, badge: string, tone: number, problems?: string, isTotal: boolean,
+ *   marks: Mark[] }} ChartRow
  * @typedef {{ label: string, low: number | null, high: number | null }} Band
  * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null,
  *   spans?: number[], notes?: string[], isLog?: boolean }} Facet
@@ -119,8 +120,9 @@ kinds.intervals = (panel, scenario) => {
         `M${x.at(0)} ${first + i * each + (isAbove ? head + 1 : 0)}V${first + (i + 1) * each}`).join('') }));
     }
     facet.rows.forEach((row, i) => {
-      const y = first + i * each, { label, badge } = textsOf(row, width, isAbove);
-      const line = isAbove ? y + head + 14 - textLine * (label.length + badge.length) : y + each / 2 + 5;
+      const y = first + i * each, { label, badge, problems } = textsOf(row, width, isAbove);
+      const below = badge.length + problems.length;
+      const line = isAbove ? y + head + 14 - textLine * (label.length + below) : y + each / 2 + 5;
       const tall = (each - head - (mostMarks > 1 ? 6 : 0)) / Math.max(1, row.marks.length);
       if (i > 0 && (row.isTotal || mostMarks > 1))
         group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
@@ -130,10 +132,15 @@ kinds.intervals = (panel, scenario) => {
         group.append(textBlock({ x: labels - 10, y: line, 'text-anchor': 'end', class: style }, label));
       if (badge.length > 0)
         group.append(textBlock({ x: left + 10, y: line + textLine * label.length, class: toneOf(row.tone) }, badge));
+      if (problems.length > 0) {
+        const at = line + textLine * (label.length + badge.length);
+        group.append(textBlock({ x: left + 10, y: at, class: 'bad' }, problems));
+      }
+      const remarks = [[row.badge, toneOf(row.tone)], [row.problems ?? '', 'bad']].filter(([text]) => text && !below);
       const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },
         shape('tspan', { class: isNone ? '' : 'strong' }, row.text),
-        ...badge.length > 0 ? []
-          : [row.text && row.badge ? ' · ' : '', shape('tspan', { class: toneOf(row.tone) }, row.badge)]);
+        ...remarks.flatMap(([text, tone], k) =>
+          [row.text || k > 0 ? ' · ' : '', shape('tspan', { class: tone }, text)]));
       group.append(said, ...row.marks.map((mark, k) => {
         const from = y + head + (mostMarks > 1 ? 3 : 0) + k * tall;
         const made = pressable(colourClass(panel.series[mark.series].colour), mark.story, () => press(mark),
@@ -147,19 +154,21 @@ kinds.intervals = (panel, scenario) => {
   };
 
   /** @param {ChartRow} row */
-  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` · ${row.badge}`, 13, row.tone > 0) + 18;
+  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` · ${row.badge}`, 13, row.tone > 0) + 18
+    + (row.problems ? widthOf(`${row.badge && ' · '}${row.problems}`, 13, true) : 0);
 
   /**
-   * The lines of a row's label, and those of its verdict if that needs lines of its own.
+   * The lines of a row's label, and those of its verdict and problems if they need lines of their own.
    * @param {ChartRow} row
    * @param {number} width The chart's.
    * @param {boolean} isAbove
    */
   const textsOf = (row, width, isAbove) => {
     const label = described(scenario, row.label, width * 0.4);
-    if (!isAbove || widthOf(label, 14, row.isTotal) + textWidth(row) < width) return { label: [label], badge: [] };
-    return { label: linesOf(label, width - widthOf(row.text, 14, true) - 20, 14, row.isTotal),
-      badge: row.badge ? linesOf(row.badge, width - 10, 13, true) : [] };
+    if (!isAbove || widthOf(label, 14, row.isTotal) + textWidth(row) < width)
+      return { label: [label], badge: [], problems: [] };
+    const [badge, problems] = [row.badge, row.problems].map(text => text ? linesOf(text, width - 10, 13, true) : []);
+    return { label: linesOf(label, width - widthOf(row.text, 14, true) - 20, 14, row.isTotal), badge, problems };
   };
 
   /** @param {HTMLElement} host */
@@ -171,7 +180,7 @@ kinds.intervals = (panel, scenario) => {
     const isAcross = panel.isRates && isAlike && (width - labels) / count - texts >= 140;
     const isAbove = width - labels - texts < 140, legend = legendOf(keys(width), width);
     const above = isAbove ? rows.map(row => textsOf(row, width, true)) : [];
-    const head = textLine * Math.max(0, ...above.map(({ label, badge }) => label.length + badge.length));
+    const head = textLine * Math.max(0, ...above.map(lines => Object.values(lines).flat().length));
     const stacked = facets.slice(0, isAcross ? 1 : count), lines = stacked.flatMap(facet => facet.rows).length;
     const fixed = stacked.reduce((sum, facet) => sum + gap + axisHeight + (facet.title ? titleHeight : 0),
       legend.height - gap);

@@ -34,7 +34,7 @@ kinds.margins = (panel, scenario) => {
    */
   const cellOf = (row, set) => {
     const cell = row.cells[panel.sets.indexOf(set)], isBaseline = set === panel.baseline;
-    const tone = cell?.claim === 'better' ? 'good' : cell?.claim === 'worse' ? 'bad' : 'soft';
+    const tone = cell?.claim === 'better' ? 'good' : cell?.claim === 'worse' ? 'worse' : 'soft';
     return element('td', {}, button(() => tell(`${row.name}: ${row.meaning} ${row.equal}.`, commandOf(scenario, set)),
       { class: 'cell' }, element('b', {}, isBaseline ? row.baseline : cell.value), ...(isBaseline ? [] : [
         cell.place ? bar(cell.place) : ' ',
@@ -47,7 +47,7 @@ kinds.margins = (panel, scenario) => {
    */
   const headOf = (set, scope) => element('th', { scope }, described(scenario, set), ...(scenario.places ?? [])
     .filter(place => place.set === set)
-    .flatMap(place => [' ', element('span', { class: `badge ${toneOf(place.tone) || 'soft'}` }, place.text)]));
+    .flatMap(place => [' ', element('span', { class: 'badge' }, ...badgeOf(place))]));
 
   /** @param {HTMLElement} host */
   const draw = host => {

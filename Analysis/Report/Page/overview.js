@@ -42,6 +42,20 @@ const detailsTab = details => {
 };
 
 /**
+ * Puts the trade-offs on one page, in the place of the first.
+ * @param {Tab[]} pages
+ * @returns {Tab[]}
+ */
+const withOneTradeOff = pages => {
+  const all = pages.filter(one => one.title === 'Trade-off');
+  if (all.length < 2) return pages;
+  /** @type {Tab} */
+  const merged = { ...all[0], isBare: true,
+    draw: host => drawCards(host.appendChild(element('div', { class: 'pairs' })), all) };
+  return pages.filter(one => all.indexOf(one) < 1).map(one => one === all[0] ? merged : one);
+};
+
+/**
  * The pages of a scenario, in the tabs Answer, Charts, Replay and Details.
  * @param {Scenario} scenario
  */
@@ -53,7 +67,8 @@ const tabsOf = scenario => {
   /** @type {(group: string, pages: Tab[]) => Tab[]} */
   const grouped = (group, pages) => pages.map(tab => ({ ...tab, group }));
   const tabs = [
-    ...answerTab(scenario), ...grouped('Charts', pagesOf([...charts], scenario)), ...pagesOf(runs, scenario),
+    ...answerTab(scenario), ...grouped('Charts', withOneTradeOff(pagesOf([...charts], scenario))),
+    ...pagesOf(runs, scenario),
     ...grouped('Details', [...details ? [detailsTab(details)] : [], ...pagesOf(beside ? [beside] : [], scenario)]),
   ];
   // Titles identify pages, so make them unique.
@@ -94,38 +109,6 @@ const findingsOf = (scenarios, count) => {
 /** @param {Scenario} scenario */
 const runsOf = scenario => scenario.pictures.flatMap(one =>
   one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
-
-/**
- * Adds a scenario's row to the overview: its question, the start of its answer, its problems and a picture.
- * @param {HTMLElement} list
- * @param {Scenario} scenario
- */
-const drawSummary = (list, scenario) => {
-  const { errors, answer, results, problems } = partsOf(scenario), figure = element('div', { class: 'figure' });
-  const found = scenario.codes?.map(code => code.replaceAll('-', ' ')) ?? scenario.failures;
-  const said = found.join(', ') || problems?.caption;
-  list.append(element('li', { class: 'card' }, element('div', {},
-    element('h2', {}, button(() => goTo(scenario.name), { class: 'link name' }, scenario.name), ' ', scenario.question),
-    ...errors.map(text => element('p', { class: 'bad' }, text)),
-    element('p', { class: 'said' }, ...unbroken(answer[0] ?? '')),
-    ...said ? [element('p', { class: 'problems' }, element('b', {}, 'Problems: '), said)] : [],
-    ...runsOf(scenario).slice(0, 1).map(run => button(
-      () => { addressWindow().location.hash = addressOf(scenario, run); },
-      { class: 'link to-run', 'aria-label': `Open the replay of ${scenario.name}` }, 'Open the replay'))), figure));
-  const hasTradeOff = scenario.overview?.charts.some(one => one.kind === 'tradeoff');
-  const charts = barsIn(results).length > 1 && !hasTradeOff ? [] : mainPicture(scenario);
-  if (results && charts.length === 0) {
-    figure.append(element('p', { class: 'note' }, results.caption),
-      keyTableOf(scenario.name, results, scenario),
-      ...results.notes.map(text => element('p', { class: 'note' }, text)));
-  }
-  for (const chart of charts) {
-    const plot = element('div', { class: 'plot', inert: '' });
-    figure.append(element('p', { class: 'note' }, chart.heading ?? chart.title), plot);
-    chart.draw(plot);
-    figure.append(...captionOf(setNotes(labelsIn(plot), [scenario])));
-  }
-};
 
 /**
  * The overview of a file: what a check found, and each scenario's answer. Unexpected findings come first, most severe

@@ -30,7 +30,7 @@
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]
  * @property {DivergenceList | null} [divergences]
- * @property {{ set: string, text: string, tone: number }[]} [places]
+ * @property {(SetBadge & { set: string })[]} [places]
  * @property {string[]} shown The sets that charts over time draw.
  * @property {Record<string, any>} state Selections by panel, kept across data updates.
  *

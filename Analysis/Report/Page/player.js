@@ -39,7 +39,7 @@ const stageOf = (panel, run, controls) => {
   /** @param {boolean} isSecond @param {(node: string) => void} choose */
   const start = (isSecond, choose) => {
     const paint = run.all[0]?.states && host.clientWidth > 0
-      ? drawStage(host, run, choose, Boolean(host.closest('.only-nodes'))) : null;
+      ? drawStage(host, run, choose, host.closest('.only-nodes') ? stageSizes.large : stageSizes.usual) : null;
     /** @param {number} time @param {number | undefined} preferred @param {string | undefined} node */
     return (time, preferred, node) => {
       const at = Math.min(time, run.seconds), key = played?.chapters[played.opens];

@@ -2,6 +2,13 @@
 
 const roleGap = 5, chainHeight = 42;
 
+/** The largest and the smallest legible cell, and the height to aim at, in pixels. */
+const stageSizes = {
+  small: { most: 16, least: 8, height: 100 },
+  usual: { most: 28, least: 13, height: 180 },
+  large: { most: 56, least: 13, height: 380 },
+};
+
 /**
  * Places the cells of all nodes.
  * @param {Run} run
@@ -73,14 +80,14 @@ const chainShapes = (run, heights, at, width) => heights.flatMap((height, i) => 
  * @param {(node: string) => void} choose
  * @returns {(at: number, marked: number[], chosen: string | undefined) => void} Shows a moment.
  */
-const drawStage = (host, run, choose, isLarge = false) => {
+const drawStage = (host, run, choose, sizes = stageSizes.usual) => {
   const { played } = run, width = host.clientWidth, cuts = [undefined, ...played?.partitions ?? []];
   const left = 10 + widthOf(`${run.all.length} verification`, 13);
   /** @param {number} cell */
   const heightAt = cell => Math.max(...cuts.map(cut => cellLayout(run, cut, width - left - 4, cell).height));
   // Cells shrink to keep the picture low, but stay legible unless the sides of a partition need the width.
-  let size = isLarge ? 56 : 28;
-  while (size > 13 && heightAt(size) > (isLarge ? 380 : 180)) size--;
+  let size = sizes.most;
+  while (size > sizes.least && heightAt(size) > sizes.height) size--;
   while (size > 2 && heightAt(size) === Infinity) size--;
   const room = Math.ceil(heightAt(size)), height = room + (played ? chainHeight : 0);
   const cells = run.all.map(node => shape('g', { class: 'node', 'data-node': node.name }));

@@ -8,19 +8,19 @@ kinds.tables = panel => [{
 
 /**
  * A search's proposed values next to the baseline's.
- * @param {{ table: Table, recommended: number | null, badge?: { text: string, tone: number } | null }} panel
+ * @param {{ table: Table, recommended: number | null, badge?: SetBadge | null }} panel
  */
 kinds.settings = ({ table, recommended, badge }) => {
-  const { text: rank, tone } = badge ?? { text: '★ recommended', tone: 1 };
+  const place = badge ?? { text: '★ recommended', tone: 1 };
   /** @param {number} column */
-  const classOf = column => column === recommended && toneOf(tone) === 'good' ? 'taken' : '';
+  const classOf = column => column === recommended && toneOf(place.tone) === 'good' ? 'taken' : '';
 
   /** @param {HTMLElement} host */
   const draw = host => {
     host.append(element('table', { class: 'settings' },
       element('thead', {}, element('tr', {}, ...table.header.map((text, i) =>
         element('th', { scope: 'col', class: classOf(i) }, text || 'parameter',
-          ...(i === recommended ? [element('div', { class: toneOf(tone) }, rank)] : []))))),
+          ...(i === recommended ? [element('div', {}, ...badgeOf(place))] : []))))),
       element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...row.map((text, i) =>
         i === 0 ? element('th', { scope: 'row' }, text) : element('td', { class: classOf(i) }, text)))))));
   };

@@ -34,7 +34,7 @@ kinds.tradeoff = (panel, scenario) => {
   };
   const widest = panel.views.reduce((best, view, i) => spread(view) > spread(panel.views[best]) ? i : best, 0);
   /** @type {{ there: number }} */
-  const chosen = scenario.state[`${panel.name} ${conditions}`] ??= { there: widest };
+  const chosen = scenario.state[`${panel.views[0].up.axis} ${conditions}`] ??= { there: widest };
 
   /** @type {(facet: Facet, from: number, to: number) => Scale} */
   const scaleFor = (facet, from, to) => (facet.isLog ? logScaleOf : scaleOf)(extentOf(facet), from, to, 0.12);
@@ -51,7 +51,7 @@ kinds.tradeoff = (panel, scenario) => {
     });
     const taken = shown.map(({ cx, cy }) => ({ from: cx - 6, to: cx + 6, y: cy }));
     return shown.map(({ point, across, up, cx, cy }) => {
-      const name = (toneOf(point.tone) === 'bad' ? '⚠ ' : '') + described(scenario, point.label, 0);
+      const name = (point.problems || toneOf(point.tone) === 'bad' ? '⚠ ' : '') + described(scenario, point.label, 0);
       const place = freePlace({ cx, cy, wide: widthOf(name, 14, true) }, x, y, taken);
       if (place) taken.push(place);
       const { colour } = panel.series[across.series], story = [...new Set([across.story, up.story])].join(' ');
@@ -68,7 +68,7 @@ kinds.tradeoff = (panel, scenario) => {
 
   /** The ranks, problems and bounds under all conditions, so that the selector hides none. */
   const notes = panel.views.flatMap(({ title, points }) => {
-    const remarks = points.map(({ text, badge }) => [text, badge].filter(Boolean).join('; '));
+    const remarks = points.map(({ text, badge, problems }) => [text, badge, problems].filter(Boolean).join('; '));
     return [...new Set(remarks)].filter(Boolean).map(remark => {
       const names = points.filter((_, i) => remarks[i] === remark).map(one => described(scenario, one.label, 0));
       return `${names.join(' and ')}${title && ` (${title})`}: ${remark}`;

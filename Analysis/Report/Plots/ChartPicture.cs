@@ -19,9 +19,7 @@ internal abstract record ChartPicture : Picture
 
     internal Plot Drawn() => PlotCanvas.Of(canvas => (int)Paint(canvas));
 
-    private protected static Color InkOf(Tone tone) => tone is Tone.Bad ? NodeGlyphs.Bad : Colors.Black;
-
-    private protected static string SignOf(Tone tone) => tone is Tone.Bad ? "⚠ " : "";
+    private protected static string SignOf(ChartRow row) => row.Problems is "" ? "" : "⚠ ";
 
     /// <summary>Says what the shaded ranges and hollow marks of some facets mean.</summary>
     private protected static IEnumerable<string> KeysOf(IEnumerable<Facet> facets)
@@ -29,7 +27,7 @@ internal abstract record ChartPicture : Picture
         Facet[] all = [.. facets];
         string[] bands = [.. all.Select(facet => facet.Band?.Label).OfType<string>().Distinct(StringComparer.Ordinal)];
         if (bands.Length > 0) yield return $"Shaded: {string.Join(", or ", bands)}.";
-        if (all.SelectMany(facet => facet.Rows).Any(row => row.Badge.Contains('/', StringComparison.Ordinal)))
+        if (all.SelectMany(facet => facet.Rows).Any(row => row.Problems.Contains('/', StringComparison.Ordinal)))
             yield return "A problem's count is affected runs/all runs.";
         Mark[] marks = [.. all.SelectMany(facet => facet.Marks)];
         if (marks.Any(mark => mark.Runs.Count > 0)) yield return "Small dots: single runs.";

@@ -28,11 +28,15 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
     private static string LabelsOf(Facet[] axis) => string.Join('\n',
         axis.SelectMany(facet => facet.Rows, (facet, row) => $"{facet.Title} {row.Label} {row.Badge}"));
 
-    private static string BadgeOf(ChartRow row) =>
-        row.Tone is Tone.Bad || row.Badge is "" ? SignOf(row.Tone) + row.Badge : $"({row.Badge})";
+    private static string BadgeOf(ChartRow row) => row.Badge is "" ? "" : $"({row.Badge})";
+
+    private static string ProblemsOf(ChartRow row) => SignOf(row) + row.Problems;
 
     private static double WidthOf(IEnumerable<string> texts, double most) =>
         Math.Min(most, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
+
+    /// <summary>Values wrap sooner where they would leave their axes too little room.</summary>
+    private static double TextRoom(int columns) => columns < MostColumns ? MostText : 0.55 * MostText;
 
     private static double HeightOf(string text, double width) => Line * PlotCanvas.Wrap(text, width).Length;
 
@@ -41,7 +45,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
     {
         ChartRow[] all = [.. Chart.Facets.SelectMany(facet => facet.Rows)];
         double labels = WidthOf(all.Select(row => Described(row.Label)), MostLabel);
-        double badges = WidthOf(all.Select(BadgeOf), MostBadge);
+        double badges = WidthOf(all.Select(BadgeOf).Concat(all.Select(ProblemsOf)), MostBadge);
         // Several axes leave no room for a column of badges, so each badge goes below its label.
         bool isBeside = columns.Length == 1;
         if (!isBeside) labels = badges = Math.Max(labels, badges);
@@ -55,22 +59,25 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
             if (facet.Title.Length > 0) y += HeightOf(facet.Title, Across) + 6;
             foreach ((int r, ChartRow row) in facet.Rows.Index())
             {
-                double label = HeightOf(Described(row.Label), labels), badge = HeightOf(BadgeOf(row), badges);
+                double label = HeightOf(Described(row.Label), labels);
+                string problems = ChartRow.Joined([.. columns.Select(axis => ProblemsOf(axis[f].Rows[r]))]);
+                double badge = HeightOf(BadgeOf(row), badges) + HeightOf(problems, badges);
                 double texts = Math.Max(isBeside ? Math.Max(label, badge) : label + badge,
-                    columns.Max(axis => HeightOf(axis[f].Rows[r].Text, MostText)));
+                    columns.Max(axis => HeightOf(axis[f].Rows[r].Text, TextRoom(columns.Length))));
                 RowBox box = new(f, r, y, y += Math.Max(texts + 14, all.Length > 12 ? LeastRow : 1.5 * LeastRow));
                 double end = canvas.Paragraph(Described(row.Label), Edge,
                     box.Middle - (isBeside ? label : label + badge) / 2, labels);
-                canvas.Paragraph(BadgeOf(row), isBeside ? right : Edge, isBeside ? box.Middle - badge / 2 : end,
-                    badges, InkOf(row.Tone));
+                double x = isBeside ? right : Edge;
+                end = canvas.Paragraph(BadgeOf(row), x, isBeside ? box.Middle - badge / 2 : end, badges);
+                canvas.Paragraph(problems, x, end, badges, NodeGlyphs.Bad);
                 canvas.Line(Edge, box.Top, Width - Edge, box.Top, row.IsTotal ? Colors.Gray : Colors.Gainsboro, 1);
                 boxes.Add(box);
             }
         }
 
         double width = (right - left) / columns.Length;
-        double bottom = columns.Select((axis, i) => DrawAxis(canvas, axis, boxes, left + i * width, width, isBeside))
-            .Max();
+        double bottom = columns
+            .Select((axis, i) => DrawAxis(canvas, axis, boxes, left + i * width, width, columns.Length)).Max();
         foreach ((string text, double at) in titles.Where(title => title.Text.Length > 0))
         {
             canvas.Box(Edge - 8, Width - Edge, at, at + HeightOf(text, Across) + 6, Color.FromHex("#e6e9ee"));
@@ -81,13 +88,13 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
     }
 
     private double DrawAxis(
-        PlotCanvas canvas, Facet[] facets, List<RowBox> boxes, double left, double width, bool isAlone)
+        PlotCanvas canvas, Facet[] facets, List<RowBox> boxes, double left, double width, int count)
     {
         if (boxes is []) return 0;
-        double texts = WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), MostText);
+        double texts = WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), TextRoom(count));
         IEnumerable<double> extent = facets.SelectMany(facet => facet.Extent).Concat(Chart.IsRates ? [0] : []);
         Scale x = new(extent, left, left + width - texts - Gap - 12);
-        double room = Math.Min(isAlone ? 2 * (Width - Edge) - x.From - x.To : width - Gap, x.From + x.To - 2 * Edge);
+        double room = Math.Min(count == 1 ? 2 * (Width - Edge) - x.From - x.To : width - Gap, x.From + x.To - 2 * Edge);
         double end = x.DrawAcross(canvas, facets[0].Axis, boxes[0].Top, boxes[^1].Bottom, room);
         foreach (RowBox box in boxes)
         {

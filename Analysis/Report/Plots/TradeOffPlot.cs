@@ -11,8 +11,10 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
     /// <summary>If the sets' names have more letters in all, they would hide the points, which get numbers.</summary>
     private const int MostLetters = 130;
 
-    private TradeView[] Views =>
-        [.. Charts[0].Views.SelectMany((_, condition) => Charts.Select(chart => chart.Views[condition]))];
+    private TradeView[] Views => [.. ByCondition.SelectMany(views => views)];
+
+    private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
+        .GroupBy(view => view.Title, StringComparer.Ordinal).Select(views => views.ToArray())];
 
     private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MostLetters;
 
@@ -24,7 +26,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
         double width = Views.Length == 1 ? Across : (Across - Gap) / 2;
         double y = canvas.Paragraph(Charts[0].Title, Edge, 8, Across);
         // Two conditions stand side by side, unless each has several panels.
-        foreach (TradeView[] group in Views.Chunk(Math.Max(2, Charts.Count)))
+        foreach (TradeView[] group in Charts.Count > 1 ? ByCondition : Views.Chunk(2))
         {
             foreach (TradeView[] row in group.Chunk(2))
             {
@@ -63,14 +65,14 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
     private double WriteNotes(PlotCanvas canvas, TradeView view, double edge, double top, double width)
     {
         double end = top + 4;
-        foreach (var same in view.Points.Index().Where(one => one.Item.Caption.Length > 0)
-            .GroupBy(one => (one.Item.Caption, one.Item.Tone), one => NameOf(one.Item, one.Index)))
-        {
-            string note = $"{SignOf(same.Key.Tone)}{Strings.Joined(same.ToArray(), "and")}: {same.Key.Caption}";
-            end = canvas.Paragraph(note, edge, end, width, InkOf(same.Key.Tone));
-        }
-
+        foreach (string note in Told(point => point.Caption)) end = canvas.Paragraph(note, edge, end, width);
+        foreach (string note in Told(point => point.Problems))
+            end = canvas.Paragraph($"⚠ {note}", edge, end, width, NodeGlyphs.Bad);
         return end + 4;
+
+        IEnumerable<string> Told(Func<ChartRow, string> remark) => view.Points.Index()
+            .GroupBy(one => remark(one.Item), one => NameOf(one.Item, one.Index), StringComparer.Ordinal)
+            .Where(same => same.Key.Length > 0).Select(same => $"{Strings.Joined(same.ToArray(), "and")}: {same.Key}");
     }
 
     private static void DrawLimits(PlotCanvas canvas, Zone? across, Zone? up, Scale x, Scale y)
@@ -98,7 +100,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
         foreach (var point in points)
         {
             ChartRow row = view.Points[point.Set];
-            labels.Write(SignOf(row.Tone) + NameOf(row, point.Set), point.X, point.Y, InkOf(row.Tone));
+            labels.Write(SignOf(row) + NameOf(row, point.Set), point.X, point.Y, Colors.Black);
             bool isCensored = point.Across.IsCensored || point.Up.IsCensored;
             canvas.Mark(point.X, point.Y, Charts[0].Series[point.Set].Colour, isCensored);
         }

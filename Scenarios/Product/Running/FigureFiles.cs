@@ -41,7 +41,7 @@ internal sealed class FigureFiles
         yield return (LatencyStagesCsv.Name, Budget);
         yield return (ChangeChart.Name, () => ChangeChart.Of(result) is { } chart ? new ChangePlot(chart) : null);
         yield return ("decides", () => Rows(charts.Values ?? (HasSets ? Intervals.Empty : null)));
-        yield return ("trade-off", () => charts.TradeOffs is [] ? null : Noted(new TradeOffPlot(charts.TradeOffs)));
+        yield return ("trade-off", TradeOff);
         if (!HasSets) yield break;
         if (outcome is { Report: ReportKind.Compare, Tables: null }) yield return ("compare", Differences);
         yield return ("controller", () => outcome.Controller is { } runs ? Partial(new ControllerPlot(runs)) : null);
@@ -76,6 +76,13 @@ internal sealed class FigureFiles
 
     private MapPlot? Map() => outcome.Map is not { } map ? null
         : new(Analysis.Report.Page.Map.Of(map, [.. map.Cells.Select(cell => cell.Set)]).With(result));
+
+    private Picture? TradeOff()
+    {
+        if (charts.TradeOffs is []) return null;
+        IEnumerable<string> drawn = charts.TradeOffs.SelectMany(chart => chart.Views, (_, view) => view.Title);
+        return Partial(Noted(new TradeOffPlot(charts.TradeOffs)), [.. drawn]);
+    }
 
     private Picture? Divergence()
     {
@@ -113,10 +120,12 @@ internal sealed class FigureFiles
         Partial(picture with { Notes = result.Conditions.Count > 1 ? ["This shows only the base case."] : [] });
 
     /// <summary>Adds what a picture of one condition would leave out: the problems under the conditions.</summary>
-    private Picture Partial(Picture picture)
+    /// <param name="told">The headings of the conditions whose problems it has already.</param>
+    private Picture Partial(Picture picture, params string[] told)
     {
         IEnumerable<string> remarks =
             from condition in result.Conditions.Where(_ => result.Conditions.Count > 1)
+            where !told.Contains(BugTable.Heading(result, condition), StringComparer.Ordinal)
             from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition), StringComparer.Ordinal)
             where same.Key.Length > 0
             let sets = OverrideText.Named(same.Select(set => Series.LabelOf(result, set)))

@@ -30,7 +30,7 @@ public sealed class LastingHarmTests
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
         result = result with { Arms = [new StudyArm("a", "a", "hcu")] };
-        Assert.That(new DivergenceOverview(result).Headline.Facets[0].Rows.Single(row => row.IsTotal).Badge,
+        Assert.That(new DivergenceOverview(result).Headline.Facets[0].Rows.Single(row => row.IsTotal).Problems,
             Is.EqualTo("incorrect seals 1/2, halts 1/2"));
     }
 

@@ -71,7 +71,7 @@ public sealed class PageInBrowserTests
         await report.ChooseTab("Scenarios");
         Assert.That(await report.Texts(".scenarios .name"),
             Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
-        await report.Page.ClickAsync(".scenarios .name");
+        await report.Page.ClickAsync(".scenarios h2 button");
         await report.Until("document.querySelector('#picture table')");
         await report.Page.EvaluateExpressionAsync("history.back()");
         await report.Until("document.getElementById('question').textContent.startsWith('Night')");

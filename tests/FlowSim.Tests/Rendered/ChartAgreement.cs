@@ -48,10 +48,19 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
 
     public IEnumerable<string> Faults()
     {
+        bool isBySet = Name is "divergence" && Figure.Has("Divergence by set");
+        if (isBySet && Charts.All(one => one.Text("name") is "Divergence"))
+            return IsAmongValues() ? [] : ["the report's values lack its rows"];
         if (Charts is []) return Figure.Has(Intervals.Empty.Title) ? [] : ["the report has no such chart"];
         IEnumerable<string> texts = [Page.Text("question")!, "nodes", "seed", .. Charts.SelectMany(TextsOf)];
         return texts.Where(text => !Figure.Has(text)).Select(text => $"lacks '{text}'").Concat(MisplacedMarks());
     }
+
+    /// <summary>The report has no chart of divergence by set if its chart of values has the same rows.</summary>
+    private bool IsAmongValues() => (this with { Name = "decides" }).Charts
+        .SelectMany(chart => Read<Facet>(chart, "facets"))
+        .Where(facet => facet.Axis.Contains("diverge", StringComparison.Ordinal))
+        .Any(facet => facet.Rows.All(row => row.Marks is [] || Figure.Has(row.Text)));
 
     private static T[] Read<T>(JsonElement chart, string name) =>
         [.. chart.Items(name).Select(one => one.Deserialize<T>(JsonSerializerOptions.Web)!)];
@@ -66,7 +75,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
             : Read<Series>(chart, "series").SelectMany(series => PartsOf(series.Name));
         return
         [
-            chart.Text("title")!, .. labels, .. rows.SelectMany(row => (string[])[row.Text, row.Badge]),
+            chart.Text("title")!, .. labels, .. rows.SelectMany(row => (string[])[row.Text, row.Badge, row.Problems]),
             .. rows.SelectMany(row => row.Marks).SelectMany(mark => (string[])[mark.Symptoms, mark.Sign]),
             .. facets.Concat(views.SelectMany(view => (Facet[])[view.Across, view.Up]))
                 .SelectMany(facet => (string[])[facet.Title, facet.Axis, facet.Band?.Label ?? "", .. facet.Notes]),
@@ -84,8 +93,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
     /// <summary>The marks of each panel in the order of drawing, with the axis along which they lie.</summary>
     private IEnumerable<(Mark[] Across, Mark[] Up, TradeView? View)> Panels()
     {
-        foreach (TradeView view in Charts.SelectMany(chart => Read<TradeView>(chart, "views").Index())
-            .OrderBy(one => one.Index).Select(one => one.Item))
+        foreach (TradeView view in Charts.SelectMany(chart => Read<TradeView>(chart, "views"))
+            .GroupBy(view => view.Title, StringComparer.Ordinal).SelectMany(views => views))
         {
             var both = view.Across.Rows.Zip(view.Up.Rows, (x, y) => x.Marks.Zip(y.Marks))
                 .SelectMany(one => one).ToArray();

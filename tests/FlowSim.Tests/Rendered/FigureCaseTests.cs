@@ -20,8 +20,8 @@ public sealed class FigureCaseTests
             "conditions: [{ name: outage, faults: [{ crash: { role: execution, count: 2 }, during: 20s.. }] }]");
 
         Assert.That(figures["decides"].Figure.Text,
-            Does.Contain("faster ⚠ ruled out overall shipped ⚠ halts 2/2 faster ⚠ halts 2/2"));
-        Assert.That(figures["trade-off"].Figure.Text, Does.Match("⚠ shipped and faster: [^⚠]*; halts 2/2"));
+            Does.Contain("faster (ruled out overall) shipped ⚠ halts 2/2 faster ⚠ halts 2/2"));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("⚠ shipped and faster: halts 2/2"));
         Assert.That(figures["compare"].Figure.Text, Does.Contain("shipped ⚠ halts 2/2"));
     }
 

@@ -1,0 +1,90 @@
+// A scenario's card in the overview of a file: its Answer beside its Results.
+
+/** A confidence interval or its level, such as `(2.10-2.25)`, `(-3 to 1)`, `(1.6 or more)` or `(90% CI)`. */
+const intervalPattern = / \((?:\d+% CI[^()]*|[<>+-]?\d[^();]*?(?:(?:-| to )[<>+-]?\d[^();]*| or (?:more|less)))\)/g;
+
+/** @param {string} text */
+const withoutIntervals = text => text.replace(intervalPattern, '');
+
+/**
+ * Results without its intervals, bars and descriptions of sets. The caption takes the corner, if that is free.
+ * @param {KeyTable} table
+ * @param {Scenario} scenario
+ * @returns {KeyTable}
+ */
+const briefTable = (table, { descriptions = {} }) => {
+  const caption = withoutIntervals(table.caption);
+  const notes = table.notes.filter(note => !Object.values(descriptions).some(text => note.endsWith(`: ${text}`)));
+  /** @type {(cell: KeyCell, column: number) => KeyCell} */
+  const brief = (cell, column) =>
+    table.columns[column].isText ? cell : { ...cell, text: withoutIntervals(cell.text), bar: null };
+  return {
+    ...table, notes, corner: table.corner || caption, caption: table.corner && caption,
+    columns: table.columns.map(column => ({ ...column, heading: withoutIntervals(column.heading) })),
+    rows: table.rows.map(row => ({ ...row, cells: row.cells.map(brief) })),
+  };
+};
+
+/**
+ * A paragraph of the Answer. A single set that opens it is in bold.
+ * @param {string} text
+ * @param {KeyTable | null} results
+ */
+const summaryParagraph = (text, results) => {
+  /** @param {string} label */
+  const opens = label => text.startsWith(`${label} `) && !text.startsWith(`${label} and `);
+  const set = results?.rows.map(row => row.label).find(opens) ?? '';
+  return element('p', {}, ...set ? [element('b', {}, set)] : [], ...unbroken(text.slice(set.length)));
+};
+
+/** The line with a scenario's name, the kinds of its problems and its replay. @param {Scenario} scenario */
+const summaryFoot = scenario => {
+  const found = scenario.codes?.map(code => code.replaceAll('-', ' ')) ?? scenario.failures;
+  const problems = found.join(', ') || partsOf(scenario).problems?.caption;
+  const parts = [
+    element('span', { class: 'name' }, scenario.name),
+    ...problems ? [element('span', { class: 'problems' }, `Problems: ${problems}`)] : [],
+    ...runsOf(scenario).slice(0, 1).map(run => button(
+      () => { addressWindow().location.hash = addressOf(scenario, run); },
+      { class: 'link to-run', 'aria-label': `Replay of ${scenario.name}` }, 'Replay')),
+  ];
+  return element('p', { class: 'note' }, ...parts.flatMap(part => [' · ', part]).slice(1));
+};
+
+/**
+ * Draws Results. A single upgrade has its nodes instead of its timeline, and a scenario without Results its chart.
+ * @param {HTMLElement} figure
+ * @param {Scenario} scenario
+ */
+const drawSummaryFigure = (figure, scenario) => {
+  const { results } = partsOf(scenario), moments = isStory(scenario) ? keyMoment(scenario, stageSizes.small) : [];
+  if (results && moments.length === 0) {
+    const table = briefTable(results, scenario);
+    figure.append(...chartNotes(table.caption ? [table.caption] : []), keyTableOf(scenario.name, table, scenario),
+      ...chartNotes([...table.sentences, table.notes.join(' ')].filter(Boolean)));
+    // A wide table takes room from the Answer before it is narrowed.
+    const { scrollWidth, clientWidth } = /** @type {HTMLElement} */ (figure.querySelector('.wide'));
+    if (scrollWidth > clientWidth) figure.parentElement?.style.setProperty('--figure', `${scrollWidth + 1}px`);
+    return;
+  }
+  for (const chart of moments.length > 0 ? moments : mainPicture(scenario).slice(0, 1)) {
+    const plot = element('div', { class: 'plot', inert: '' });
+    figure.append(...chartNotes([chart.heading ?? chart.title]), plot);
+    chart.draw(plot);
+    figure.append(...captionOf(setNotes(labelsIn(plot), [scenario])));
+  }
+};
+
+/**
+ * @param {HTMLElement} list
+ * @param {Scenario} scenario
+ */
+const drawSummary = (list, scenario) => {
+  const { errors, answer, results } = partsOf(scenario), figure = element('div', { class: 'figure' });
+  const paragraphs = (scenario.parts ? answer : answer.slice(0, 1)).map(text => summaryParagraph(text, results));
+  list.append(element('li', { class: 'card' }, element('div', {},
+    element('h2', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.question || scenario.name)),
+    ...errors.map(text => element('p', { class: 'bad' }, text)),
+    element('div', { class: 'said' }, ...paragraphs), summaryFoot(scenario)), figure));
+  drawSummaryFigure(figure, scenario);
+};
