@@ -25,7 +25,7 @@ public sealed record FalseClaims(int Studies, string? Example);
 /// <param name="Runs">Runs of each set.</param>
 /// <param name="Studies">Subsamples drawn.</param>
 /// <param name="MostSeeds">The final size of each subsample.</param>
-/// <param name="Coverages">The coverage at each of <see cref="Sizes"/> up to the full sample.</param>
+/// <param name="Coverages">The coverage at each of <see cref="Sizes"/> up to the final size.</param>
 /// <param name="FalseDifferences">Verdicts of better, worse or different where the full sample differs by less than the
 /// margin in that direction; or claims about most runs that hold in less than half of all runs.</param>
 /// <param name="FalseEquivalences">Verdicts of equivalence where the full sample differs by more than the margin.
@@ -56,8 +56,9 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
             for (int n = 3; n <= order.Length; n++)
                 found[study].Add(JudgedStudy.Of([.. order.Take(n).SelectMany(seed => bySeed[seed])], criteria), n);
         });
-        return new Audit(runs[0].Key.Scenario, seeds.Length, studies, Math.Min(mostSeeds, seeds.Length),
-            [.. Sizes.Where(size => size <= seeds.Length).Select(size => CoverageOf(found, size))],
+        int largest = Math.Min(mostSeeds, seeds.Length);
+        return new Audit(runs[0].Key.Scenario, seeds.Length, studies, largest,
+            [.. Sizes.Where(size => size <= largest).Select(size => CoverageOf(found, size))],
             Claims(found, of => of.Differences), Claims(found, of => of.Equivalences));
     }
 

@@ -18,8 +18,18 @@ public sealed record RobustnessResult(
     public IReadOnlyList<string> Robust => Cases.Any(one => one.IsUntested) || (Cases.Count > 1 && DistinctCases == 1)
         || Cases.All(one => one.HasOnlyTwins) ? [] : Unbeaten;
 
-    /// <summary>The number of cases, without those that only repeat the runs of another.</summary>
-    internal int DistinctCases => Cases.DistinctBy(one => one.Digests ?? one.Name, StringComparer.Ordinal).Count();
+    /// <summary>The cases that tested something. The others repeat the runs and losses of an earlier case, or do not
+    /// reach every set and have no loser.</summary>
+    internal IReadOnlyList<RobustnessCase> Counted =>
+    [
+        .. Cases.Where(one => !one.IsUntested || one.Losses.Count > 0)
+            .DistinctBy(one => (one.Digests ?? one.Name, string.Join('\n', one.Losses.Select(loss => loss.Set)))),
+    ];
+
+    internal int DistinctCases => Counted.Count;
+
+    /// <summary>The number of <see cref="Counted"/> cases that a set loses.</summary>
+    internal int LostBy(string set) => (this with { Cases = Counted }).LossesOf(set).Count();
 
     /// <summary>The tested sets that lose no case.</summary>
     internal IReadOnlyList<string> Unbeaten => [.. Tested.Where(set => !LossesOf(set).Any())];

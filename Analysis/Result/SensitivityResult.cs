@@ -27,6 +27,16 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     public VariedInputs? Inputs { get; init; }
 
     public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
+
+    /// <summary>The same without the variants that changed no run, and so tested nothing.</summary>
+    internal SensitivityResult Without(UnchangedRuns unchanged)
+    {
+        HashSet<string> idle = new(unchanged.Variants, StringComparer.Ordinal);
+        return this with { Answers = [.. Answers.Select(Tested)] };
+
+        SensitivityAnswer Tested(SensitivityAnswer answer) =>
+            answer with { Variants = [.. answer.Variants.Where(variant => !idle.Contains(variant.Name))] };
+    }
 }
 
 /// <summary>

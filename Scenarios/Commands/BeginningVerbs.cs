@@ -126,7 +126,7 @@ internal static class SchemaVerb
         verb.SetAction(parsed =>
         {
             if (parsed.GetValue(file) is { } scenario) PutBeside(scenario, output);
-            else output.Write(JsonSchema.Text());
+            else ProseWriter.Verbatim(output).Write(JsonSchema.Text());
             return ExitCode.Ok;
         });
         return verb;

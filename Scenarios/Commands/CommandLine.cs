@@ -28,16 +28,19 @@ public sealed class CommandLine
 
     private CommandLine(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress = null)
     {
+        if (progress is { IsTerminal: true })
+            progress = progress with { Writer = ProseWriter.For(progress.Writer, columns) };
         this.progress = progress;
-        this.output = output;
-        this.error = error;
+        TextWriter data = output;
+        this.output = output = ProseWriter.For(output, columns);
+        this.error = error = ProseWriter.For(error, progress is { IsTerminal: false } ? null : columns);
         this.columns = columns;
         root.Subcommands.Add(NewVerb.Of(output));
         root.Subcommands.Add(BriefVerb.Of(output, error, columns, progress));
         root.Subcommands.Add(RecoverVerb.Of(output, error, columns, progress));
         root.Subcommands.Add(RunVerb());
         root.Subcommands.Add(CompareVerb.Of(output, error, columns));
-        root.Subcommands.Add(ShardsVerb.Of(output, error));
+        root.Subcommands.Add(ShardsVerb.Of(data, error));
         root.Subcommands.Add(CheckVerb.Of(output, error, columns));
         root.Subcommands.Add(WatchVerb.Of(output, error));
         root.Subcommands.Add(FittingVerbs.Fit(output, error, columns));
@@ -58,11 +61,11 @@ public sealed class CommandLine
         root.Subcommands.Add(MeasuringVerbs.Bench(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Validate(output, error, columns));
         root.Subcommands.Add(SchemaVerb.Of(output));
-        root.Subcommands.Add(CompletionVerb.Of(root, output));
-        root.Subcommands.Add(WorkerVerb.Of(output));
-        root.Subcommands.Add(DiffVerb.Answering(output, error));
+        root.Subcommands.Add(CompletionVerb.Of(root, data));
+        root.Subcommands.Add(WorkerVerb.Of(data));
+        root.Subcommands.Add(DiffVerb.Answering(data, error));
         root.Subcommands.Add(ReferencePages.Verb(root));
-        root.Options.OfType<HelpOption>().Single().Action = new Help(output, columns);
+        root.Options.OfType<HelpOption>().Single().Action = new Help(data, columns);
     }
 
     /// <summary>The command tree, for describing or parsing command lines without running them.</summary>
@@ -120,7 +123,7 @@ public sealed class CommandLine
     {
         try
         {
-            error.Write(line + "\n");
+            ProseWriter.Verbatim(error).Write(line + "\n");
         }
         catch (IOException)
         {
@@ -142,12 +145,15 @@ public sealed class CommandLine
         // Disable response files (@file), because a file name may begin with @.
         ParseResult parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count > 0) return Refuse($"flowsim: {Usage(parsed)}");
-        return parsed.Invoke(new InvocationConfiguration
+        int code = parsed.Invoke(new InvocationConfiguration
         {
             Output = output,
             Error = error,
             EnableDefaultExceptionHandler = false,
         });
+        (output as ProseWriter)?.Flush();
+        (error as ProseWriter)?.Flush();
+        return code;
     }
 
     private int Refuse(string line) => Tell(error, ScenarioException.OneLine(line), ExitCode.BadInput);
@@ -246,7 +252,7 @@ public sealed class CommandLine
             OneRun one = OneRun.Of(parsed.GetRequiredValue(file), which.Of(parsed), parsed.GetRequiredValue(results));
             return Interruption.Guard(error, cancel =>
             {
-                ReplayCommand command = new(one, output, error);
+                ReplayCommand command = new(one, wanted is null ? ProseWriter.Verbatim(output) : output, error);
                 return wanted is null
                     ? command.Run(parsed.GetValue(views), parsed.GetValue(node), cancel)
                     : command.WriteHeaders(wanted, cancel);
@@ -282,7 +288,7 @@ public sealed class CommandLine
             IReadOnlyList<PlannedRun> runs = asked.Of(plan);
             if (parsed.GetValue(expand))
             {
-                output.Write(ExpandedFile.TextOf(loaded, runs.Select(run => run.Scenario)));
+                ProseWriter.Verbatim(output).Write(ExpandedFile.TextOf(loaded, runs.Select(run => run.Scenario)));
                 return ExitCode.Ok;
             }
 
@@ -298,6 +304,8 @@ public sealed class CommandLine
                 output.Write($"{budget.Time(plan, Environment.ProcessorCount)}\n");
             }
 
+            string what = asked is { Scenario: null, Tag: null } ? "The file" : "The selected part of the file";
+            output.Write($"{what} is valid.\n");
             return ExitCode.Ok;
         });
         return verb;

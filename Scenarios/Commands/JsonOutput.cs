@@ -34,10 +34,11 @@ internal sealed class JsonOutput
 
         int Write(int code)
         {
-            output.Write(ResultJson.Of(new FileResult(Path.GetFileName(options.File), Build.Name, results)
+            FileResult result = new(Path.GetFileName(options.File), Build.Name, results)
             {
                 Status = Enum.GetValues<ResultStatus>().First(status => FileResult.ExitCodeOf(status) == code),
-            }));
+            };
+            ProseWriter.Verbatim(output).Write(ResultJson.Of(result));
             return code;
         }
     }

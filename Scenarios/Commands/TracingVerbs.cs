@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Threading;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Replaying;
 using FlowSim.Scenarios.Running;
@@ -42,8 +43,10 @@ internal static class ExplainVerb
     private static int Tell(RunOptions options, TextWriter output, TextWriter error, CancellationToken cancel)
     {
         (PlannedRun run, string choice) = WorstRun.Of(options, error, cancel);
-        foreach (string line in ToldRun.Lines(ToldRun.Story(new OneRun(run, options.Out), error, cancel),
-            run.Name + choice, CommandHint.OnRun("replay", options, run.Key))) output.Write($"{line}\n");
+        RunStory story = ToldRun.Story(new OneRun(run, options.Out), error, cancel);
+        string replay = CommandHint.OnRun("replay", options, run.Key);
+        foreach (string line in ToldRun.Lines(story, run.Name + choice, replay, ProseWriter.ColumnsOf(output)))
+            output.Write($"{line}\n");
         return ExitCode.Ok;
     }
 }

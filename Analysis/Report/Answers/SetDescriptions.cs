@@ -40,11 +40,16 @@ internal sealed class SetDescriptions(ScenarioResult result)
     }
 
     /// <summary>The table of the values in which the sets differ; none without any.</summary>
-    public IEnumerable<SummaryTable> Differences()
+    public IEnumerable<SummaryTable> Differences() => Differences(result.Sets, result.SetValues);
+
+    /// <inheritdoc cref="Differences()"/>
+    /// <param name="all">By set and key.</param>
+    public static IEnumerable<SummaryTable> Differences(
+        IEnumerable<string> names, IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? all)
     {
         const string Title = "Values in which the sets differ";
-        if (result.SetValues is not { } all) yield break;
-        string[] sets = [.. result.Sets.Where(all.ContainsKey)], keys = [.. all.Values.First().Keys];
+        if (all is null) yield break;
+        string[] sets = [.. names.Where(all.ContainsKey)], keys = [.. all.Values.First().Keys];
         if (sets.Length == 0) yield break;
         yield return sets.Length > MostColumns && sets.Length > keys.Length
             ? Table(sets, keys, (set, key) => all[set][key])

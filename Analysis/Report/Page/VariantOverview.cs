@@ -8,7 +8,8 @@ internal static class VariantOverview
 {
     public static Overview Of(ScenarioResult result, SensitivityResult sensitivity)
     {
-        if (SensitivityStatement.InOrder(sensitivity) is not [var answer, ..]) return new Overview([], []);
+        if (SensitivityStatement.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
+            return new Overview([], []);
         Digits amounts = SensitivityStatement.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
@@ -43,7 +44,7 @@ internal static class VariantOverview
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
         Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
-        ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
+        ChartRow[] rows = [.. robustness.Counted.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {amounts.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
@@ -71,7 +72,7 @@ internal static class VariantOverview
             string symptoms = SymptomLabel.Of(one.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
             if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Bad);
             if (one.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
-            return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Bad) : ($"★ {winners}", Tone.Good);
+            return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Plain) : ($"★ {winners}", Tone.Good);
         }
     }
 }

@@ -34,7 +34,10 @@ internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
     /// <summary>What it shares with the other chapters of one event, such as a stall and its end.</summary>
     public object? Episode { get; init; }
 
-    public bool IsTrouble => Kind is ChapterKind.Cause or ChapterKind.Trouble;
+    /// <summary>Whether it tells a pause that went as planned.</summary>
+    public bool IsPlanned { get; init; }
+
+    public bool IsTrouble => !IsPlanned && Kind is ChapterKind.Cause or ChapterKind.Trouble;
 
     /// <summary>The nodes that a picture of this chapter highlights.</summary>
     public IReadOnlyList<string> Marked
@@ -92,13 +95,13 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         MainEvents.Select(one => (StoryWords.Time(one.At, Clock), one.Gist));
 
     /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
-    public IReadOnlyList<string> Lines(int most)
+    /// <param name="columns">The terminal's width; null for none. A narrow one gets the same chapters in more lines.
+    /// </param>
+    public IReadOnlyList<string> Lines(int most, int? columns = null)
     {
         int margin = Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
-        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin))];
-        List<string> lines = [.. StatementWriter.Wrapped(Headline, Width, "")];
-        if (TimeNote is { } note) lines.Add(note);
-        int room = most - lines.Count;
+        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin, Width))];
+        int room = most - Opening(Width).Count();
         if (texts.Sum(text => text.Length) > room) room--;
         SortedSet<int> shown = [];
         foreach (int i in Enumerable.Range(0, texts.Length).OrderBy(i => Chapters[i].Kind))
@@ -106,7 +109,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             if (texts[i].Length <= room && shown.Add(i)) room -= texts[i].Length;
         }
 
-        lines.AddRange(shown.SelectMany(i => texts[i]));
+        int width = Math.Min(Width, columns ?? Width);
+        List<string> lines = [.. Opening(width), .. shown.SelectMany(i => Wrapped(Chapters[i], margin, width))];
         if (texts.Length - shown.Count is > 0 and var omitted)
             lines.Add($"{new string(' ', margin + 2)}({Strings.Count(omitted, "more event")} omitted)");
         return lines;
@@ -118,8 +122,11 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
             .SelectMany(same => same.OrderBy(one => one.ShownAt))];
 
-    private string[] Wrapped(Chapter one, int margin) => [.. StatementWriter.Wrapped(
-        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", Width, new string(' ', margin + 2))];
+    private IEnumerable<string> Opening(int width) =>
+        ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => StatementWriter.Wrapped(text, width, ""));
+
+    private string[] Wrapped(Chapter one, int margin, int width) => [.. StatementWriter.Wrapped(
+        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 
 /// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>

@@ -262,7 +262,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         // An obstacle that arose later did not begin the stall.
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = one.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
-        if (isLater) yield return new Chapter(one.During.From, kind, $"{begins}{planned}.");
+        bool beginsAsPlanned = planned is not "" || IsPlanned(one);
+        if (isLater) yield return new(one.During.From, kind, $"{begins}{planned}.") { IsPlanned = beginsAsPlanned };
         string text = (isLater ? $"{one.Of} stays stopped" : begins) + Reason(one);
         string nodes = IsPlanned(one) ? "" : CauseText.Nodes(one.Obstacle, words);
         yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind, text + nodes)
@@ -270,8 +271,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             Gist = text,
             Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
             Block = one.Obstacle.Height,
-            Marked = [.. one.Obstacle.Nodes.Where(node => node.How is not Involvement.Result
-                || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)],
+            Marked = Involved(one),
+            IsPlanned = IsPlanned(one),
             ShownAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
         };
@@ -285,7 +286,14 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private string Reason(Disruption one)
     {
         if (!IsPlanned(one)) return $"{CauseText.Because(one.Obstacle)}.";
-        return IsAtBoundary(one) ? ", as planned, while execution nodes switch images." : ", as planned.";
+        return ", as planned" + (IsAtBoundary(one) ? new BoundaryPause(spec, log, one).Reason : ".");
+    }
+
+    private string[] Involved(Disruption one)
+    {
+        if (IsPlanned(one) && new BoundaryPause(spec, log, one).Awaited is [_, ..] nodes) return words.Names(nodes);
+        return [.. one.Obstacle.Nodes.Where(node => node.How is not Involvement.Result
+            || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
 
     private bool IsOfOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause

@@ -15,7 +15,8 @@ public static class AuditTable
             .. audit.Coverages.Select(of => (IReadOnlyList<string>)
             [
                 FormattableString.Invariant($"CI coverage with {of.Seeds} seeds"),
-                $"{Percent(LeastCoverage)} or more", $"{Percent(of.Mean)}, lowest {Percent(of.Least)}", of.Worst,
+                $"{Percent(LeastCoverage)} or more",
+                of.Printed == 0 ? "no intervals" : $"{Percent(of.Mean)}, lowest {Percent(of.Least)}", of.Worst,
             ]),
             Row("false differences", audit.FalseDifferences, audit.Studies),
             Row("false equivalences", audit.FalseEquivalences, audit.Studies),

@@ -15,7 +15,7 @@ internal static class RobustnessStatement
         Claims claims = new(Topic.Study)
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
-                + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
+                + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
             Tables = [.. Tables(robustness)],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
@@ -60,10 +60,10 @@ internal static class RobustnessStatement
             + "and model variant";
         if (robustness.Unbeaten.Count == 0)
         {
-            string set = robustness.Tested.MinBy(one => robustness.LossesOf(one).Count())!;
+            string set = robustness.Tested.MinBy(robustness.LostBy)!;
             (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
-            string tally = Invariant($"Not robust: {set} loses in {robustness.LossesOf(set).Count()} of ")
-                + Count(robustness.Cases.Count, "case");
+            string tally = Invariant($"Not robust: {set} loses in {robustness.LostBy(set)} of ")
+                + Count(robustness.DistinctCases, "case");
             return $"{tally}. It {Loss(loss)} {Where(first)}.";
         }
 
@@ -80,8 +80,8 @@ internal static class RobustnessStatement
         string names = Capped(sets, "and");
         if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
         {
-            return Invariant($"Inconclusive: not every set is tested in {untested} of {robustness.Cases.Count} ")
-                + $"cases. No set beats {sets[0]} in the rest.";
+            return Invariant($"Inconclusive: not every set is tested in {Count(untested, "case")}. ")
+                + $"No set beats {sets[0]} in the rest.";
         }
 
         if (decision.Outcome is DecisionOutcome.Winner)
@@ -104,7 +104,7 @@ internal static class RobustnessStatement
     public static Prose Losses(RobustnessResult robustness, string set)
     {
         (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
-        return Invariant($"loses in {all.Length} of {Count(robustness.Cases.Count, "case")}: it ")
+        return Invariant($"loses in {robustness.LostBy(set)} of {Count(robustness.DistinctCases, "case")}: it ")
             + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (all[0].Loss.BeatenBy is not { } gain ? ""
                 : Say($" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})"));
     }
@@ -121,7 +121,7 @@ internal static class RobustnessStatement
             [
                 .. metric.Select(worst => (Prose[])
                 [
-                    worst.Set, Invariant($"{robustness.LossesOf(worst.Set).Count()}/{robustness.Cases.Count}"),
+                    worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
                     amounts.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
                         (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
@@ -134,10 +134,10 @@ internal static class RobustnessStatement
     public static SummaryTable Cases(RobustnessResult robustness)
     {
         IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
-        return new SummaryTable("All cases: medians unless marked",
+        return new SummaryTable("All tested cases: medians unless marked",
             ["condition", "model variant", .. columns.Select(one => $"{one.Set}: {one.Metric} [{one.Unit}]"), "losers"],
             [
-                .. robustness.Cases.Select(one => (Prose[])
+                .. robustness.Counted.Select(one => (Prose[])
                 [
                     Digits.Heading(one.Condition), one.Variant ?? "as assumed",
                     .. from column in columns
@@ -154,7 +154,7 @@ internal static class RobustnessStatement
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
         Digits amounts = new(worst.Metric, [worst.Estimate?.Value]);
-        Prose start = Invariant($"In the worst of {Count(robustness.Cases.Count, "case")}, ")
+        Prose start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
                 : Say($"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}"));
         return $"{start}, "

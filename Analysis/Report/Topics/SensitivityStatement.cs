@@ -15,14 +15,15 @@ internal static class SensitivityStatement
 
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
-        SensitivityResult sensitivity = result.Sensitivity!;
+        SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
         SensitivityAnswer[] answers = InOrder(sensitivity);
+        int tested = answers[0].Variants.Count(one => !one.IsUntested);
         bool leads = !InputStatement.Leads(result);
         Claims claims = new(Topic.Study)
         {
             MayLead = leads,
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
-                + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
+                + $"{Count(tested + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Tables = [.. answers.Select(Table)],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
@@ -46,7 +47,7 @@ internal static class SensitivityStatement
         return claims with
         {
             Conclusion = (leads ? "" : "Among the simulated variants: ")
-                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!)[0])),
+                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0])),
             Favoured = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Details =
@@ -75,8 +76,7 @@ internal static class SensitivityStatement
         string metric = Called(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
         string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
-            : "is not shown to shift beyond the margin with any "
-                + (answer.Variants.Any(one => one.IsUntested) ? "tested assumption" : "assumption");
+            : "is not shown to shift beyond the margin with any tested assumption";
         if (answer.Reference is null)
         {
             string start = $"{Digits.Capitalized(metric)} {influence}";
@@ -99,7 +99,7 @@ internal static class SensitivityStatement
         string end = $". The difference {influence}.";
         if (!answer.Assumed.IsDecided)
             return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
-        if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every model variant{end}";
+        if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every tested model variant{end}";
         if (answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left)
             return $"{claim} as assumed; {left.Name} is {OverrideText.NotTested}{end}";
         return $"{claim}; no model variant is shown to reverse that{end}";
@@ -150,7 +150,7 @@ internal static class SensitivityStatement
         yield return
             Say($"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed")
             + (amounts.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
-            + Say($" and ranges from {Range(answer, null)} over all variants.");
+            + Say($" and ranges from {Range(answer, null)} over the tested variants.");
         if (answer.Reference is null) yield break;
         // Variants that are conclusive where the scenario's own model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(one =>

@@ -15,7 +15,7 @@ internal static class UnchangedText
         {
             Conclusion = Answer(result),
             Caveats = builtIn is [] ? []
-                : [("variants", $"Not tested, as no run changed: {OverrideText.Named(builtIn)}.")],
+                : [("variants", $"Not tested, as no run changed: {Joined(builtIn, "and")}.")],
         };
     }
 

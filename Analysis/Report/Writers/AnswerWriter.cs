@@ -18,11 +18,11 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach (string paragraph in answer.Answer) Line(Indent + paragraph, Tone.Strong);
         Table("Results", answer.Results);
         Table("Problems", answer.Problems);
-        Rows("Bounds", answer.Bounds, width);
-        Rows("Assumptions", answer.Assumptions, width);
+        Rows(text, "Bounds", answer.Bounds, width);
+        Rows(text, "Assumptions", answer.Assumptions, width);
 
         // A command stays on one line, so that it can be pasted.
-        Rows("Next", answer.Next, int.MaxValue);
+        Rows(ProseWriter.Verbatim(text), "Next", answer.Next, int.MaxValue);
     }
 
     public void Write(AnswerDetails details)
@@ -43,7 +43,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
             StatementWriter.WriteLine(text, Indent + line, Tone.Plain, width, Indent + Indent);
     }
 
-    private void Rows(string name, IReadOnlyList<LabelledLine> rows, int room)
+    private void Rows(TextWriter to, string name, IReadOnlyList<LabelledLine> rows, int room)
     {
         if (rows.Count == 0) return;
         Heading(name);
@@ -51,7 +51,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach ((string label, string words) in rows)
         {
             string indent = new(' ', margin + 2 * Indent.Length);
-            StatementWriter.WriteLine(text, Indent + label.PadRight(margin) + Indent + words, Tone.Plain, room, indent);
+            StatementWriter.WriteLine(to, Indent + label.PadRight(margin) + Indent + words, Tone.Plain, room, indent);
         }
     }
 

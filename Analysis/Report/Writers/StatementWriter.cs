@@ -39,17 +39,19 @@ public static class StatementWriter
 
     internal static IEnumerable<string> Wrapped(string line, int width, string indent)
     {
+        string breaks = line.Length > width ? CopiedText.Glued(line) : line;
         while (line.Length > width)
         {
             // A word that is wider than the line stays whole, so that it can be copied.
-            int end = line.LastIndexOf(' ', width);
-            if (end <= indent.Length) end = line.IndexOf(' ', Math.Max(width, indent.Length));
+            int end = breaks.LastIndexOf(' ', width);
+            if (end <= indent.Length) end = breaks.IndexOf(' ', Math.Max(width, indent.Length));
             if (end < 0) break;
             // A unit stays with its number.
             if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'])
-                end = Math.Max(indent.Length + 1, line.LastIndexOf(' ', end - 1));
-            yield return line[..end];
-            line = indent + line[end..].TrimStart();
+                end = Math.Max(indent.Length + 1, breaks.LastIndexOf(' ', end - 1));
+            yield return line[..end].TrimEnd();
+            line = indent + line[end..].TrimStart(' ');
+            breaks = breaks[^(line.Length - indent.Length)..].PadLeft(line.Length);
         }
 
         yield return line;

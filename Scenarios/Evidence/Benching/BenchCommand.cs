@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Serialization;
 using System.Threading;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
@@ -182,14 +183,14 @@ public sealed record BenchTable(
         }
 
         output.Write($"\n{BenchText.TitleOf(this)}\n");
-        foreach (IReadOnlyList<string> line in lines)
-        {
-            string text = "";
-            for (int i = 0; i < widths.Length; i++) text += "  " + line[i].PadLeft(widths[i]);
-            output.Write(text + "\n");
-        }
+        if (ProseWriter.ColumnsOf(output) is { } room && widths.Sum(width => width + 2) > room)
+            PlainTable.Write(output, new SummaryTable("", lines[0], lines[1..], []), room);
+        else
+            lines.ForEach(line => output.Write(string.Concat(line.Select(Cell)) + "\n"));
 
         foreach (string note in TerminalNotes ?? Notes) output.Write($"  {note}\n");
+
+        string Cell(string text, int column) => "  " + text.PadLeft(widths[column]);
     }
 
     private static List<string> Texts(IReadOnlyList<object> row)

@@ -26,7 +26,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
     /// <summary>The story of the worst run that newly fails the check with a harm; null if none does.</summary>
-    internal (RunKey Run, IReadOnlyList<string> Lines)? Story { get; init; }
+    internal (RunKey Run, Func<int?, IReadOnlyList<string>> LinesAtWidth)? Story { get; init; }
 
     /// <summary>The finished runs with new seeds. Only those in <see cref="Found"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];

@@ -232,7 +232,7 @@ public sealed class CheckCommand(
         foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
             told.Write($"{line}\n");
         foreach (string line in NewSeedText.Terminal(check)) told.Write($"{line}\n");
-        if (check.Story is { } story) told.Write($"\n{string.Join('\n', story.Lines)}\n");
+        if (check.Story is { } story) told.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
         if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
         told.Write("\n");
         foreach (string line in check.Beginning) told.Write($"{line}\n");

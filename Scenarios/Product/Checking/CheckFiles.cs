@@ -116,7 +116,7 @@ public sealed partial record CheckJson(
         NewSeeds = [.. check.NewRuns.Select(run =>
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
-        Story = check.Story?.Lines ?? [],
+        Story = check.Story?.LinesAtWidth(null) ?? [],
         Bounds = [.. check.Bounds.Select(Judged.Of)],
         HistoryNotes = check.HistoryNotes,
         Findings = [.. check.Findings.Select(one => new Warned(one.Scenario, one.Finding.Scope.Set, one.Finding.Code,
@@ -273,7 +273,9 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
                 [
                     .. CheckText.Changes(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
                     .. CheckText.Violated(check.Bounds.Where(bound => bound.IsOf(set.Key.Scenario, set.Key.Set))),
-                    .. check.Story is { } story && set.Any(one => one.Key == story.Run) ? story.Lines : [],
+                    .. check.Story is { } story && set.Any(one => one.Key == story.Run)
+                        ? story.LinesAtWidth(null)
+                        : [],
                     .. set.Contains(check.Asked) ? check.Beginning : [],
                     .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),
                     .. missed[set.Key].Select(note => note.Line),
@@ -326,7 +328,8 @@ public static class CheckMarkdown
         foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
         foreach (string line in List("Failures with new seeds:", check.Found.Select(note => note.Line)))
             yield return line;
-        if (check.Story is { } story) yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.Lines)}";
+        if (check.Story is { } story)
+            yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.LinesAtWidth(null))}";
         if (check.Beginning.Count > 0)
             yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
         else if (CheckText.WhereItBegins(check) is { } command)

@@ -26,7 +26,7 @@ internal static class CheckStory
         {
             RunStory story = ToldRun.Story(new OneRun(worst, options.Out), error, cancel);
             string replay = CommandHint.OnRun("replay", options, worst.Key);
-            return check with { Story = (worst.Key, ToldRun.Lines(story, worst.Name, replay)) };
+            return check with { Story = (worst.Key, columns => ToldRun.Lines(story, worst.Name, replay, columns)) };
         }
         catch (OperationCanceledException)
         {

@@ -65,16 +65,14 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         foreach (OnRecord on in batch.Simulate(batch.Plan, cancel))
         {
             runs = on.Measured;
-            text.Write(output, runs);
-            batch.Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
             ScenarioOutcome outcome = Evaluation.Of(on);
-            if (flags is not null)
-            {
-                Statement said = ResultText.Of(SetEvaluation.Of(outcome.Judged!, on.ExpectedMetrics));
-                StatementWriter.WriteTerminal(output, said with { Title = "", Size = "" }, columns);
-                difference = [said.Answer, .. said.Details, .. said.Drawbacks];
-            }
-
+            ScenarioResult frame = Evaluation.Framed(on, StudyKind.Single).Result;
+            Statement said = ResultText.Of(flags is null ? frame : outcome.Result, batch.Terminal.Context);
+            if (flags is not null) difference = [said.Answer, .. said.Details, .. said.Drawbacks];
+            AnswerParts answer = text.AddedTo(said.Parts, runs);
+            string details = $"{CommandHint.Program} run {CommandHint.Arguments(options)} --details";
+            output.Write("\n");
+            batch.Terminal.Print(frame, answer with { Next = [.. answer.Next, new("details", details)] });
             batch.Page.Add(outcome);
         }
 

@@ -91,24 +91,55 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ],
         [$"Simulated with {Build.Name}.", .. notes]);
 
-    public void Write(TextWriter output, IReadOnlyList<Measurement> runs)
+    /// <summary>Opens an answer with whether the simulation matches, and adds the compared values to its Results.
+    /// </summary>
+    public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
-        SheetPart beside = Beside(runs);
-        output.Write($"\n{beside.Question} {beside.Answer}\n\n");
-        new SummaryTable("", beside.Table[0], [.. beside.Table.Skip(1)], []).WriteText(output);
+        string[] sets = SetsOf(runs);
+        KeyTable table = answer.Results ?? new KeyTable("", [.. sets.Select(set => new KeyRow(set))], [], []);
+        return answer with
+        {
+            Answer = [Match(runs), .. answer.Answer],
+            Results = table with
+            {
+                Rows = [new KeyRow("recorded"), .. table.Rows],
+                Columns =
+                [
+                    .. table.Columns.Select(column => column with { Cells = [new KeyCell(""), .. column.Cells] }),
+                    .. Figures.Select(ColumnOf),
+                ],
+            },
+        };
+
+        KeyColumn ColumnOf(ComparedFigure figure)
+        {
+            IEnumerable<string> simulated = table.Rows.Select(row =>
+                row.Label is "" ? "" : Figure(ValuesOf(figure.Metric, runs, row.Label), figure.Format));
+            return new KeyColumn(Digits.InLowerCase(figure.Name),
+                [.. simulated.Prepend(figure.RealText).Select(text => new KeyCell(text))])
+            { Group = "whole period, range of the runs" };
+        }
+    }
+
+    private string Match(IReadOnlyList<Measurement> runs)
+    {
+        if (Misfits(runs) is not [_, ..] misfits)
+        {
+            return "The simulation matches the recorded block rate, lost views and longest time without a block. That "
+                + "does not confirm the profile's flags and gains.";
+        }
+
+        return $"The simulation does not match the recorded period in {string.Join("; ", misfits)}."
+            + (SetsOf(runs).Length > 1 ? " So the effect of the other flags is unreliable." : "")
+            + " Possible causes: a node that was offline throughout, or flags other than the profile's; 'flowsim fit' "
+            + "writes a profile for --profile.";
     }
 
     /// <summary>The table of recorded and simulated metrics.</summary>
     private SheetPart Beside(IReadOnlyList<Measurement> runs)
     {
         string[] sets = SetsOf(runs);
-        IReadOnlyList<string> misfits = Misfits(runs);
-        string answer = misfits.Count == 0
-            ? "Yes, in these three values. They do not confirm the profile's flags and gains."
-            : $"No: {string.Join("; ", misfits)}." + (sets.Length > 1 ? $" {Unfounded}." : "")
-                + " Possible causes: a node that was offline throughout, or flags other than the profile's; 'flowsim "
-                + "fit' writes a profile for --profile.";
-        return new SheetPart("Does the simulation match the recorded period?", answer)
+        return new SheetPart("Does the simulation match the recorded period?", Match(runs))
         {
             IsSimulated = true,
             Table =
@@ -116,7 +147,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
                 ["", "recorded", .. sets],
                 .. Figures.Select(figure => (string[])
                 [
-                    figure.Name, figure.Real.ToString(figure.Format, CultureInfo.InvariantCulture),
+                    figure.Name, figure.RealText,
                     .. sets.Select(set => Figure(ValuesOf(figure.Metric, runs, set), figure.Format)),
                 ]),
             ],
@@ -130,8 +161,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
            let values = ValuesOf(figure.Metric, runs, PastDays.AsItWas)
            where values.Length == 0 || figure.Real < values.Min() - figure.Margin
                || figure.Real > values.Max() + figure.Margin
-           let real = figure.Real.ToString(figure.Format, CultureInfo.InvariantCulture)
-           select $"{char.ToLowerInvariant(figure.Name[0])}{figure.Name[1..]}: {real} recorded, "
+           select $"{Digits.InLowerCase(figure.Name)}: {figure.RealText} recorded, "
                + $"{Figure(values, figure.Format)} simulated",
     ];
 
@@ -245,4 +275,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 /// <param name="Format">Its number format.</param>
 /// <param name="Margin">The tolerance beyond the range of the runs.</param>
 internal sealed record ComparedFigure(
-    string Name, double Real, MetricDefinition Metric, string Format, double Margin);
+    string Name, double Real, MetricDefinition Metric, string Format, double Margin)
+{
+    public string RealText => Real.ToString(Format, CultureInfo.InvariantCulture);
+}

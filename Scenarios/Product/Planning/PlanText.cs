@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
@@ -20,6 +21,7 @@ public static class PlanText
             if (told.TryAdd(scenario.Key.NameInFile, lines))
             {
                 foreach (string line in lines) to.Write(line + "\n");
+                WriteDifferences(to, scenario.Key, [.. scenario.Select(run => run.Set).Distinct()]);
                 continue;
             }
 
@@ -41,7 +43,7 @@ public static class PlanText
         text.Write($"{NodesOf(scenario)}\n");
         WriteWorld(text, scenario);
         WriteSet(text, scenario, set,
-            Line($"{set.Timeline.PlannedViews} views, {scenario.WarmupViews} of them warm-up"));
+            Line($"{set.Timeline.PlannedViews} views, {scenario.WarmupViews} of them warm-up"), sharedFlags: []);
         return [.. text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Trim())];
     }
 
@@ -65,10 +67,30 @@ public static class PlanText
     {
         using StringWriter text = new();
         WriteScenario(text, scenario, runs);
+        string[] shared = SharedFlags([.. runs.Select(run => run.Set).Distinct()]);
+        if (shared is not []) text.Write($"  flags of every set: {string.Join(' ', shared)}\n");
         foreach (IGrouping<ParameterSet, PlannedRun> set in runs.GroupBy(run => run.Set))
             WriteSet(text, scenario, set.Key,
-                Line($"    {SeedsOf(scenario, [.. set])}, {set.Key.Timeline.PlannedViews} views each"));
+                Line($"    {SeedsOf(scenario, [.. set])}, {set.Key.Timeline.PlannedViews} views each"), shared);
         return text.ToString().TrimEnd('\n').Split('\n');
+    }
+
+    /// <summary>The flags that have the same value in all sets; none for a single set.</summary>
+    private static string[] SharedFlags(ParameterSet[] sets) => sets.Length < 2 ? []
+        : sets.Select(FlagsOf).Aggregate((shared, own) => [.. shared.Intersect(own, StringComparer.Ordinal)]);
+
+    private static string[] FlagsOf(ParameterSet set) => Flags.Format(set.Parameters).Split(' ');
+
+    private static void WriteDifferences(TextWriter to, Scenario scenario, ParameterSet[] sets)
+    {
+        if (sets.Length < 2) return;
+        using StringWriter text = new();
+        int width = StatementWriter.WidthFor(ProseWriter.ColumnsOf(to)) - 2;
+        IEnumerable<string> names = sets.Select(set => set.Name);
+        foreach (SummaryTable table in SetDescriptions.Differences(names, scenario.DifferingValues?.Value))
+            PlainTable.Write(text, table, Math.Max(1, width));
+        foreach (string line in text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            ProseWriter.Verbatim(to).Write($"  {line}\n");
     }
 
     private static void WriteScenario(TextWriter to, Scenario scenario, IReadOnlyList<PlannedRun> runs)
@@ -78,7 +100,7 @@ public static class PlanText
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         if (scenario.Chances.TextOf(scenario.Condition) is { } chance) to.Write($"  chance: {chance}\n");
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario))
-            .Concat(Analysis.Report.JoinerText.Lines(scenario.Joiners)).Concat(LargeOperators(runs))
+            .Concat(JoinerText.Lines(scenario.Joiners)).Concat(LargeOperators(runs))
             .Concat(StudyEstimates.Of(scenario).Lines(runs.Select(run => run.Set.Name))))
             to.Write(Line($"  {sentence}"));
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
@@ -91,7 +113,7 @@ public static class PlanText
     }
 
     private static string[] LargeOperators(IReadOnlyList<PlannedRun> runs) =>
-        LateSelection.Large(runs).ToArray() is [_, ..] sets ? [Analysis.Report.OperatorFindings.Sentences(sets)] : [];
+        LateSelection.Large(runs).ToArray() is [_, ..] sets ? [OperatorFindings.Sentences(sets)] : [];
 
     private static string NodesOf(Scenario scenario) => scenario.IsResized
         ? $"{scenario.Profile}, nodes by set"
@@ -228,7 +250,7 @@ public static class PlanText
             : (FormattableString)$"seed {own[0].Spec.Seed}");
     }
 
-    private static void WriteSet(TextWriter to, Scenario scenario, ParameterSet set, string seeds)
+    private static void WriteSet(TextWriter to, Scenario scenario, ParameterSet set, string seeds, string[] sharedFlags)
     {
         (decimal target, ulong views) = (set.Epoch.TargetViewTime, set.Epoch.Views);
         to.Write(Line($"  {set.Name}: target view time {target:0.######} s, epochs of {views} views"));
@@ -236,7 +258,8 @@ public static class PlanText
         if (set.Population is { } own && scenario.IsResized) to.Write(Line($"    nodes: {ByRole(own.Nodes)}"));
         foreach (YamlEntry entry in set.Written?.Surroundings.Entries ?? [])
             to.Write(Line($"    {entry.Key.Text}: {FlowText.Of(entry.Value)}"));
-        to.Write(Line($"    {Flags.Format(set.Parameters)}"));
+        if (FlagsOf(set).Except(sharedFlags, StringComparer.Ordinal).ToArray() is [_, ..] flags)
+            to.Write($"    {string.Join(' ', flags)}\n");
         if (RoleSettings.Changed(scenario.In(set).Pipeline?.Spec, set.Parameters) is { Length: > 0 } others)
             to.Write(Line($"    {others}"));
         string constants = ChangedConstants(set.Parameters);

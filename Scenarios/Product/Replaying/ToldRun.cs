@@ -47,9 +47,10 @@ internal static class ToldRun
 
     /// <summary>The printed story.</summary>
     /// <param name="replay">The command that replays the run.</param>
-    public static IReadOnlyList<string> Lines(RunStory story, string title, string replay) =>
+    /// <param name="columns">The terminal's width; null for none.</param>
+    public static IReadOnlyList<string> Lines(RunStory story, string title, string replay, int? columns) =>
     [
-        title, .. story.Lines(MostLines - 2),
+        title, .. story.Lines(MostLines - 2, columns),
         .. story.View is { } view
             ? [FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}")]
             : (string[])[],

@@ -6,6 +6,8 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Writes a scenario's report files, prints their location and passes the result to the caller.</summary>
 internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter
 {
+    private readonly List<NamedFiles> written = [];
+
     /// <summary>The report folder that was written last.</summary>
     public string Last { get; private set; } = "";
 
@@ -21,23 +23,24 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
+        var files = NamedFiles.In(Last, outcome);
         if (options.IsShort)
         {
-            Closing = Closing is "" ? $"Results: {Last} (data: {AllRunsCsv.File}; --details prints more)\n"
-                : $"Results: {Path.GetDirectoryName(Last)} (data: */{AllRunsCsv.File}; --details prints more)\n";
+            written.Add(files);
+            NamedFiles all = written.Count == 1 ? files : NamedFiles.Above(written);
+            Closing = $"Results: {all.Folder} (data: {all.Text}; --details prints more)\n";
             return;
         }
 
-        string files = outcome switch
+        string reports = outcome switch
         {
-            { IsOfVariants: true, ReportFile: var name } =>
-                $"{name}, {Path.ChangeExtension(name, "csv")}, result.json, {AllRunsCsv.File}",
-            { Report: ReportKind.Divergence } => $"divergence.md, result.json, {AllRunsCsv.File}",
-            _ => $"{(outcome.Rates.Result is null ? outcome.ReportFile : "divergence.md")}, result.json, "
-                + AllRunsCsv.File
-                + (options.HasFigures || outcome.On!.Scenario.Format.HasFigures ? ", plots" : "; --figures adds plots"),
+            { IsOfVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",
+            { Report: ReportKind.Divergence } or { Rates.Result: not null } => "divergence.md",
+            _ => outcome.ReportFile,
         };
-        output.Write($"Results: {Last} ({files})\n");
+        bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.IsOfVariants;
+        string hint = couldDraw ? "; --figures adds plots" : "";
+        output.Write($"Results: {Last} ({reports}, result.json, {files.Text}{hint})\n");
         if (!TellsExample) return;
         output.Write(CommandHint.Stories(
             options, ResultText.Of(outcome.Result).Diagnostics, outcome.IsOfVariants ? null : outcome.Example));

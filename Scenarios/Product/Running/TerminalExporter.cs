@@ -51,6 +51,13 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         return statement;
     }
 
+    /// <summary>Prints an answer that a command has composed itself.</summary>
+    public void Print(ScenarioResult result, AnswerParts answer)
+    {
+        results.Add(result);
+        new AnswerWriter(output, columns).Write(answer);
+    }
+
     /// <summary>Prints a table, or a list if the terminal is too narrow.</summary>
     /// <param name="list">The table to print in list form; null for <paramref name="table"/>.</param>
     public void Show(SummaryTable table, SummaryTable? list = null)

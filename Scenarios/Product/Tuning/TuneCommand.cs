@@ -116,7 +116,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         string own = batch.Folder.Write(
             options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json, ReportFiles.TidyTables);
         if (options.IsShort) output.Write("\n");
-        output.Write($"Results: {own} (summary.md, result.json, {AllRunsCsv.File}); other files: "
+        string others = NamedFiles.In(batch.Files.Last, outcome).Figures is [] ? "other" : "figures and other";
+        output.Write($"Results: {own} (summary.md, result.json, {NamedFiles.In(own, outcome).Text}); {others} files: "
             + $"{batch.Files.Last}\nProposals as a scenario file: {proposals}\n");
     }
 }

@@ -40,6 +40,13 @@ public sealed class AuditTests
         Assert.That(audit.FalseDifferences.Example, Is.EqualTo("wait-to-finality-p99 of other"));
     }
 
+    [Test]
+    public void Coverage_has_rows_only_for_the_sizes_that_were_drawn()
+    {
+        Audit audit = Of((seed, set) => Chance(seed, set), studies: 1, mostSeeds: 15);
+        Assert.That(audit.Coverages.Select(one => one.Seeds), Is.EqualTo([5, 10]));
+    }
+
     private static Audit Of(Func<ulong, string, Bounded> wait) => Of(wait, Sizes.Of(10, full: 50), mostSeeds: 42);
 
     private static Audit Of(Func<ulong, string, Bounded> wait, int studies, int mostSeeds) => Audit.Of(

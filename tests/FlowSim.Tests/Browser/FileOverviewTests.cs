@@ -1,5 +1,7 @@
+using System.Text.RegularExpressions;
 using System.Threading.Tasks;
 using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
@@ -32,8 +34,8 @@ public sealed class FileOverviewTests
             Assert.That(await report.Text("#question"), Is.EqualTo(answer));
             Assert.That(await report.Text("#findings"),
                 Does.Match("symptoms in .*counted").And.Contain("Nodes diverged in 1 of"));
-            Assert.That(await report.Texts(".scenarios h2 .name"), Is.EqualTo(order));
-            Assert.That(await report.Texts(".figure:has(svg)"), Has.Length.EqualTo(order.Length));
+            Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
+            Assert.That(await report.Texts(".figure:has(svg, table)"), Has.Length.EqualTo(order.Length));
             Assert.That((await report.Texts(".problems"))[^3..], Has.ItemAt(0).Contain("wrong rules")
                 .And.ItemAt(1).Contain("divergence").And.ItemAt(1).Contain("crash loop").And.ItemAt(2).Contain("halt"));
             await report.Page.ClickAsync(".scenarios > :last-child .to-run");
@@ -72,8 +74,44 @@ public sealed class FileOverviewTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
         Assert.That(await report.Text(".card:has(.nodes) .said"), Does.Contain("not in flow-go"));
-        Assert.That(await report.Texts(".barred"), Has.Length.EqualTo(2));
+        Assert.That(await report.Texts(".figure table"), Has.Length.EqualTo(2));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
+    }
+
+    /// <summary>The usual size has the tour's tables, from smaller networks and fewer runs.</summary>
+    [Test]
+    public async Task The_answers_of_the_tour_fit_one_screen_beside_their_tables()
+    {
+        string tour = Repository.Text("scenarios.yaml");
+        using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
+            .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,", StringComparison.Ordinal)
+            .Replace("seeds: 1..16", "seeds: 1..3", StringComparison.Ordinal)
+            .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 2, "
+                + "execution: 3, verification: 4, access: 2 }", StringComparison.Ordinal)));
+        string output = tiny.AsTyped("run", "--tag", "tour").Output;
+        Assert.That(output, Does.Contain("(data: */all-runs.csv, */estimates.csv; --details"));
+        await using IBrowser browser = await Chromium.Start();
+        await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
+
+        Assert.That(await report.Value<double>("byId('picture').getBoundingClientRect().bottom"), Is.AtMost(720));
+        Assert.That(await report.Texts(".said p"),
+            Is.EqualTo(await report.Value<string[]>("page.scenarios.flatMap(one => one.parts.answer)")));
+        string[] cells = await report.Value<string[]>("page.scenarios.slice(0, 2)"
+            + ".flatMap(one => one.parts.results.rows).flatMap(row => row.cells).map(cell => cell.text)");
+        Assert.That(await report.Texts(".figure tbody :is(.value, .words)"),
+            Is.Not.EqualTo(cells).And.EqualTo(cells.Select(cell => Regex.Replace(cell, @" \([\d<][^)]*-[^)]*\)", ""))));
+        Assert.That(await LayoutTests.Faults(report), Is.Empty);
+
+        await report.ChooseScenario("upgrade-strategies");
+        Assert.That(await report.Pages(), Has.One.StartWith("Trade-off").And.No.Member("By set"));
+        foreach (string page in (string[])["Differences", "Values"])
+        {
+            await report.ChooseTab(page);
+            Assert.That(await report.Texts("svg .bad"),
+                Has.Length.InRange(1, 4).And.None.Match("better|worse|beaten|inconclusive"), page);
+        }
+
+        Assert.That(await report.Texts(".opens"), Is.Not.Empty);
     }
 
     private static string Halting(string name, string mayHalt) => $$"""

@@ -40,7 +40,7 @@ public sealed class AllRunsTests
         using Tiny tiny = new(Sweep);
         string output = tiny.AsTyped("run", "--workers", "1").Output;
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
-        Assert.That(output, Does.Contain("(data: all-runs.csv;"));
+        Assert.That(output, Does.Contain("(data: all-runs.csv, estimates.csv;"));
         Assert.That(runs.Select(run => (run["condition"], run.Number("consensus-nodes"),
                 run.Number("hotstuff-min-timeout"), run.Number("seed"))),
             Is.EquivalentTo(from condition in (string[])["calm", "one-off", "outage"]

@@ -49,7 +49,7 @@ public sealed class ReliveTests
         Assert.That(found.Select(one => one.What), Is.EqualTo(hidden.Select(one => one.Item1)), written);
         foreach (((_, int from, int until), (_, int began, int ended)) in found.Zip(hidden))
             Assert.That(Math.Max(Math.Abs(from - began), Math.Abs(until - ended)), Is.LessThan(30), written);
-        Assert.That(output, Does.Contain("| Lost views per 1,000"));
+        Assert.That(output, Does.Match(@"\n  recorded +\d"));
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
@@ -84,7 +84,7 @@ public sealed class ReliveTests
         Assert.That(output, Does.StartWith(
             "4 min of 17 min (headers are missing): 300 blocks by 10 nodes, 0.0 lost views per 1,000, 0 "));
         Assert.That(output, Does.Contain("Ignored:\n  150 headers outside the longest complete stretch\n"));
-        Assert.That(output, Does.Contain("? Yes, in these three values. They do not confirm the profile's flags"));
+        Assert.That(output, Does.Contain("\nAnswer\n  The simulation matches the recorded block rate"));
     }
 
     [Test]
@@ -104,8 +104,11 @@ public sealed class ReliveTests
         using Written files = new Written().With("slow.csv", Headers(2.4, Range(1, 300)));
         string output = Run(files, "relive", files.PathOf("slow.csv"), "--seeds", "1",
             "--flags", "--hotstuff-min-timeout=1500ms").Output;
-        Assert.That(output, Does.Match(@"recorded period\? No: blocks per second: 0\.41\d recorded, \d\.\d{3} "
-            + @"simulated.*\. The effect of the other flags is unreliable"));
+        Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal), Does.Match(
+            @"not match the recorded period in blocks per second: 0\.41\d recorded, \d\.\d{3} "
+            + @"simulated.*\. So the effect of the other flags is unreliable"));
+        Assert.That(Regex.Matches(output, "(?m)^(Answer|Results|Problems|Assumptions|Next|Details)")
+            .Select(part => part.Value), Is.EqualTo(["Answer", "Results", "Problems", "Assumptions", "Next"]));
         Assert.That(File.ReadAllText(files.PathOf("results/slow-relived/relive.html")),
             Does.Contain("<p>The effect of the other flags is unreliable"));
     }

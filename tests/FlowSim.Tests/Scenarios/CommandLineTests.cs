@@ -54,15 +54,22 @@ public sealed class CommandLineTests
               network: rtt: aws, placement: { us-east-1: 3, eu-central-1: 2 }, NETWORK
               processing: build: 5ms, validate: { uniform: [1ms, 3ms] }
               calibrated: check-signature 1.5ms, fitted on FITTED
+              flags of every set: FLAGS6 REST
               one: target view time 0.8 s, epochs of 100 views
                 seed 2, 99 views each
-                --hotstuff-min-timeout=1045ms FLAGS6 --cruise-ctl-enabled=true REST
+                --hotstuff-min-timeout=1045ms --cruise-ctl-enabled=true
                 constants changed: KI 0.06
               two: target view time 0.8 s, epochs of 100 views
                 seed 2, 99 views each
-                --hotstuff-min-timeout=2000ms FLAGS6 --cruise-ctl-enabled=false REST
+                --hotstuff-min-timeout=2000ms --cruise-ctl-enabled=false
+              Values in which the sets differ
+                                     one      two
+              hotstuff-min-timeout   1045ms   2s
+              constants.KI           0.06     0.6
+              cruise-ctl-enabled     true     false
             2 runs, about 2,376 messages if no view times out
             less than a minute with WORKERS
+            The file is valid.
 
             """.Replace("NETWORK", "spike: { chance: 0.01, extra: 1.0 }, uplink: 1Gbps, sizes: { vote: 200B }",
                 StringComparison.Ordinal)

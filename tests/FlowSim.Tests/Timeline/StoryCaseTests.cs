@@ -133,9 +133,21 @@ public sealed class StoryCaseTests
             Is.EqualTo((string[])["verification-003", "verification-004", "verification-005"]));
         Assert.That(told.Story.Headline, Does.Match("^Execution stalled for .*the drain waited for late verifiers"));
         Assert.That((wait.SeenAt - wait.During.From).TotalSeconds, Is.InRange(60, 70), "the window is a minute");
-        Assert.That(told.Text, Does.Not.Contain("while execution nodes switch images"));
+        Assert.That(told.Text, Does.Not.Contain("switch images"));
         Assert.That(new Told("4 1 3 5 1", keys + "{ window: 2m } }").Text,
-            Does.Contain("as planned, while execution nodes switch images").And.Not.Contain("late verifiers"));
+            Does.Contain("wait while verification nodes switch images").And.Not.Contain("late verifiers"));
+    }
+
+    [TestCase("drain: { window: 10s }", "verification"), TestCase("verifiers: like-execution", "execution")]
+    public void A_planned_pause_names_and_marks_the_nodes_that_restart_first(string procedure, string role)
+    {
+        Told told = new("4 1 3 5 1", "upgrade-study: { strategies: hcu, change: { chunks-affected: 5% }, "
+            + $"rollout: {{ roles: execution-and-verification, over: 1m }}, {procedure} }}");
+        Chapter pause = told.Story.KeyChapter;
+
+        Assert.That(pause.Text, Does.Match($"^Sealing stops, as planned.* while {role} nodes switch images"));
+        Assert.That(pause.Marked, Is.Not.Empty.And.All.StartWith(role));
+        Assert.That(pause.IsTrouble, Is.False);
     }
 
     [TestCase("drain: { window: 10s }"), TestCase("verifiers: like-execution")]

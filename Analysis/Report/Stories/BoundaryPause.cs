@@ -1,0 +1,47 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells which nodes switch images during a planned pause at a version boundary.</summary>
+internal sealed class BoundaryPause(RunSpec spec, RunCourse log, Disruption pause)
+{
+    /// <summary>The verification nodes for which execution nodes wait; none without a drain.</summary>
+    public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(one => one.Node)] : [];
+
+    /// <summary>The end of a sentence that begins "Sealing stops, as planned".</summary>
+    public string Reason
+    {
+        get
+        {
+            bool switches = Switches(Role.Execution).Any();
+            if (VerifiersLead)
+            {
+                return ": execution nodes wait while verification nodes switch images"
+                    + (switches ? ", and then switch too." : ".");
+            }
+
+            return IsDrained && !switches
+                ? ", while execution nodes wait at their manual stop."
+                : ", while execution nodes switch images.";
+        }
+    }
+
+    private bool IsDrained => log.Events.Any(one => one.Kind is LandmarkKind.Draining && one.At <= pause.During.Until
+        && (DrainStep)one.Value is DrainStep.Stopped or DrainStep.Paused);
+
+    private bool VerifiersLead => IsDrained && FirstSwitch(Role.Verification) is { } first
+        && !(FirstSwitch(Role.Execution) <= first);
+
+    private SimTime? FirstSwitch(Role role) => Switches(role).Min(one => (SimTime?)one.At);
+
+    /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
+    private IEnumerable<Landmark> Switches(Role role) =>
+        from start in log.Events
+        where start.Kind is LandmarkKind.Runs && spec.Nodes[start.Node].Role == role
+        group start by start.Node into starts
+        from pair in starts.Zip(starts.Skip(1))
+        where pair.First.Value != pair.Second.Value
+        where pause.During.From <= pair.Second.At && pair.Second.At <= pause.During.Until
+        select pair.Second;
+}

@@ -1,0 +1,25 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Finds the parts of a line that users copy, and that wrapping must therefore keep whole.</summary>
+internal static partial class CopiedText
+{
+    /// <summary>A command ends its line. It follows a label, or stands alone. "flowsim build" only names a build.
+    /// </summary>
+    private const string Command = @"(?<=^|: |  )(flowsim (?!build )[a-z]|dotnet |promtool ).*|(?<=arguments: ).*";
+
+    private const string QuotedCommand = "'flowsim [^']*'";
+
+    private const string Flags = @"--[\w-]+=\S+( --[\w-]+=\S+)+";
+
+    /// <summary>A path may have spaces. It follows a label, and ends with its line or before a remark.</summary>
+    private const string Path = @"(?<=(Results|[Rr]eport|Runbook|Scenarios?|files?|profile|run): )"
+        + @"[^,;()]*?[/\\][^,;()]*?(?= \(|$)";
+
+    /// <summary>A line of the same length that has spaces only where it may break.</summary>
+    public static string Glued(string line) => Copied().Replace(line, found => found.Value.Replace(' ', '_'));
+
+    [GeneratedRegex($"{Command}|{QuotedCommand}|{Flags}|{Path}")]
+    private static partial Regex Copied();
+}

@@ -1,0 +1,97 @@
+using System.IO;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Threading;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Wraps the lines that are wider than a terminal. Tables and progress lines pass as they are.</summary>
+internal sealed partial class ProseWriter(TextWriter terminal, int columns) : TextWriter, IToneWriter
+{
+    private readonly TextWriter terminal = terminal;
+    private readonly int columns = columns;
+    private readonly StringBuilder pending = new();
+    private readonly Lock gate = new();
+
+    /// <summary>Whether a part of the current line is already printed.</summary>
+    private bool isBegun;
+
+    public override Encoding Encoding => terminal.Encoding;
+
+    /// <summary>A writer that wraps only in a terminal, so that scripts get whole lines.</summary>
+    /// <param name="columns">The terminal's width; null if the text is redirected.</param>
+    public static TextWriter For(TextWriter text, int? columns) =>
+        columns is { } width ? new ProseWriter(text, width) : text;
+
+    /// <summary>The writer for data, such as JSON, a script or a log.</summary>
+    public static TextWriter Verbatim(TextWriter text) => (text as ProseWriter)?.terminal ?? text;
+
+    /// <summary>The width at which a writer wraps; null if it does not.</summary>
+    public static int? ColumnsOf(TextWriter text) => (text as ProseWriter)?.columns;
+
+    public override void Write(char value) => Write(value.ToString());
+
+    public override void Write(string? value)
+    {
+        lock (gate)
+        {
+            if (value is null or ['\r', ..])
+            {
+                terminal.Write(value);
+                return;
+            }
+
+            foreach ((int index, string part) in value.Split('\n').Index())
+            {
+                if (index > 0) EndLine();
+                pending.Append(part);
+            }
+        }
+    }
+
+    /// <summary>Text has tones only in lines that are already laid out.</summary>
+    void IToneWriter.Write(string text, Tone tone)
+    {
+        lock (gate)
+        {
+            Flush();
+            StatementWriter.Write(terminal, text, tone);
+            isBegun = true;
+        }
+    }
+
+    public override void Flush()
+    {
+        lock (gate)
+        {
+            isBegun |= pending.Length > 0;
+            terminal.Write(pending.ToString());
+            pending.Clear();
+            terminal.Flush();
+        }
+    }
+
+    private void EndLine()
+    {
+        string line = pending.ToString();
+        bool isKept = isBegun || line.Length <= columns || TableRow().IsMatch(line);
+        pending.Clear();
+        isBegun = false;
+        if (!isKept) line = string.Join('\n', StatementWriter.Wrapped(line, columns, Indent(line)));
+        terminal.Write(line + "\n");
+    }
+
+    /// <summary>A line continues below the text that follows its label, or else a little further in.</summary>
+    private string Indent(string line)
+    {
+        Match label = Label().Match(line);
+        bool hasLabel = label.Success && label.Length <= columns / 2;
+        return new string(' ', hasLabel ? label.Length : line.Length - line.TrimStart().Length + 2);
+    }
+
+    [GeneratedRegex(@"^\||\S  +\S.*  \S")]
+    private static partial Regex TableRow();
+
+    [GeneratedRegex(@"^ *\S.*?  +")]
+    private static partial Regex Label();
+}

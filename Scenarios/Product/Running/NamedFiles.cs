@@ -1,0 +1,37 @@
+using FlowSim.Analysis.Report;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The files of a report folder that the closing lines name.</summary>
+/// <param name="Data">The tables of all runs and of the values in Results.</param>
+/// <param name="Figures">The PNG files, beginning with the one that is closest to the answer.</param>
+internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures)
+{
+    private static readonly string[] MainFigures = ["map.png", "sweep.png", "decides.png", "divergence.png"];
+
+    public static NamedFiles In(string folder, ScenarioOutcome outcome)
+    {
+        string[] found = !Directory.Exists(folder) ? []
+            : [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Order(StringComparer.Ordinal)];
+        string[] main = outcome.Story is null ? MainFigures : ["run.png"];
+        IEnumerable<string> figures = main.Concat(found.Where(name => Path.GetExtension(name) is ".png"));
+        // A test of the assumptions draws nothing, so any figures are those of another command.
+        return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
+            outcome.IsOfVariants ? [] : Existing(figures));
+
+        string[] Existing(IEnumerable<string> names) => [.. names.Intersect(found, StringComparer.Ordinal)];
+    }
+
+    /// <summary>The files of several scenarios, as seen from the folder above theirs.</summary>
+    public static NamedFiles Above(IReadOnlyList<NamedFiles> all) => new(Path.GetDirectoryName(all[^1].Folder)!,
+        [.. all.SelectMany(one => one.Data, (_, name) => $"*/{name}").Distinct(StringComparer.Ordinal)],
+        [.. all.SelectMany(one => one.Figures, (one, name) => $"{Path.GetFileName(one.Folder)}/{name}")]);
+
+    /// <summary>For instance <c>all-runs.csv, estimates.csv; figures: decides.png and 7 more</c>.</summary>
+    public string Text => string.Join(", ", Data) + Figures switch
+    {
+        [] => "",
+        [var only] => $"; figures: {only}",
+        _ => FormattableString.Invariant($"; figures: {Figures[0]} and {Figures.Length - 1} more"),
+    };
+}
