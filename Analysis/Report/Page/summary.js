@@ -26,16 +26,16 @@ const briefTable = (table, { descriptions = {} }) => {
 };
 
 /**
- * A paragraph of the Answer. A single set that opens it is in bold.
+ * A paragraph of the Answer. A single set that opens a sentence is in bold.
  * @param {string} text
  * @param {KeyTable | null} results
  */
-const summaryParagraph = (text, results) => {
+const summaryParagraph = (text, results) => element('p', {}, ...text.split(/(?<=\. )/).flatMap(sentence => {
   /** @param {string} label */
-  const opens = label => text.startsWith(`${label} `) && !text.startsWith(`${label} and `);
+  const opens = label => sentence.startsWith(`${label} `) && !sentence.startsWith(`${label} and `);
   const set = results?.rows.map(row => row.label).find(opens) ?? '';
-  return element('p', {}, ...set ? [element('b', {}, set)] : [], ...unbroken(text.slice(set.length)));
-};
+  return [...set ? [element('b', {}, set)] : [], ...unbroken(sentence.slice(set.length))];
+}));
 
 /** The line with a scenario's name, the kinds of its problems and its replay. @param {Scenario} scenario */
 const summaryFoot = scenario => {
@@ -82,9 +82,11 @@ const drawSummaryFigure = (figure, scenario) => {
 const drawSummary = (list, scenario) => {
   const { errors, answer, results } = partsOf(scenario), figure = element('div', { class: 'figure' });
   const paragraphs = (scenario.parts ? answer : answer.slice(0, 1)).map(text => summaryParagraph(text, results));
-  list.append(element('li', { class: 'card' }, element('div', {},
+  const words = element('div', {},
     element('h2', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.question || scenario.name)),
-    ...errors.map(text => element('p', { class: 'bad' }, text)),
-    element('div', { class: 'said' }, ...paragraphs), summaryFoot(scenario)), figure));
+    ...errors.map(text => element('p', { class: 'bad' }, text)), element('div', { class: 'said' }, ...paragraphs));
+  list.append(element('li', { class: 'card' }, words, figure));
   drawSummaryFigure(figure, scenario);
+  const shorter = figure.offsetHeight < words.offsetHeight ? figure : words;
+  shorter.append(summaryFoot(scenario));
 };
