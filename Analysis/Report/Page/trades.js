@@ -89,7 +89,9 @@ kinds.tradeoff = (panel, scenario) => {
     host.append(chart, ...chartNotes(notes));
   };
 
-  return [{ title: panel.name, heading: panel.title, draw,
+  // A single condition has no menu that names it.
+  const heading = conditions.length === 1 && conditions[0] ? `${panel.title} (${conditions[0]})` : panel.title;
+  return [{ title: panel.name, heading, draw,
     hint: 'Click a point for its values and the command that repeats it.' }];
 };
 
