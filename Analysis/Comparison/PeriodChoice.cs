@@ -10,7 +10,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
     private static readonly string[] OfUpgrade =
     [
         ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name, ArrivalObserver.SealedP50.Name,
-        "tx-finality-p50", "tx-seal-p50",
+        "tx-finality-p50", "tx-seal-p50", FinalityTimes.P50.Name,
     ];
 
     private readonly Criteria criteria = whole.Criteria;

@@ -31,13 +31,25 @@ internal static class LatencySubject
     public static string[] Latencies(ScenarioResult result)
     {
         if (Deciding(result) is [_, ..] named) return named;
-        bool isOfBlocks = result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
-            .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;
+        bool isOfBlocks = ChangesOnlyProcessing(result);
         return [.. (!isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks).Where(IsMeasured)];
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
             .Any(run => run.Periods?.Values.Any(one => one.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
     }
+
+    /// <summary>The latencies that show a release's impact. Under cruise control, longer processing times can lower the
+    /// finality latency, but not a block's finalization time.</summary>
+    public static string[] OfImpact(ScenarioResult result)
+    {
+        string[] latencies = Latencies(result);
+        if (latencies is [] || !ChangesOnlyProcessing(result)) return latencies;
+        return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies, StringComparer.Ordinal)];
+    }
+
+    private static bool ChangesOnlyProcessing(ScenarioResult result) =>
+        result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
+            .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;
 
     private static bool IsDelay(string metric) => PeriodMetrics.Plain(metric).Split('-')
         is ["wait", "to", ..] or ["first", "finality", ..] or ["finality", "p50" or "p99"] or ["sealing", "lag", ..]

@@ -75,6 +75,20 @@ internal sealed record SamplePeriods(string Set, string Condition)
         return IntervalEstimate.Of(Median.Of(values, metric.Unit), metric);
     }
 
+    /// <summary>A latency in a period minus that before the disturbance, paired by run; null without a pair.</summary>
+    internal IntervalEstimate? Change(string latency, Period period)
+    {
+        if (period is Period.After && LacksAfter) return null;
+        MetricDefinition metric = PeriodMetrics.In(latency, period);
+        IEnumerable<Bounded> changes =
+            from run in Measured
+            let before = CensoredValues.Find(run, PeriodMetrics.In(latency, Period.Before).Name)
+            let then = CensoredValues.Find(run, metric.Name)
+            where before is not null && then is not null
+            select then.Value.Less(before.Value);
+        return IntervalEstimate.Of(Differences.TypicalOf(metric, [.. changes]), metric);
+    }
+
     private static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
         new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measured = sample.Runs };
 

@@ -69,6 +69,9 @@ internal static class FilesPage
             ["`METRIC:KIND`", "Exposure and risk by kind of start, such as `restore`, and for `other` starts."],
             ["`METRIC:calculated`", "The mean calculated risk of a rate's cases, if exposure ends without a bug."],
             ["`MEASURE:before`, `:during`, `:peak`, `:after`, `:change`", "The values of `rollout-impact.csv`."],
+            ["`METRIC:PERIOD:vs-before`", "With a slower release, a latency's change from before the rollout, paired "
+                + "by run."],
+            ["`METRIC:as-written`", "The halt risk and downtime of a single set at the study's share of chunks."],
             ["`METRIC:at-SHARE`, `critical-chunks:cap`", "The halt risk and downtime by share of changed chunks, and "
                 + "the most critical chunks that their intervals allow a run."],
             ["`rule-rollout:OUTCOME`", "The runs with a `dispute`, `divergence`, `stall` or `halt`."],

@@ -100,6 +100,9 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
     public SummaryTable? Key { get; init; }
 
+    /// <summary>Rows for Results with the values that it quotes, if the table there is about something else.</summary>
+    public IReadOnlyList<Prose> Values { get; init; } = [];
+
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 

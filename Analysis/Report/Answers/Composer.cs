@@ -25,6 +25,7 @@ internal static class Composer
             Size = all.Select(one => one.Size).FirstOrDefault(size => size is not null) ?? "",
             Key = all.Where(one => one.MayLead && one.Tables.Count > 0).MinBy(one => one.Topic)?.Key,
             Tables = [.. all.OrderBy(one => !one.MayLead).SelectMany(one => one.Tables)],
+            Values = [.. all.SelectMany(one => one.Values)],
             Diagnostics = diagnostics,
             Source = result,
         };

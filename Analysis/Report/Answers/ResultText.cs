@@ -28,7 +28,7 @@ public static class ResultText
 
     /// <summary>The summary that the terminal, Markdown and the HTML report print.</summary>
     internal static Statement Of(ScenarioResult result, AnswerContext context) =>
-        Of(result, isShort: false) with { Context = context };
+        StoryAnswer.Of(Of(result, isShort: false) with { Context = context });
 
     /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
     public static ScenarioResult WithAnswer(ScenarioResult result)

@@ -60,6 +60,9 @@ public sealed record Statement(string Answer)
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
     internal SummaryTable? Key { get; init; }
 
+    /// <inheritdoc cref="Report.Claims.Values"/>
+    internal IReadOnlyList<Prose> Values { get; init; } = [];
+
     /// <summary>Trade-offs of the report's conclusion, each naming its set.</summary>
     public IReadOnlyList<string> Drawbacks
     {

@@ -37,6 +37,7 @@ internal static class TopicCatalogue
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
             RollbackText.Of(result),
+            new(Topic.Divergence) { Values = RecoveryText.Values(result) },
             ExposureText.Of(result),
             StageBudget.Of(result),
             PeriodClaims.Of(result),
@@ -98,9 +99,19 @@ internal static class TopicCatalogue
                     [criterion.Key, .. criterion.Select(score =>
                         Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
             ], []);
-        IEnumerable<string> tallies = scores.GroupBy(score => score.Strategy, StringComparer.Ordinal).Select(own =>
-            Invariant($"{own.Count(one => one.Met == one.Seeds && one.Seeds > 0)} of {own.Count()} with {own.Key}"));
-        string met = $"Criteria met in every seed: {Strings.Joined(tallies, "and")}.";
+        IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy, StringComparer.Ordinal)
+            .GroupBy(own => Met([.. own]), own => own.Key, StringComparer.Ordinal)
+            .Select(same => $"{same.Key} with {Strings.Joined(same, "and")}");
+        string met = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
         return new Claims(Topic.Study) { Details = [met], Tables = [table], Key = table };
+    }
+
+    /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>
+    private static string Met(ScoreResult[] scores)
+    {
+        var isMet = scores.ToLookup(one => one.Met == one.Seeds && one.Seeds > 0, one => $"'{one.Criterion}'");
+        if (isMet.Count == 1) return isMet.Contains(true) ? "all" : "none";
+        return isMet[false].Count() < isMet[true].Count() ? $"all but {Strings.Joined(isMet[false], "and")}"
+            : $"only {Strings.Joined(isMet[true], "and")}";
     }
 }

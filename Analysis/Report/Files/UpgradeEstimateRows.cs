@@ -22,6 +22,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
         .. LatencySubject.IsOf(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
         .. result.Conditions.SelectMany(condition => result.Sets.SelectMany(set => Calculated(set, condition))),
+        .. PeriodChanges.Rows(result),
+        .. AsWritten(HaltRiskText.Only(result)),
     ];
 
     private IEnumerable<EstimateRow> Calculated(string set, string condition)
@@ -119,6 +121,12 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
             yield return Of(arm.Set, arm.Condition, WindowMetrics.Downtime).Part(share, at.DowntimeSeconds);
         }
     }
+
+    private static EstimateRow[] AsWritten(ArmHaltRisk? arm) => arm?.AsWritten is not { } at ? [] :
+    [
+        Of(arm.Set, arm.Condition, WindowMetrics.HaltRisk).Part("as-written", at.Risk),
+        Of(arm.Set, arm.Condition, WindowMetrics.Downtime).Part("as-written", at.DowntimeSeconds),
+    ];
 
     private IEnumerable<EstimateRow> Outcomes(RuleRollout one)
     {

@@ -24,6 +24,13 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether it is a symptom that only diverged nodes have.</summary>
     public bool FollowsDivergence { get; init; }
 
+    /// <summary>Whether its runs had the problem only after the counted period.</summary>
+    public bool IsLate { get; init; }
+
+    /// <summary>The same within the counted period and after it; null if only the runs' metrics tell these apart.
+    /// </summary>
+    public Occurrence[]? Parts { get; init; }
+
     /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>
     public bool IsByGate { get; init; }
 
@@ -90,6 +97,9 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
 
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
+
+    /// <inheritdoc cref="Occurrence.IsLate"/>
+    public bool IsLate => Occurrences.Any(one => one.IsLate);
 
     /// <summary>Whether Problems counts its runs. Otherwise its sentence is its row.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null

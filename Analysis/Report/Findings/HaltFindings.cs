@@ -69,7 +69,7 @@ internal static class HaltFindings
            },
         .. from arm in UpgradeFindings.Arms(result)
            from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
-           select Of(result, arm.Place, [.. halts], arm.Arm.Recovery),
+           select WithParts(result, arm.Place, [.. halts], arm.Arm.Recovery),
     ];
 
     /// <summary>One sentence on the halts of all sets and causes.</summary>
@@ -120,10 +120,21 @@ internal static class HaltFindings
             isSeveral ? one with { Detail = one.Size!.Plainly } : one)).Places()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
-    private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
+    private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
+    {
+        ILookup<bool, RunHalt> isLate = halts.ToLookup(halt => !halt.IsInWindow);
+        // The mean outage is that of both parts together.
+        ArmRecovery? ofPart = isLate.Count == 1 ? recovery : null;
+        return Of(result, place, halts, recovery, isLate[true].Count()) with
+        {
+            Parts = [.. isLate.Select(some => Of(result, place with { IsLate = some.Key }, [.. some], ofPart))],
+        };
+    }
+
+    private static Occurrence Of(
+        ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery, int late = 0)
     {
         HaltKind kind = halts[0].Kind;
-        int late = halts.Count(halt => !halt.IsInWindow);
         ILookup<ulong, RunStall?> stalls = halts.ToLookup(halt => halt.Seed, halt => halt.Stall);
         bool hasCauses = result.Samples.Any(sample => sample.Runs is [{ Disruptions: not null }, ..]);
         return place with

@@ -20,6 +20,17 @@ internal static class ProblemLabels
         return label + (hasDetail ? Say($" ({some[0].Detail})") : "");
     }
 
+    public static bool IsOfOneRun(ScenarioResult result) =>
+        result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
+
+    /// <summary>Adds when a problem began in the only run, if that is known.</summary>
+    public static Prose WithOnset(Prose label, IEnumerable<Occurrence> some)
+    {
+        if (some.Min(one => one.Evidence.FirstSeconds) is not { } onset) return label;
+        string word = label.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
+        return $"{label}{word} {Notation.ForTime(onset).Text(onset)}";
+    }
+
     /// <summary>Splits a finding into the kinds that a reader must tell apart.</summary>
     public static IGrouping<string?, Occurrence>[] ByKind(string code, IEnumerable<Occurrence> all) =>
         [.. all.GroupBy(one => code switch
@@ -35,6 +46,7 @@ internal static class ProblemLabels
     /// <summary>What follows from a finding, or what to do about it.</summary>
     public static IEnumerable<string> Remarks(Diagnostic finding) => finding.Code switch
     {
+        _ when finding.IsLate => ["No rate counts what happened after the counted period."],
         "halt" => HaltRemarks(finding.Occurrences),
         "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
             [finding.Text],

@@ -34,8 +34,11 @@ internal static class ProblemRows
         // Fallback mode always follows a missed deadline, and a consequence has the cause of another row.
         if (finding.Code is not "epoch-fallback" && !finding.Occurrences.Any(one => one.IsConsequence))
             parts = parts.Concat(Causes(result, whole));
+        string label = finding.IsLate ? LateFindings.Label(whole.Label) : whole.Label;
+        if (ProblemLabels.IsOfOneRun(result) && !ResultsTable.IsStory(result))
+            label = ProblemLabels.WithOnset(label, finding.Occurrences).Text;
         return parts.Select(part => part with { IsPart = true })
-            .Prepend(whole with { Label = $"{whole.Label} [{finding.Code}]" });
+            .Prepend(whole with { Label = $"{label} [{finding.Code}]" });
 
         ProblemRow Row(Occurrence[] some) =>
             new(finding, ProblemLabels.Of(result, finding, some).Text, Counts(result, some));

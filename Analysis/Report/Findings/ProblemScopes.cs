@@ -8,7 +8,7 @@ internal static class ProblemScopes
 {
     public static (ScenarioResult, Diagnostic[]) Of(ScenarioResult result, IEnumerable<Diagnostic> findings)
     {
-        Diagnostic[] all = [.. findings.Select(one => BySet(result, one))];
+        Diagnostic[] all = [.. findings.SelectMany(one => LateFindings.Split(result, BySet(result, one)))];
 
         // Each ordering is only one of a mechanism's runs.
         if (result.Limitations is { } table)

@@ -23,18 +23,30 @@ internal static class RecoveryText
             && !(figure.Heading is Downtime && Decides(result) && result.Downtime is null)),
     ];
 
-    /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook.</summary>
+    /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the
+    /// outages.</summary>
     public static Prose? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
-        ? Say($"Sealing was down for {Figure.Duration(only.MeanDowntime)}")
+        ? Say($"Sealing was down for {MeanDowntime(only)}")
             + (arm.Runs > 1 ? " per upgrade on average" : "")
-            + (arm.Condition is { } variant ? $" under '{variant}'. " : ". ")
-            + Invariant($"{only.Outages.Count} of {Strings.Count(only.Downtime.Count, "run")} had an outage ")
-            + (Unrepaired(arm) is > 0 and var lasting
-                ? Invariant($"that operators worked on, and {lasting} ended halted.")
-                : "that needed a recovery.")
+            + (arm.Condition is { } variant ? $" under '{variant}'." : ".") + Repairs(arm)
         : null;
 
-    private static int Unrepaired(DivergenceArm arm) => arm.Halts.Count(halt => halt.CutsWindowShort);
+    /// <summary>That downtime for Results, unless it has a column there.</summary>
+    public static Prose[] Values(ScenarioResult result)
+    {
+        if (result.Divergence?.Arms is not [{ Recovery: { } only }]) return [];
+        bool hasColumn = Decides(result) && result is { Subject: AnswerSubject.Risk, HaltRisk: null };
+        return hasColumn ? [] : [Say($"Mean downtime: {MeanDowntime(only)}.")];
+    }
+
+    private static Figure MeanDowntime(ArmRecovery arm) =>
+        Figure.Duration(arm.MeanDowntime) with { Notation = Notation.Downtime };
+
+    private static string Repairs(DivergenceArm arm)
+    {
+        if (arm.Halts.Any(halt => halt.CutsWindowShort)) return " Operators did not repair every halt.";
+        return arm.Recovery!.Outages.Count == 0 ? " No outage needed a recovery." : "";
+    }
 
     private static bool Decides(ScenarioResult result) =>
         result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);

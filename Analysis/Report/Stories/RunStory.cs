@@ -58,6 +58,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public RunClock? Clock { get; private init; }
 
+    /// <summary>Whether the headline says if nodes diverged.</summary>
+    public bool TellsDivergence { get; private init; }
+
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
 
@@ -86,6 +89,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
         {
             Clock = clock,
+            TellsDivergence = troubles.TellsDivergence,
             MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
         };
     }

@@ -29,6 +29,9 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             .Select(pause => $"{pause.Of} paused for {Length(pause)}"
                 + (IsAtBoundary(pause) ? " at the activation." : ", as planned."))));
 
+    /// <inheritdoc cref="RunStory.TellsDivergence"/>
+    public bool TellsDivergence => !Outcomes().Any() || Divergence() is not null;
+
     /// <inheritdoc cref="RunStory.View"/>
     public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At))
         ?? run.Health?.Overloads.Min(one => (ulong?)log.Views.After(one.During.From));

@@ -10,7 +10,7 @@ internal static class PeriodTable
 {
     public static SummaryTable[] Of(ScenarioResult result, SamplePeriods[] samples)
     {
-        if (LatencySubject.Latencies(result) is not [_, ..] latencies) return [];
+        if (LatencySubject.OfImpact(result) is not [_, ..] latencies) return [];
         string[] notes = result.TimeCompression is null ? []
             : ["Time is compressed, so the latency during the change is not that of the real schedule."];
         return
@@ -21,12 +21,17 @@ internal static class PeriodTable
         ];
     }
 
-    private static Prose[] Row(ScenarioResult result, string latency, SamplePeriods sample)
+    public static string Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
         string name = sample.Set + (Strings.Same(sample.Condition, result.Conditions[0]) ? "" : $"@{sample.Condition}");
+        return MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
+    }
+
+    private static Prose[] Row(ScenarioResult result, string latency, SamplePeriods sample)
+    {
         return
         [
-            MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : ""),
+            Label(result, latency, sample),
             .. Enum.GetValues<Period>().Select(period => Cell(sample.In(latency, period))),
         ];
 

@@ -38,7 +38,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
             .Select(one => $"{one.Text} [{one.Code}]")];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
-        KeyTable table = Counts() with { Sentences = sentences, Notes = [.. Notes()] };
+        KeyTable table =
+            Counts() with { Sentences = sentences, Notes = [.. Notes().Distinct(StringComparer.Ordinal)] };
         bool isHealthy = rows is [] && result.Runs > 0 && findings.All(one => one.Severity is FindingSeverity.Note);
         string none = $"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}";
         return isHealthy ? table with { Caption = none } : table;
@@ -82,7 +83,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     /// </summary>
     private KeyColumn Column(string heading, params FindingScope[] scopes) => new(heading,
     [
-        .. from finding in rows.GroupBy(row => row.Finding.Code, StringComparer.Ordinal)
+        .. from finding in rows.GroupBy(row => (row.Finding.Code, row.Finding.IsLate))
            let worst = scopes.MaxBy(scope => finding.First().Counts.GetValueOrDefault(scope)?.Share ?? 0)!
            from row in finding
            select Cell(row, row.Counts.GetValueOrDefault(worst) ?? new RunCount(0, Judged(row, worst), null)),
@@ -124,7 +125,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
             yield return remark;
-        if (findings.Where(one => one.Fails).Select(one => one.Code).ToArray() is [_, ..] codes)
+        if (findings.Where(one => one.Fails).Select(one => one.Code).Distinct(StringComparer.Ordinal).ToArray()
+            is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";

@@ -24,28 +24,30 @@ internal static class ResultsTable
             AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune =>
                 new MetricColumns(result, statement).Table(descriptions),
             AnswerSubject.Price => new UpgradeColumns(result, statement).Price(descriptions),
-            AnswerSubject.Impact => new UpgradeColumns(result, statement).Impact(descriptions),
+            AnswerSubject.Impact =>
+                PeriodChanges.AddedTo(new UpgradeColumns(result, statement).Impact(descriptions), result),
             var subject when subject.IsOfUpgrade() => new UpgradeColumns(result, statement).Table(descriptions),
             _ => Of(statement.Tables[0], descriptions),
         };
-        if (statement.Context.Story is not { } story) return values;
+        if (statement.Context.Story is not { } story)
+            return values with { Sentences = [.. values.Sentences, .. statement.Values.Select(row => row.Text)] };
         IEnumerable<KeyColumn> metrics = values.Columns
             .Where(one => HasOwnMetric(result) && one is { Group: "" or PeriodRows.WholeRun, IsLabel: false })
             .Where(one => !result.IsDisturbed || !PeriodRows.IsLatency(one));
-        return Timeline(story, metrics, PeriodClaims.OfOneRun(result));
+        return Timeline(story, metrics, PeriodClaims.OfOneRun(result).Union(statement.Values));
     }
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary, StringComparer.Ordinal).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, IEnumerable<Prose> latencies)
+    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, IEnumerable<Prose> totals)
     {
         (string Time, string Text)[] events =
         [
             .. story.Timeline(),
             .. values.Select(column => ("in all", $"{Digits.Capitalized(column.Heading)}: {ValueIn(column)}")),
-            .. latencies.Select(latency => ("in all", latency.Text)),
+            .. totals.Select(total => ("in all", total.Text)),
         ];
         return new KeyTable("one run", [.. events.Select(one => new KeyRow(one.Time))],
             [new KeyColumn("", [.. events.Select(one => new KeyCell(one.Text))]) { IsText = true }],

@@ -59,7 +59,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     /// <summary>The table of a release that may change speed.</summary>
     public KeyTable Impact(SetDescriptions descriptions) => !result.IsDisturbed ? Table(descriptions)
-        : Table(descriptions, [], [.. LatencySubject.Latencies(result).Select(MetricCatalogue.Named).Select(Column)]);
+        : Table(descriptions, [], [.. LatencySubject.OfImpact(result).Select(MetricCatalogue.Named).Select(Column)]);
 
     private KeyTable Table(SetDescriptions descriptions, KeyColumn[] overall, KeyColumn[] values)
     {

@@ -58,23 +58,24 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     {
         Conclusion = HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend(),
         Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
-        Details =
-        [
-            .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
-                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)}.")
-                : [],
-            .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
-                ? [$"Some limits are not confirmed: {LimitText.Advice(result)}."]
-                : (string[])[],
-            .. HasLimits ? (string[])[] : ["To see which sizes these settings support, add 'limits', such as "
-                + $"{ExampleLimit}."],
-        ],
+        Explanations = HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
+            ? lines.Select(line => Say($"With {NameOf(line)}, {Support(line)}."))
+            : [],
+        Provisos = [("limits", Advice())],
         Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [Table()],
         Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, so no "
             + "size wins."],
     };
+
+    private string? Advice()
+    {
+        if (!HasLimits) return $"To see which sizes these settings support, add 'limits', such as {ExampleLimit}.";
+        return committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
+            ? $"Some limits are not confirmed: {LimitText.Advice(result)}."
+            : null;
+    }
 
     private static string NameOf(CommitteeResult[] line) =>
         line[0].Settings is "" ? "the scenario's settings" : line[0].Settings;
@@ -132,7 +133,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} {Nodes}" : "no size", NameOf,
                 StringComparer.Ordinal)
             .Select(same => $"{same.Key} with {Joined(same, "or")}");
-        return $"Sizes that meet {Limits}: {string.Join("; ", each)}.";
+        return $"Sizes that meet {Limits}: {string.Join("; ", each)}."
+            + (WhyUnconfirmed(committees) is [_, ..] why ? $" Some others are not confirmed{why}." : "");
     }
 
     /// <summary>

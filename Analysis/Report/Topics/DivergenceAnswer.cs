@@ -24,7 +24,9 @@ public static class DivergenceAnswer
     /// <summary>The rates of a scenario with an upgrade; null without one.</summary>
     internal static Claims? Of(ScenarioResult result) => result.Divergence is not { } rates ? null : Of(rates) with
     {
-        Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null : Conclusion(rates),
+        Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null
+            : CountsOnlyRuns(result) ? FrequencyText.Of(rates) : Conclusion(rates),
+        Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
         Praised = FrequencyText.Spared(rates),
         MayLead = result.Subject.IsOfUpgrade(),
         Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
@@ -53,6 +55,12 @@ public static class DivergenceAnswer
 
     internal static IEnumerable<(string, Prose?)> Gaps(DivergenceResult result) =>
         DivergenceText.Gaps(result).Select(gap => ("period", (Prose?)gap));
+
+    /// <summary>Whether the diverged nodes of the only arm are left to the details, as Results has no column for them.
+    /// </summary>
+    private static bool CountsOnlyRuns(ScenarioResult result) =>
+        result.Divergence!.Arms is [{ RunsWithDivergence.Events: > 0, Recovery: null }]
+        && result is not { Subject: AnswerSubject.Risk, Scoreboard: [] };
 
     private static bool IsUneventful(DivergenceResult result) =>
         result.Arms.All(arm => arm.RunsActivated + arm.StuckNodes == 0);

@@ -71,16 +71,22 @@ public static class DivergenceText
     private static string? Course(DivergenceArm arm)
     {
         if (arm.RunsActivated == 0 || arm.Halts.Count >= arm.RunsActivated) return null;
+        return "the upgrade activated" + (arm.RunsActivated < arm.Runs ? " in some" : "")
+            + (OutdatedNodes(arm) is { } stopped ? $", and {stopped}" : "");
+    }
+
+    /// <summary>Says that the joiners, or else all nodes, on the old version stopped; null unless they did.</summary>
+    internal static string? OutdatedNodes(DivergenceArm arm)
+    {
         var joined = arm.Cases.Where(one => one.Case.Kind is CaseKind.Join).Select(one => (one.Run, one.Case.Node))
             .ToHashSet();
         WindowedCase[] left = [.. arm.Cases.Where(one => one.Case.Kind is CaseKind.OldVersion)];
         WindowedCase[] joiners = [.. left.Where(one => joined.Contains((one.Run, one.Case.Node)))];
-        return "the upgrade activated" + (arm.RunsActivated < arm.Runs ? Invariant($" in {arm.RunsActivated}") : "")
-            + (Stopped(joiners, "joiner") ?? Stopped(left, "node"));
+        return Stopped(joiners, "joiner") ?? Stopped(left, "node");
 
         static string? Stopped(WindowedCase[] cases, string noun) =>
             cases.Length > 0 && cases.All(one => one.Case.Idle is not null)
-                ? $", and every {noun} on the old version stopped"
+                ? $"every {noun} on the old version stopped"
                 : null;
     }
 

@@ -76,6 +76,17 @@ public static class EstimateText
                    : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
         ], []);
 
+    /// <summary>The same for several sets.</summary>
+    internal static SummaryTable TableOfAll(ScheduleEstimate[] all) => new(
+        "Diverged execution nodes: estimates from the schedule", ["", "input", "lowest", "highest"],
+        [
+            .. from one in all
+               from row in Table(one).Cells.Index()
+               let set = row.Index > 0 ? "" : Say($"{one.Set} ({Percent(one.Share)} as written)")
+               select (Prose[])[set, .. row.Item],
+        ], [])
+    { LabelColumns = 2 };
+
     internal static Prose Percent(double share) => Notation.Computed.Text(share);
 
     private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>

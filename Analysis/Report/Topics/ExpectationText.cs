@@ -55,8 +55,10 @@ internal static class ExpectationText
     {
         IReadOnlyList<ExpectationResult> all = result.Expectations;
         if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
-        int missed = all.Count(one => one.Missed > 0), held = all.Count(one => one.Runs > 0);
-        yield return missed > 0 ? Invariant($"Expectations not met: {missed} of {all.Count}.")
+        string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => MetricCatalogue.Named(one.Metric).Called)
+            .Distinct(StringComparer.Ordinal)];
+        int held = all.Count(one => one.Runs > 0);
+        yield return missed is not [] ? $"Expectations not met: {Joined(missed, "and")}."
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
             : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {all.Count}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -35,6 +34,12 @@ internal static class GravestProblems
                 .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
             bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
             var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();
+            if (harm.IsLate)
+            {
+                yield return Late(result, harm, harms);
+                continue;
+            }
+
             if (told is [] || LivenessText.Tells(result, harm)) continue;
             if (harm.Code is "missed-expectation" && ExpectationText.AreTheQuestion(result)) continue;
 
@@ -52,7 +57,10 @@ internal static class GravestProblems
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
             if (lead.ToldProblems.Contains(harm.Code, StringComparer.Ordinal)) place = ClaimPlace.Details;
-            yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, Sentence(result, harm, places))
+            Prose sentence = RepeatsDivergence(harm, findings)
+                ? $"Diverged nodes crashed repeatedly{Whose(result, places.SelectMany(same => same))}."
+                : Sentence(result, harm, places);
+            yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, sentence)
             {
                 Place = isFirst ? ClaimPlace.Alarm : place,
                 Code = harm.Code,
@@ -60,6 +68,27 @@ internal static class GravestProblems
             };
         }
     }
+
+    /// <summary>Tells without a count what no rate includes.</summary>
+    private static AnswerClaim Late(ScenarioResult result, Diagnostic harm, Diagnostic[] all)
+    {
+        FindingScope[] scopes = [.. harm.Occurrences.Select(one => one.Scope)];
+        IEnumerable<FindingScope> counted = all.Where(one => Same(one.Code, harm.Code) && !one.IsLate)
+            .SelectMany(one => one.Occurrences, (_, one) => one.Scope);
+        Prose what = ProblemLabels.Of(result, harm, [.. harm.Occurrences.Select(one => one with { Detail = null })]);
+        string runs = scopes.Except(counted).Any() ? "" : " in further runs";
+        return new(Topic.Symptoms, ClaimRank.Detail, $"{LateFindings.Label(what.Text)}{runs}{Whose(result, scopes)}.")
+        {
+            Place = ClaimPlace.Conclusion,
+            Code = harm.Code,
+            Sets = SetsOf(scopes),
+        };
+    }
+
+    /// <summary>Whether a harm's counts would only repeat those of the divergence that it follows.</summary>
+    private static bool RepeatsDivergence(Diagnostic harm, Diagnostic[] all) =>
+        harm.Occurrences.All(one => one.FollowsDivergence)
+        && all.Any(one => one is { Code: "divergence", IsInAnswer: true });
 
     private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
         && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code, StringComparer.Ordinal));
@@ -92,10 +121,7 @@ internal static class GravestProblems
             .Where(one => named.Contains((one.Scope.Set, counts[result.AsSampled(one.Scope)].Runs)))];
         // A curve tells some sets itself, and the figures of the rest alone are not in Problems.
         Prose what = ProblemLabels.Of(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
-        double? onset = some.Min(one => one.Evidence.FirstSeconds);
-        string word = what.Text.EndsWith("halted", StringComparison.Ordinal) ? " at" : ", from";
-        if (result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 })
-            return what + (onset is { } at ? Say($"{word} {Notation.ForTime(at).Text(at)}.") : ".");
+        if (ProblemLabels.IsOfOneRun(result)) return ProblemLabels.WithOnset(what, some) + ".";
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
         var conditions = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal);
@@ -108,12 +134,24 @@ internal static class GravestProblems
             return condition.Count() > 1 ? condition.Key + runs : runs + condition.Key;
         }
 
-        string With(IEnumerable<FindingScope> same)
-        {
-            string[] sets = [.. same.Select(scope => scope.Set).OfType<string>()];
-            if (result.Sets.Count == 1 || sets is []) return "";
-            if (sets.Length == result.Sets.Count) return " with every set";
-            return $" with {OverrideText.Named(sets.Select(set => SweepLabels.InFull(result, set)))}";
-        }
+        string With(IEnumerable<FindingScope> same) => WithSets(result, SetsOf(same));
     }
+
+    /// <summary>Names the sets of some scopes, and their condition if they share one.</summary>
+    private static string Whose(ScenarioResult result, IEnumerable<FindingScope> scopes)
+    {
+        string[] places = [.. scopes.Select(one => FindingText.Where(result, one)).Distinct(StringComparer.Ordinal)];
+        return WithSets(result, SetsOf(scopes)) + (places is [var only] ? only : "");
+    }
+
+    private static string WithSets(ScenarioResult result, string[] sets)
+    {
+        if (result.Sets.Count == 1 || sets is []) return "";
+        if (sets.Length == result.Sets.Count) return " with every set";
+        return " with " + (LivenessText.Leads(result) ? LivenessCases.Sets(result, sets)
+            : OverrideText.Named(sets.Select(set => SweepLabels.InFull(result, set))));
+    }
+
+    private static string[] SetsOf(IEnumerable<FindingScope> scopes) =>
+        [.. scopes.Select(scope => scope.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
 }

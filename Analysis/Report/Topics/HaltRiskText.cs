@@ -20,9 +20,10 @@ internal static class HaltRiskText
         {
             MayLead = only is not null,
             Conclusion = only is null ? null : Answer(only.AsWritten!),
-            Details = [.. Safest(result, arms), .. risk.BreakEvens.Select(Text)],
+            Details = [.. Safest(result, arms)],
+            Provisos = risk.BreakEvens.Select(one => ("release", (Prose?)Text(one))),
             Tables = [table],
-            Key = table,
+            Key = only is null ? table : WithWrittenShare(table, arms),
         };
 
         Prose Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
@@ -68,6 +69,24 @@ internal static class HaltRiskText
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
         select $"In most runs{Digits.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
             + $"{Joined(arm.SaferThan, "and")} (sign test).";
+
+    /// <summary>Puts first what the Answer quotes: the estimates at the study's own share, with their intervals.
+    /// </summary>
+    private static SummaryTable WithWrittenShare(SummaryTable table, ArmHaltRisk[] arms)
+    {
+        List<(string Heading, Func<ShareRisk, Prose> Cell)> columns =
+            [("as written (95% CI)", at => Figure.Of(at.Risk, Notation.Risk).Compact)];
+        if (arms.Any(arm => arm.OutageSeconds is not null)) columns.Add(("its downtime", Downtime));
+        return table with
+        {
+            Header = ["", .. columns.Select(column => column.Heading), .. table.Header.Skip(1)],
+            Cells = [.. table.Cells.Zip(arms, (row, arm) =>
+                (Prose[])[row[0], .. columns.Select(column => column.Cell(arm.AsWritten!)), .. row.Skip(1)])],
+        };
+
+        static Prose Downtime(ShareRisk at) =>
+            at.DowntimeSeconds is { } down ? Figure.Of(down, Notation.Downtime).Compact : "-";
+    }
 
     private static SummaryTable Table(ScenarioResult result, ArmHaltRisk[] arms)
     {

@@ -18,14 +18,26 @@ internal static class ImpactText
         bool isNamed = result.Arms.Count > 1;
         // A verdict on latency compares the sets itself.
         bool isJudged = scenario.Subject is not AnswerSubject.Impact && ShortRuns.Matter(scenario);
-        Prose[] summary = isJudged ? [] : [.. Summary(scenario, arms, isNamed)];
+        DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
+        string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
+        Told[] told = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
+        SummaryTable? stored = told is [] && measured is not [] ? StoredMeans(measured, isNamed) : null;
+        Prose[] summary = stored is not null ? [.. measured.SelectMany(arm => OfStoredMeans(arm, isNamed))]
+            : [.. told.Select(one => Sentence(one, latencies)).OfType<Prose>()];
+        bool leads = scenario.Subject is AnswerSubject.Impact;
         return new Claims(Topic.Impact)
         {
-            MayLead = scenario.Subject is AnswerSubject.Impact,
+            MayLead = leads,
             Conclusion = summary.FirstOrDefault(),
             Details = summary.Skip(1),
             Caveats = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
+            Tables = stored is null ? PeriodChanges.Table(scenario) : [stored],
+            Key = stored,
+            Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
         };
+
+        IEnumerable<Prose> CoursesOf(Told one) =>
+            latencies.SelectMany(latency => PeriodClaims.Course(one.Sample, latency, one.Where));
     }
 
     /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
@@ -39,32 +51,26 @@ internal static class ImpactText
 
     /// <summary>The latencies after the rollout against those before it, and then the worst during it. Of many sets,
     /// it tells those with the lowest and the highest latency.</summary>
-    private static IEnumerable<Prose> Summary(ScenarioResult result, DivergenceArm[] arms, bool isNamed)
+    private static Told[] Select(ScenarioResult result, DivergenceArm[] arms, string latency)
     {
-        DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
-        if (measured is []) return [];
-        string[] latencies = LatencySubject.Latencies(result);
-        // Under cruise control, a slower release can lower the finality latency, but not a block's finalization time.
-        if (latencies is not [] && measured[0].Impact!.Measures[0].Name is RolloutImpact.Finality)
-            latencies = [.. latencies.Prepend("finality-p50").Distinct(StringComparer.Ordinal)];
-        (SamplePeriods Sample, string Where)[] sets =
+        bool isNamed = result.Divergence!.Arms.Count > 1;
+        Told[] sets =
         [
-            .. from sample in SamplePeriods.All(result).Where(_ => latencies is not [])
+            .. from sample in SamplePeriods.All(result)
                let own = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
-               from arm in measured.Where(one => (one.Scenario, one.Set) == (own?.Scenario, own?.Set))
-               orderby sample.In(latencies[^1], Period.After)?.Value ?? double.MaxValue
-               select (sample, isNamed ? $" under {DivergenceText.Qualified(arm)}" : ""),
+               from arm in arms.Where(one => (one.Scenario, one.Set) == (own?.Scenario, own?.Set))
+               orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
+               select new Told(sample, isNamed ? $" under {DivergenceText.Qualified(arm)}" : "", Period.After),
         ];
-        if (sets is []) return measured.SelectMany(arm => OfStoredMeans(arm, isNamed));
-        var worst = sets.MaxBy(one => one.Sample.In(latencies[^1], Period.During)?.Value);
-        return sets.Take(1).Union(sets.TakeLast(1)).Select(one => Sentence(one, Period.After))
-            .Append(Sentence(worst, Period.During)).OfType<Prose>();
+        if (sets.MaxBy(one => one.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
+        return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];
+    }
 
-        Prose? Sentence((SamplePeriods Sample, string Where) set, Period period)
-        {
-            Prose[] clauses = [.. latencies.Select(latency => Clause(set.Sample, latency, period)).OfType<Prose>()];
-            return clauses is [] ? null : Say($"{period} the rollout{set.Where}, {Prose.Join(", and ", clauses)}.");
-        }
+    private static Prose? Sentence(Told one, string[] latencies)
+    {
+        Prose[] clauses = [.. latencies.Select(latency => Clause(one.Sample, latency, one.Period)).OfType<Prose>()];
+        if (clauses is [_, .., var last]) clauses[^1] = "and " + last;
+        return clauses is [] ? null : Say($"{one.Period} the rollout{one.Where}, {Join(", ", clauses)}.");
     }
 
     private static Prose? Clause(SamplePeriods sample, string latency, Period period)
@@ -85,6 +91,21 @@ internal static class ImpactText
         if (arm.Impact.Measures.Where(one => one.Peak is not null).ToArray() is not [_, ..] peaks) yield break;
         yield return Say($"In its worst {PeriodSums.PeakSeconds} s{Under(arm, isNamed)}, ") + Prose.Join(", and ",
             peaks.Select(one => Say($"{Label(one)} is {FigureOf(one.Peak!, one.Name).Wide} s"))) + ".";
+    }
+
+    private static SummaryTable StoredMeans(DivergenceArm[] arms, bool isNamed)
+    {
+        IEnumerable<Prose[]> rows =
+            from arm in arms
+            from one in arm.Impact!.Measures
+            select (Prose[])
+            [
+                $"{Label(one)} [{one.Before.Unit}]{Under(arm, isNamed)}", FigureOf(one.Before, one.Name).Wide,
+                one.Peak is null ? "-" : FigureOf(one.Peak, one.Name).Wide, FigureOf(one.After, one.Name).Wide,
+                (FigureOf(one.Change, one.Name) with { IsDifference = true }).Wide,
+            ];
+        return new SummaryTable("Impact of the release, median over runs (90% CI)",
+            ["", "before", Say($"worst {PeriodSums.PeakSeconds} s").Text, "after", "paired change"], [.. rows], []);
     }
 
     private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
@@ -124,4 +145,7 @@ internal static class ImpactText
     public static int Decimals(MeasureImpact one) => Decimals(one.Name);
 
     private static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
+
+    /// <summary>A set and period that get a sentence.</summary>
+    private sealed record Told(SamplePeriods Sample, string Where, Period Period);
 }

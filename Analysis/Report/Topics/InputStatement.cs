@@ -20,13 +20,17 @@ internal static class InputStatement
         Prose[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
             : [.. deciding, .. reversals];
+        bool leads = result.Runs == 0 || Leads(result);
         return new Claims(Topic.Estimates)
         {
-            MayLead = result.Runs == 0 || Leads(result),
-            Conclusion = lines.FirstOrDefault(),
+            MayLead = leads,
+            Conclusion = leads ? lines.FirstOrDefault() : null,
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
-            Details = lines.Skip(1),
+            // Results has the estimates only if they lead.
+            Explanations = leads ? [] : deciding,
+            Details = lines.Skip(leads ? 1 : deciding.Length),
             Tables = [.. ranked.Select(EstimateText.Table)],
+            Key = ranked.Length > 1 ? EstimateText.TableOfAll(ranked) : null,
             Caveats = [("estimates", ranked.Length > 0 ? OneAtATime : null),
                 .. inputs.Skipped.Select(one => ("variants", (Prose?)$"Skipped {one.Variant}: {one.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],

@@ -21,6 +21,7 @@ internal static class LimitationsText
             Size = Invariant($"{scenario.Nodes} nodes, {Strings.Count(result.Mechanisms.Count, "mechanism")} x ")
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
             Details = [.. Details(result)],
+            Explanations = [.. Counts(result)],
             Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
             Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(one => one.Assumes.Count > 0).Select(one =>
@@ -50,8 +51,8 @@ internal static class LimitationsText
             ? [$"the smallest repair, {Qualified(smallest)}, removes "
                 + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
             : [];
-        string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Take(1)
-            .Select(one => $"{Qualified(one)} removes all")];
+        string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Select(Qualified)];
+        if (all is not []) all = [$"{Listed(all)} remove{(all is [_] ? "s" : "")} all"];
         return $"{string.Join("; ", [start, .. repair, .. all])}.";
 
         static string Qualified(MechanismResult one) =>
@@ -65,19 +66,27 @@ internal static class LimitationsText
     private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
         .Where(one => !ReferenceEquals(one, result.Current) && one.Limitations.All(of => of.IsMet is true));
 
+    /// <summary>The limitations behind the unsafe orderings, the most frequent first.</summary>
+    private static (string Reason, int Orderings)[] Causes(LimitationsResult result) =>
+    [
+        .. from cause in result.Current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
+           orderby cause.Value descending
+           select (Invariant($"because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"), cause.Value),
+    ];
+
     private static IEnumerable<string> Details(LimitationsResult result)
     {
-        MechanismResult current = result.Current;
-        string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
-            .OrderByDescending(cause => cause.Value).Select(cause => Invariant($"{cause.Value} diverge because ")
-                + Invariant($"{Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
-        if (causes.Length > 0) yield return $"Of these orderings, {Listed(causes)}.";
-        if (result.Repair is { } repair)
-        {
-            yield return $"{repair.Name} prevents these divergences"
-                + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.");
-        }
+        if (Causes(result) is [_, ..] causes)
+            yield return $"Nodes diverge {string.Join(", or ", causes.Select(cause => cause.Reason))}.";
+        if (result.Repair is { Assumes.Count: > 0 } repair)
+            yield return $"With {repair.Name}, {string.Join(", and ", repair.Assumes)}.";
+    }
 
+    private static IEnumerable<string> Counts(LimitationsResult result)
+    {
+        string[] causes = [.. Causes(result).Select(cause => Invariant($"{cause.Orderings} diverge {cause.Reason}"))];
+        if (causes.Length > 0) yield return $"Of the orderings, {Listed(causes)}.";
+        if (result.Repair is { } repair) yield return $"{repair.Name} prevents these divergences.";
         string[] best = [.. Complete(result).Select(one => one.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }

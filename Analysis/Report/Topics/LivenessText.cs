@@ -9,17 +9,14 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class LivenessText
 {
-    /// <summary>Sets that need more groups than this to describe are only counted.</summary>
-    private const int MostGroups = 3;
-
     /// <summary>Whether this is the answer's subject, and some run has its metrics.</summary>
     public static bool Leads(ScenarioResult result) =>
         result.Subject is AnswerSubject.Liveness && LivenessRow.Of(result).Length > 0;
 
     /// <summary>Whether its sentences tell a finding already.</summary>
     public static bool Tells(ScenarioResult result, Diagnostic finding) => LivenessRow.Of(result).Length > 0
-        && (finding.Code, finding.Occurrences.All(one => one.Evidence.Cause is "finalization"))
-            is ("epoch-fallback", _) or (RunFindings.Outage, true);
+        && (finding.Code is "epoch-fallback" || (finding.Code is RunFindings.Outage && Leads(result)
+            && finding.Occurrences.All(one => one.Evidence.Cause is "finalization")));
 
     /// <summary>The outcome of each set; null unless the runs have these metrics.</summary>
     public static Claims? Of(ScenarioResult result)
@@ -31,14 +28,16 @@ internal static class LivenessText
             return new Claims(Topic.Liveness)
             {
                 MayLead = false,
-                Details = [.. Problems(rows), Sentence(rows, Finalization.NoStallSeen), Lateness(rows)],
+                Details = Epochs(rows),
+                Explanations = rows.All(row => row.Finalization is Finalization.Live) ? [] : Stalls(result, rows),
+                Provisos = [("operators", Lateness(rows))],
                 Tables = [table],
             };
         }
 
         Prose?[] sentences =
         [
-            .. Problems(rows), Sentence(rows, Finalization.NoStallSeen), Sentence(rows, Finalization.Live),
+            .. Stalls(result, rows), .. Epochs(rows),
             rows.Any(row => row.HasSwitchover) && rows.All(row => row.Missed == 0)
                 ? "The next epoch started in every run."
                 : null,
@@ -53,10 +52,8 @@ internal static class LivenessText
         };
     }
 
-    private static IEnumerable<Prose?> Problems(LivenessRow[] rows)
+    private static IEnumerable<Prose> Epochs(LivenessRow[] rows)
     {
-        yield return Sentence(rows, Finalization.LosesQuorum);
-        yield return Sentence(rows, Finalization.Stalls);
         const string Fallback = "the network entered epoch fallback mode (EFM)";
         if (rows.Where(row => row.Missed > 0).ToArray() is [_, ..] missed)
         {
@@ -71,8 +68,30 @@ internal static class LivenessText
             yield return Under(fallen, rows, Fallback + Among(fallen, row => row.Fallbacks));
     }
 
-    /// <summary>The sentence on the rows with one outcome; null if there are none.</summary>
-    private static Prose? Sentence(LivenessRow[] rows, Finalization outcome)
+    /// <summary>A sentence on each series, from its best outcome to its worst. Series that fared alike share one.
+    /// </summary>
+    private static IEnumerable<Prose> Stalls(ScenarioResult result, LivenessRow[] rows)
+    {
+        LivenessRow[][] series =
+            [.. rows.GroupBy(row => row.Labels[0].Text, (_, own) => own.ToArray(), StringComparer.Ordinal)];
+        return series.GroupBy(Outcomes, NameOf).Select(same => result.Sets.Count == 1 || IsUnnamed()
+            ? Say($"Finalization {same.Key}.")
+            : Say($"Under {Strings.Joined(same, "and")}, finalization {same.Key}."));
+
+        bool IsUnnamed() => series is [_] && result.Sets.All(result.IsInFlowGo);
+
+        string NameOf(LivenessRow[] own) =>
+            own[0].Labels[0].Text + (own.Any(row => result.IsInFlowGo(row.Set)) ? "" : ArmLabels.NotInFlowGo);
+    }
+
+    private static Prose Outcomes(LivenessRow[] rows)
+    {
+        Prose[] all = [.. Enum.GetValues<Finalization>().Select(one => Predicate(rows, one)).OfType<Prose>()];
+        return all is [var only] ? only : Say($"{Join(", ", all[..^1])}, and {all[^1]}");
+    }
+
+    /// <summary>What finalization did in the rows with one outcome; null if there are none.</summary>
+    private static Prose? Predicate(LivenessRow[] rows, Finalization outcome)
     {
         // A stall that compression may hide in one phase is told with the stalls of the other phases.
         HashSet<string> stalling =
@@ -84,16 +103,23 @@ internal static class LivenessText
         if (some is []) return null;
         Bounded[] stalls = [.. some.SelectMany(row => row.Runs)
             .Where(run => LivenessRow.FinalizationOf(run) == outcome).Select(LivenessRow.StallOf)];
-        return Under(some, rows, outcome switch
+        string where = LivenessCases.Among(some, rows);
+        string runs = Among(some, row => row.Runs.Count(run => LivenessRow.FinalizationOf(run) == outcome));
+        return outcome switch
         {
-            Finalization.LosesQuorum => Say($"finalization lost its quorum {Longest()}"),
-            Finalization.Stalls => Say($"finalization stalled {Longest()}"),
-            Finalization.NoStallSeen => "no stall was seen, but compressed runs can miss one",
-            _ => "finalization never stalled for a minute",
-        });
+            Finalization.LosesQuorum => Say($"lost its quorum for {Longest(stalls)}{runs}{where}"),
+            Finalization.Stalls => Say($"stalled for {Longest(stalls)}{runs}{where}"),
+            Finalization.NoStallSeen => Say($"showed no stall{where} (compressed runs can miss one)"),
+            _ => Say($"never stalled for a minute{where}"),
+        };
+    }
 
-        Prose Longest() => Say($"for {Figure.Longest(stalls).Plainly}")
-            + Among(some, row => row.Runs.Count(run => LivenessRow.FinalizationOf(run) == outcome));
+    /// <summary>The table has only the longest stall of each case, so this gives no range.</summary>
+    private static Prose Longest(Bounded[] stalls)
+    {
+        var longest = Figure.Longest(stalls);
+        bool isRange = longest.Bound is not Bound.None && !longest.Plainly.Equals(longest.Alone().Words);
+        return isRange ? Say($"up to {longest.Amount} or more") : longest.Plainly;
     }
 
     /// <summary>Counts the affected runs of each row, unless that is all of them.</summary>
@@ -105,29 +131,8 @@ internal static class LivenessText
             + (rows.Length > 1 ? " each" : "");
     }
 
-    /// <summary>A sentence that opens with its rows, named by the fewest labels that no other row has.</summary>
-    private static Prose Under(LivenessRow[] some, LivenessRow[] all, Prose clause)
-    {
-        if (some.Length == all.Length) return $"{Digits.Capitalized(clause)}.";
-        int[] columns = [.. Enumerable.Range(0, all.Min(row => row.Labels.Length))];
-        List<string> groups = [];
-        for (LivenessRow[] left = some; left.Length > 0 && groups.Count <= MostGroups;)
-        {
-            LivenessRow first = left[0];
-            int[] kept = columns;
-            foreach (int column in columns)
-            {
-                int[] fewer = [.. kept.Where(other => other != column)];
-                if (all.Where(row => row.Matches(first, fewer)).All(some.Contains)) kept = fewer;
-            }
-
-            groups.Add(string.Join(" and ", kept.Select(i => $"{first.Labels[i].Name} {first.Labels[i].Text}".Trim())));
-            left = [.. left.Where(row => !row.Matches(first, kept))];
-        }
-
-        return groups.Count > MostGroups ? Say($"In {some.Length} of {all.Length} cases, {clause}.")
-            : Say($"With {string.Join(", or with ", groups)}, {clause}.");
-    }
+    private static Prose Under(LivenessRow[] some, LivenessRow[] all, string clause) => Digits.Capitalized(
+        LivenessCases.Among(some, all) is [' ', .. var where] ? $"{where}, {clause}." : $"{clause}.");
 
     private static Prose? Lateness(LivenessRow[] rows) => rows.SelectMany(row => row.Runs)
         .Where(run => run[WindowMetrics.LateNodes.Name] > 0).ToArray() is [_, ..] runs

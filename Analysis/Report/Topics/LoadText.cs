@@ -19,6 +19,7 @@ internal static class LoadText
         {
             Conclusion = Conclusion(result),
             Qualifiers = [Losses(result)],
+            Values = [.. Losing(result).Select(set => Say($"Expired or dropped with {set}: {LostIn(result, set)}."))],
             Caveats =
                 [("capacity", "Capacities follow from assumed processing times; put measured ones under "
                     + "'processing'.")],
@@ -99,13 +100,17 @@ internal static class LoadText
     /// <summary>Names the sets whose backlog is smaller by the transactions that they lose.</summary>
     private static Prose? Losses(ScenarioResult result)
     {
-        string[] sets = [.. result.Sets.Where(set => result.LosesMore(set))];
+        string[] sets = Losing(result);
         if (sets is []) return null;
-        Figure most = Figure.Largest(sets.SelectMany(set => result.SamplesOf(set))
-            .Where(one => SetSymptoms.LostShare(one) > 0).Select(LostIn));
+        Figure most = Figure.Largest(sets.Select(set => LostIn(result, set)));
         return Say($"With {OverrideText.Named(sets)}, {most} of transactions expire or are dropped. ")
             + "They add nothing to the lag or the recovery time.";
     }
+
+    private static string[] Losing(ScenarioResult result) => [.. result.Sets.Where(set => result.LosesMore(set))];
+
+    private static Figure LostIn(ScenarioResult result, string set) =>
+        Figure.Largest(result.SamplesOf(set).Where(one => SetSymptoms.LostShare(one) > 0).Select(LostIn));
 
     private static Figure LostIn(ScopedRuns sample)
     {

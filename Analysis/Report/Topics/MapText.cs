@@ -49,7 +49,9 @@ internal static class MapText
 
     private static Prose Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
-        : Say($"at least {Digits.Percent(Holds)} of the runs of every cell");
+        : Say($"{Runs(Lines(map).SelectMany(line => line).MinBy(Share)!)} runs or more in every cell");
+
+    private static double Share(MapCellResult cell) => cell.Met.Share!.Value;
 
     public static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
         map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
@@ -71,8 +73,6 @@ internal static class MapText
         return IsHeld(cells[0])
             ? $"in {Runs(cells.MinBy(Share)!)} runs or more at every level of {factor}"
             : $"in at most {Runs(cells.MaxBy(Share)!)} runs at any level of {factor}";
-
-        static double Share(MapCellResult cell) => cell.Met.Share!.Value;
 
         string Level(MapCellResult cell) => Tight(map.IsXSets ? cell.Y : cell.X);
     }

@@ -34,7 +34,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),
-            Details = Strategies.SelectMany(Details),
+            Details = Strategies.Select(IncorrectSeals),
+            Provisos = Strategies.SelectMany(Strata).Select(text => ("strata", (Prose?)text)),
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
             Minor = [.. WithoutGain(screening)],
@@ -113,30 +114,30 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 totals.Select(total => Say($"{SizeOf(total)} under {Qualified(result, total.Strategy)}")), "and") + ".";
         }
 
-        return worst.Events == 0 ? Say($"{one}; no run halted.")
-            : !IsOnlyBounded(worst) ? Say($"{one} (95% CI {Ends(worst)}).")
-            : Say($"Under {name}, the {risk} is {Below(worst)}; ")
-                + (Losing(worst) is { } lost ? $"upgrades predicted to lose {lost}" : "the strata with a halt")
-                + Say($" contribute {FigureOf(worst).Amount}.");
+        return worst.Events == 0 ? Say($"{one}; no run halted.") : Say($"{one} (95% CI {Ends(worst)}).");
     }
 
-    private IEnumerable<Prose> Details(string strategy)
+    /// <summary>Null if no run had one.</summary>
+    private Prose? IncorrectSeals(string strategy)
+    {
+        if (Total(strategy, RiskOutcome.IncorrectSeal) is not { Events: > 0 } total) return null;
+        Prose size = IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
+        return $"Under {strategy}, the risk of an incorrect seal{SealMark} is {size}.";
+    }
+
+    /// <summary>How much of each total was observed, and how much the other strata may hide.</summary>
+    private IEnumerable<Prose> Strata(string strategy)
     {
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
         {
             // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
-            if (Rest(strategy, outcome) is not { } rest)
-            {
-                if (outcome != RiskOutcome.Halt)
-                    yield return $"Under {strategy}, the risk of {name} is {WithInterval(total)}.";
-                continue;
-            }
-
+            if (Rest(strategy, outcome) is not { } rest) continue;
             Prose part = FigureOf(total).Amount;
-            yield return (Strategies.Length > 1 ? Say($"Under {strategy}, strata with {name} contribute {part}. ")
-                    : outcome == RiskOutcome.Halt ? "" : Say($"Strata with {name} contribute {part}. "))
+            string observed = Losing(total) is { } lost ? $"upgrades predicted to lose {lost}" : "the affected strata";
+            Prose share = IsOnlyBounded(total) ? Say($"{part} to the") : "all the observed";
+            yield return Say($"Under {strategy}, {observed} contribute {share} risk of {name}. ")
                 + Say($"Strata without {name} ({Notation.Weight.Text(rest.Weight)} of upgrades, "
                     + $"{Count(rest.Runs, "run")}) may add up ")
                 + Say($"to {FigureOf(rest).UpperEnd}")

@@ -15,5 +15,6 @@ internal static class OutageText
         {
             Qualifiers = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")
                 + $"{(result.Sets.Count > 1 ? " per set" : "")} had node outages."],
+            Values = [Prose.Say($"Runs with node outages: {seeds} of {result.Seeds}.")],
         };
 }

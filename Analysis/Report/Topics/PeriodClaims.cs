@@ -32,10 +32,17 @@ internal static class PeriodClaims
     public static IEnumerable<Prose> OfOneRun(ScenarioResult result) =>
         from sample in LatencySubject.IsOf(result) ? SamplePeriods.All(result) : []
         from latency in LatencySubject.Latencies(result)
-        let values = Enum.GetValues<Period>().Where(period => sample.In(latency, period) is not null)
-            .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))
-        where values.Any()
-        select Say($"{Digits.Capitalized(MetricCatalogue.Named(latency).Called)}: {Joined(values, "and")}.");
+        from row in Course(sample, latency)
+        select row;
+
+    /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
+    public static Prose[] Course(SamplePeriods sample, string latency, string where = "")
+    {
+        Prose[] values = [.. Enum.GetValues<Period>().Where(period => sample.In(latency, period) is not null)
+            .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
+        string name = Digits.Capitalized(MetricCatalogue.Named(latency).Called);
+        return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
+    }
 
     public static Prose Value(string metric, IntervalEstimate value) => new Digits(metric, [value.Value]).Text(value);
 

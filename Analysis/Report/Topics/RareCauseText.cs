@@ -65,7 +65,10 @@ public static class RareCauseText
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
                     + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
-            Details = [.. Details(result, strategies)],
+            Details = [.. OtherCauses(result)],
+            Explanations = [.. WithoutCause(result, strategies)],
+            Provisos = Precision(result).Select(text => ("seeds", (Prose?)text)),
+            Key = result.Risks.Count == 0 ? null : Key(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
             Caveats = first.Compression is { } time ? [("time", CompressionText.Notes(time).First())] : [],
@@ -128,7 +131,7 @@ public static class RareCauseText
     internal static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
         result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
 
-    private static IEnumerable<Prose> Details(RareCauseResult result, string[] strategies)
+    private static IEnumerable<Prose> Precision(RareCauseResult result)
     {
         foreach (StratumRisk risk in result.Risks.Where(risk => Anyway(result, risk.Strategy) is null
             && risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence, Events: > 0 }))
@@ -140,14 +143,21 @@ public static class RareCauseText
                         + "of two."
                     : "");
         }
+    }
 
+    private static IEnumerable<Prose> WithoutCause(RareCauseResult result, string[] strategies)
+    {
         string without = Where(result, Stratum.WithoutCause);
         foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
         {
             yield return Invariant($"Under {risk.Strategy}, nodes diverged in {risk.Events} of ")
                 + $"{Count(risk.Runs, "run")} {without}: the {Strings.NameOf(result.Event)} is not its only risk.";
         }
+    }
 
+    private static IEnumerable<Prose> OtherCauses(RareCauseResult result)
+    {
+        string without = Where(result, Stratum.WithoutCause);
         StratumRisk[] clean = [.. result.Risks.Where(risk =>
             risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0, UnfinishedRuns: 0 })];
         if (clean.MaxBy(risk => risk.Risk.High) is { } widest)
@@ -160,6 +170,29 @@ public static class RareCauseText
         {
             yield return $"No run {without} has a result, so nodes may also diverge anyway.";
         }
+    }
+
+    /// <summary>The runs with the cause, and then the risks of both strata as the Answer gives them.</summary>
+    private static SummaryTable Key(RareCauseResult result, string[] strategies)
+    {
+        SummaryTable table = Table(result, Stratum.WithCause, strategies);
+        return table with
+        {
+            Cells =
+            [
+                .. table.Cells, Row(Stratum.WithCause, risk => SizeOf(result, risk)),
+                Row(Stratum.WithoutCause, risk => Say($"{risk.Events}/{risk.Runs}: {Share(risk)}")),
+            ],
+        };
+
+        Prose[] Row(Stratum stratum, Func<StratumRisk, Prose> cell) =>
+        [
+            $"per upgrade: divergence {Where(result, stratum)}",
+            .. strategies.Select(one =>
+                result.Find(one, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
+        ];
+
+        static Prose Share(StratumRisk risk) => OrderingRiskText.FigureOf(risk).Compact;
     }
 
     private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)

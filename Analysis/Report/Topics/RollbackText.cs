@@ -9,24 +9,29 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The execution nodes that stayed diverged although their image was rolled back.</summary>
 internal static class RollbackText
 {
-    /// <summary>A sentence on each arm with such nodes. The short answer has that of the arm with the most.</summary>
+    /// <summary>The Answer names the arm with the most such runs, and the details count those of each.</summary>
     public static Claims Of(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
-        string[] sentences = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0)
-            .OrderByDescending(tally => tally.Runs).Select(tally => Sentence(tally, isNamed: arms.Count > 1))];
+        Tally[] all = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];
         return new Claims(Topic.Divergence)
         {
             MayLead = false,
-            Details = [.. sentences.Take(1)],
-            Minor = [.. sentences.Skip(1)],
+            Details = [.. all.Take(1).Select(tally => Warning(tally.Arm, isNamed: arms.Count > 1))],
+            Minor = [.. all.Select(tally => Counts(tally, isNamed: arms.Count > 1))],
         };
     }
 
-    private static string Sentence(Tally tally, bool isNamed) =>
-        $"The old image does not repair a diverged state{(isNamed ? $" under {tally.Arm.Name}" : "")}: "
+    /// <summary>Null if the arm has no such node.</summary>
+    public static string? Warning(DivergenceArm arm, bool isNamed) => Tally.Of(arm).Runs == 0 ? null
+        : $"Going back to the old image did not repair diverged execution nodes{Under(arm, isNamed)}.";
+
+    private static string Counts(Tally tally, bool isNamed) =>
+        $"The old image does not repair a diverged state{Under(tally.Arm, isNamed)}: "
         + Invariant($"in {tally.Runs} of {Count(tally.Arm.Runs, "run")}, execution nodes went back to it and stayed ")
         + "diverged.";
+
+    private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
     /// <param name="Runs">Those in which a node started the old image after it diverged, and was not repaired.</param>
     private sealed record Tally(DivergenceArm Arm, int Runs)

@@ -71,5 +71,5 @@ internal static class RuleRolloutText
     private static string Evidence(RuleRollout one) => one is { RunsWithDispute: 0, RunsWithHalt: 0 }
         ? $"no disputed leader and no halt in {Count(one.Runs, "run")}"
         : Invariant($"disputed leaders in {one.RunsWithDispute} of {Count(one.Runs, "run")} ")
-            + (one.RunsWithHalt == 0 ? "and no halt" : Invariant($"and a halt in {one.RunsWithHalt}"));
+            + (one.RunsWithHalt == 0 ? "and no halt" : "and halted the chain");
 }

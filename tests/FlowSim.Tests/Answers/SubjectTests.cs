@@ -51,7 +51,7 @@ public sealed class SubjectTests
     public void Late_operators_without_a_phase_are_a_question_of_liveness()
     {
         ScenarioResult result = Simulated(ByVersion + Same + Late + "sweep: { late: [20%, 60%] }", 1);
-        Assert.That(ResultText.Of(result).Conclusion, Does.StartWith("With late 60%, finalization lost its quorum"));
+        Assert.That(ResultText.Of(result).Conclusion, Does.Match("lost its quorum for .* with 60% late"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
         Assert.That(((Curves)Overview.Of(result, null, []).Charts[0]).Title, Does.StartWith("Finalization stall"));
     }

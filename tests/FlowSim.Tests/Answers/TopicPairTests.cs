@@ -150,6 +150,7 @@ public sealed class TopicPairTests
         {
             Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is (1\.9|2\.0)\d s vs 1\.6"));
             Assert.That(Formats(result).Values, Has.All.Contain("During the rollout"));
+            Assert.That(ResultText.Of(result).Tables.Select(one => one.Title), Has.One.StartsWith("Impact of"));
         }
     }
 

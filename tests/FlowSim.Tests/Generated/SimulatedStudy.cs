@@ -36,7 +36,7 @@ internal sealed class SimulatedStudy
         if (!Shared.Contains(study)) return;
         if (study.Command is "run") Figures = ChartAgreement.Of(tiny);
         string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
-        rendered = RenderedStudy.Read(tiny.Results, Answer, details);
+        rendered = RenderedStudy.Read(tiny.Results, Answer, details) with { Yaml = study.Yaml };
     }
 
     /// <summary>The terminal's short answer.</summary>

@@ -29,6 +29,17 @@ internal sealed record Datum(params double?[] Numbers)
     /// <summary>The same after the counts of its rate.</summary>
     public Datum After(double? events, double? total) => this with { Numbers = [events, total, .. Numbers] };
 
+    /// <summary>An estimate whose interval is rounded outwards to two digits, as that of a rare risk is.</summary>
+    public Datum Outwards() =>
+        this with { Numbers = [Numbers[0], TwoDigits(Numbers[1], Math.Floor), TwoDigits(Numbers[2], Math.Ceiling)] };
+
+    private static double? TwoDigits(double? value, Func<double, double> round)
+    {
+        if (value is not > 0) return value;
+        double step = Math.Pow(10, Math.Floor(Math.Log10(value.Value)) - 1);
+        return step * round(Math.Round(value.Value / step, 6));
+    }
+
     public bool IsIn(string text) => PrintedNumber.In(text) is var printed && printed.Length <= Numbers.Length
         && printed.Zip(Numbers).All(pair => pair.First.Is(pair.Second));
 }
@@ -50,6 +61,7 @@ internal sealed class CellData(StudyData data)
         ("^runs: incorrect seal", "incorrect-seal"), ("^runs: epoch fallback", "fallback-run"),
         ("^(recovery length|settled in)$", "recovery-length"),
         ("^median sealing latency(,|$)", ArrivalObserver.SealedP50.Name),
+        ("^median block finalization time(,|$)", "finality-p50"),
         ("^paused$", WindowMetrics.Paused.Name), ("^operator$", WindowMetrics.Actions.Name),
         (@"^median finality( over| \(|,|$)", "wait-to-finality-p50"),
         (@"^p99 finality( over| \(|,|$)", "wait-to-finality-p99"),
@@ -66,6 +78,7 @@ internal sealed class CellData(StudyData data)
     {
         if (result.At("map") is not null) return OfMap(cell);
         if (cell.Caption.Says("^total risk")) return OfTotalRisk(cell);
+        if (cell.Row.Says("^per upgrade:")) return OfStratum(cell);
         if (result.At("rareCause") is not null) return OfRareCause(cell);
         if (result.At("sensitivity") is not null) return OfSensitivity(cell);
         if (result.At("robustness") is not null) return OfRobustness(cell);
@@ -74,6 +87,7 @@ internal sealed class CellData(StudyData data)
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
+        if (ChangeIn(cell) is { } change) return data.Estimates[change].Select(Datum.Of);
         if (IsKindOfStart(cell)) return OfKindOfStart(cell);
         return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(one => $"{one}").FirstOrDefault(""));
     }
@@ -108,6 +122,12 @@ internal sealed class CellData(StudyData data)
         ?? data.Metrics.FirstOrDefault(one =>
             cell.Caption.Says($"^{Regex.Escape(one.Called)}([:,]| by | in the | over )"))?.Name;
 
+    /// <summary>The name in estimates.csv of a change from before a rollout; null for another cell.</summary>
+    public string? ChangeIn(ShownCell cell) =>
+        Pattern(@"\w+(?= minus before)").Match(cell.Row) is { Success: true } period
+            ? $"{MetricOf(cell)}:{period}:vs-before"
+            : null;
+
     public DataSample[] SamplesOf(ShownCell cell) => data.NamedBy(cell.Row, cell.Heading, cell.Caption, "base case");
 
     private string? Named(string words) => Array.Find(Aliases, alias => words.Says(alias.Words)).Metric
@@ -138,13 +158,21 @@ internal sealed class CellData(StudyData data)
         let outcome = one.Text("outcome")!
         where cell.Row.Says(outcome is "attributed-divergence" ? "^from the" : outcome.Replace('-', ' '))
         let scale = (int)PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value
-        select Datum.Of(one.At("risk"), scale).After(one.Number("events"), one.Number("runs"));
+        select Datum.Of(one.At("risk"), scale).Outwards().After(one.Number("events"), one.Number("runs"));
+
+    private IEnumerable<Datum> OfStratum(ShownCell cell) =>
+        from one in Own(result.Items("rareCause.risks"), cell)
+        where one.Text("outcome") is "divergence"
+        from risk in (Datum[])[Datum.Of(one.At("risk")), Datum.Of(one.At("risk")).Outwards()]
+        select cell.Row.Says("without") ? risk.After(one.Number("events"), one.Number("runs"))
+            : new Datum(risk.Numbers[cell.Text.Says("^below") ? 2 : 0]);
 
     private IEnumerable<Datum> OfTotalRisk(ShownCell cell) =>
         from one in result.Items("rareCause.totals")
         where one.Text("stratum") is "total" && Same(one.Text("set"), SamplesOf(cell)[0].Set)
             && cell.Heading.Says(one.Text("outcome")!.Replace('-', ' '))
-        select cell.Text.Says("^below") ? new Datum(one.Number("risk.high")) : Datum.Of(one.At("risk"));
+        let risk = Datum.Of(one.At("risk")).Outwards()
+        select cell.Text.Says("^below") ? new Datum(risk.Numbers[2]) : risk;
 
     /// <summary>The median of absolute values, from the runs. The ends of its interval are two of them.</summary>
     private IEnumerable<Datum> OfAbsolute(ShownCell cell, string metric)
@@ -186,6 +214,7 @@ internal sealed class CellData(StudyData data)
     private IEnumerable<Datum> OfHaltRisk(ShownCell cell)
     {
         JsonElement arm = Own(result.Items("haltRisk.arms"), cell).Single();
+        if (cell.Heading.Says("^as written")) return [Datum.Of(arm.At("asWritten.risk"))];
         if (PrintedNumber.In(cell.Heading) is not [var share])
             return [new Datum(arm.Number("criticalChunks"), arm.Number("mostCriticalChunks"))];
         return arm.Items("byShare").Where(one => share.Is(one.Number("share"))).Select(one => Datum.Of(one.At("risk")));

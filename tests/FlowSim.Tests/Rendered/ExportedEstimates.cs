@@ -37,8 +37,11 @@ internal sealed class ExportedEstimates(RenderedStudy study)
     private static IEnumerable<double?> NumbersOf(CsvRow row, ShownCell cell)
     {
         double scale = cell.Text.Says("early") ? -1 : 1;
-        if (row["metric"].Says("^risk:.*cause$")) scale = PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value;
-        return [.. Datum.Of(row).Numbers.Select(one => scale * one), row.FindNumber("events"), row.FindNumber("total")];
+        if (row["metric"].Says("^risk:.*cause$") && !cell.Row.Says("^per upgrade:"))
+            scale = PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value;
+        IEnumerable<double?> numbers = Datum.Of(row).Numbers;
+        if (row["metric"].Says("^risk:")) numbers = numbers.Concat(Datum.Of(row).Outwards().Numbers);
+        return [.. numbers.Select(one => scale * one), row.FindNumber("events"), row.FindNumber("total")];
     }
 
     /// <summary>A pattern for the names of the rows that have a cell's numbers.</summary>
@@ -48,7 +51,10 @@ internal sealed class ExportedEstimates(RenderedStudy study)
         if (data.Result.At("map") is not null) return ".*:within-limits";
         if (cell.Caption.Says("^total risk"))
             return $"risk:{(heading is "halted" ? "halt" : Hyphenated(heading))}:total";
-        if (data.Result.At("rareCause") is not null) return "risk:.*:with-cause";
+        if (data.Result.At("rareCause") is not null)
+            return cell.Row.Says("without") ? "risk:.*:without-cause" : "risk:.*:with-cause";
+        if (cells.ChangeIn(cell) is { } change) return change;
+        if (heading.Says("^as written")) return "halt-risk:as-written";
         if (data.IsOfOrderings) return cell.Row.Says("paused") ? ".*:as-planned" : $"orderings:{FirstWord(cell.Row)}";
         if (cell.Caption.Says("criterion")) return $"criterion:{Regex.Escape(cell.Row)}";
         if (cell.Caption.Says("^estimated halt risk")) return heading.Says("%") ? $".*:at-{heading}" : "critical-.*";

@@ -10,6 +10,9 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
     /// <summary>The numbers in a text. One without a unit has the text's first unit, unless it is in a ratio.</summary>
     public static PrintedNumber[] In(string text)
     {
+        // Such odds have two digits.
+        if (TextSearch.Pattern(@"(?<=^[a-z ]*1 in )[\d,]+$").Match(text) is { Success: true } odds)
+            return [new(1 / Of(odds.Value, "").Value, 0.05 / Of(odds.Value, "").Value)];
         MatchCollection all = TextSearch
             .Pattern($@"(?<![\w.%])(?<ratio>(?<=/))?(?<digits>{Numeric})(?<unit>%| pp\b|{Time})?(?<ratio>/)?")
             .Matches(TextSearch.Pattern(@"(?<=^≥?\d+) of (?=\d)").Replace(text, "/"));

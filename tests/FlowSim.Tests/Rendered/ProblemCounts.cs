@@ -4,10 +4,12 @@ using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>Every code in result.json has exactly one row in Problems, whose cells count its runs and causes.</summary>
+/// <summary>Every code in result.json has exactly one row in Problems, whose cells count its runs and causes.
+/// The halts after a study's window have one more.</summary>
 internal sealed class ProblemCounts(RenderedStudy study)
 {
     private const string Cause = "cause: ", Crashes = " after crashes", Part = "of these, ";
+    private const string Late = "^After the counted period";
 
     private readonly StudyData data = study.Data;
     private readonly KeyTable table = Upright(study.Parts.Problems!);
@@ -36,6 +38,18 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
     /// <summary>The runs that have a code. It is a range only if no file tells how its kinds overlap.</summary>
     public static (int Least, int Most) RunsOf(StudyData data, DataSample sample, string code)
+    {
+        (int least, int most) = InWholeRuns(data, sample, code);
+        return (least - LateRuns(data, sample, code), most - LateRuns(data, sample, code));
+    }
+
+    private static int LateRuns(StudyData data, DataSample sample, string code)
+    {
+        bool isSplit = code is "halt" && data.Result.Number("runs") > 1 && data.Result.At("ruleRollouts") is null;
+        return sample.Runs.Count(run => isSplit && run.FindNumber("symptom-halt") > 0 && run.FindNumber("halted") == 0);
+    }
+
+    private static (int Least, int Most) InWholeRuns(StudyData data, DataSample sample, string code)
     {
         int[] kinds = [.. sample.Findings[code].Select(RunsIn).DefaultIfEmpty()];
         if (kinds is [var only]) return (only, only);
@@ -87,15 +101,20 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private bool IsTrue(Match count, string code, DataSample sample)
     {
         JsonElement[] alike = [.. sample.Findings[code].Where(one => RunsIn(one) == count.Whole("runs"))];
-        if (code is not "outage") return alike is [_, ..] || RunsOf(data, sample, code).Least == count.Whole("runs");
+        if (code is not "outage")
+            return alike is [_, ..] || InWholeRuns(data, sample, code).Least == count.Whole("runs");
         return alike.Any(one => PrintedNumber.In(count.Groups["what"].Value)[^1].Is(one.Number("evidence.value")));
     }
 
     private IEnumerable<string> Codes()
     {
         JsonElement[] findings = data.Result.Items("findings");
-        string[] shown = [.. table.Rows.Where(row => !row.IsPart).Select(row => row.Label).Concat(table.Sentences)
-            .Select(CodeIn).Order(StringComparer.Ordinal)];
+        var isLate = table.Rows.Where(row => !row.IsPart).Select(row => row.Label).Concat(table.Sentences)
+            .ToLookup(label => label.Says(Late), CodeIn);
+        if (data.Samples.Any(sample => LateRuns(data, sample, "halt") > 0) && !isLate.Contains(true))
+            yield return "no row for the halts after the window";
+        string[] shown = [.. isLate[true].Except(isLate[false], StringComparer.Ordinal).Concat(isLate[false])
+            .Order(StringComparer.Ordinal)];
         SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
         if (!shown.SequenceEqual(found, StringComparer.Ordinal))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
@@ -133,10 +152,14 @@ internal sealed class ProblemCounts(RenderedStudy study)
         string code = CodeIn(table.Rows[row].Label);
         JsonElement[] findings = [.. sample.Findings[code]];
         (int runs, int total) = Read(row);
-        (int least, int most) = RunsOf(data, sample, code);
+        (int late, bool isLate) = (LateRuns(data, sample, code), table.Rows[row].Label.Says(Late));
+        (int least, int most) = isLate ? (late, late) : RunsOf(data, sample, code);
         if (runs < least || runs > most) yield return $"wrong count {column.Cells[row].Text} of {code}";
         double? expected = data.IsOfOrderings ? sample.Runs.Length : findings.Max(one => one.Number("evidence.ofRuns"));
         if (total != (expected ?? total)) yield return $"wrong total of {code}";
+
+        // result.json has the kinds and causes only of whole runs.
+        if (isLate || late > 0) yield break;
 
         ILookup<bool, int> isCause = parts.ToLookup(part => table.Rows[part].Label.Says($"^{Cause}"));
         foreach (int part in isCause[false].Where(part => !IsKind(table.Rows[part].Label, Read(part).Runs, findings)))

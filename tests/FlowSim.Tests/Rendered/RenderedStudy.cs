@@ -50,6 +50,9 @@ internal sealed record RenderedStudy(
 {
     private const string Timeline = "one run";
 
+    /// <summary>The scenario file.</summary>
+    public string Yaml { get; init; } = "";
+
     public bool HasTimeline => Parts.Results?.Caption is Timeline;
 
     /// <summary>The cells of Results that have a number, unless it is a timeline.</summary>

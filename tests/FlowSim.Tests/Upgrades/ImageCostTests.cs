@@ -110,7 +110,7 @@ public sealed class ImageCostTests
     [Long]
     public void Every_format_shows_that_a_longer_validation_delays_finality()
     {
-        using Scenarios.Tiny tiny = new(Text(Images("processing: { validate: 160ms }", from: 60), 150,
+        using Scenarios.Tiny tiny = new(Text(Images("processing: { validate: 160ms }", from: 60), 240,
             "processing: { validate: 10ms }", "divergence-window: 0s..150s")
             .Replace("1..1", "1..5", StringComparison.Ordinal));
         (int code, string output, _) = tiny.Run();
@@ -124,8 +124,19 @@ public sealed class ImageCostTests
         using StreamReader page = new(new ZLibStream(new MemoryStream(
             Convert.FromBase64String(PageBlock.In(Read("s.html")).Single().Data)), CompressionMode.Decompress));
         string markdown = Read("divergence.md").Replace("\\", "", StringComparison.Ordinal);
-        Assert.That(new[] { output, markdown, page.ReadToEnd() },
-            Has.All.Match(@"block finalization time is 1\.7\d s vs 1\.6\d s before"));
+        string[] formats = [output, markdown, page.ReadToEnd()];
+        Assert.That(formats, Has.All.Match(@"block finalization time is 1\.[78]\d s vs 1\.6\d s before"));
+
+        // With five runs, the interval of the median is their range.
+        var answer = Divergence.Answered.Of(tiny);
+        double?[] changes = [.. answer.Result.Samples[0].Runs
+            .Select(run => run["finality-p50:after"] - run["finality-p50:before"]).Order()];
+        string cell = Generated.ShownCell.In(answer.Table)
+            .First(one => one.Row.EndsWith("after minus before", StringComparison.Ordinal)).Text;
+        Assert.That(changes[2], Is.EqualTo(value).Within(0.05));
+        Assert.That(Generated.PrintedNumber.In(cell).Select(number => number.Value),
+            Is.EqualTo(new[] { changes[2], changes[0], changes[4] }).Within(0.0051));
+        Assert.That(formats, Has.All.Contain("after minus before").And.All.Contain(cell.Split('(')[1]));
         Assert.That(Read("rollout-impact.csv"),
             Does.Contain(FormattableString.Invariant($"finalization-time,s,change,{value},")));
     }

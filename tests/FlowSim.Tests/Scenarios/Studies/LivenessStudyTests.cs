@@ -30,8 +30,8 @@ public sealed class LivenessStudyTests
         Assert.That(new[] { few, many }.Select(run => (run["halted"], run["next-epoch-missed"])),
             Has.All.EqualTo((0d, 0d)));
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.StartWith("With late 43%, finalization lost its quorum for 24 h. "
-            + "With late 15%, no stall was seen, but compressed runs can miss one."));
+        Assert.That(statement.Conclusion, Does.StartWith("Under protocol-version (not in flow-go), finalization showed "
+            + "no stall with 15% late (compressed runs can miss one), and lost its quorum for 24 h with 43% late."));
         Assert.That(statement.Key!.Rows.Select(row => row[4]), Is.EqualTo(["no stall seen", "stalls 24 h"]));
         Assert.That(statement.Details, Has.One.Contains("'time-compression: 1' under 'upgrade-study'")
             .And.One.Contains($"--set {Quote.Argument(few.Key.Set)} --seed 1"));
@@ -59,8 +59,8 @@ public sealed class LivenessStudyTests
         Statement statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Conclusion, Does.StartWith("With phase dkg, the network entered epoch fallback mode "
-            + "(EFM) and the next epoch did not start; otherwise it started. Finalization never stalled"));
+        Assert.That(statement.Conclusion, Does.StartWith("Finalization never stalled for a minute. In the DKG phase, "
+            + "the network entered epoch fallback mode (EFM) and the next epoch did not start; otherwise it started."));
         Assert.That(statement.Key!.Header, Is.EqualTo(["", "phase staking", "phase dkg"]));
         Assert.That(statement.Key.Rows.Single(), Is.EqualTo(["rolling", "no stall", "no stall, EFM"]));
     }
@@ -72,6 +72,18 @@ public sealed class LivenessStudyTests
         using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes, LightLoad));
         Assert.That(Answered.Of(tiny).Parts.Assumptions.Select(row => row.Text),
             Has.Exactly(avoids ? 1 : 0).Contains("avoid the DKG"));
+    }
+
+    [Test]
+    public void Sets_are_named_by_their_levels_and_no_other_set_is_implied()
+    {
+        StudyArm[] arms = [Arm("a", "dkg", "15%"), Arm("b", "dkg", "25%"), Arm("c", "staking", "15%")];
+        ScenarioResult result = ResultText.Frame(["a", "b", "c"]) with { Arms = arms };
+        Assert.That(LivenessCases.Sets(result, ["a", "b", "c"]),
+            Is.EqualTo("hcu (in the DKG phase with 15% or 25% late) and hcu (in the staking phase with 15% late)"));
+
+        static StudyArm Arm(string set, string phase, string late) =>
+            new(set, "hcu", "hcu") { Factors = [new("phase", phase, null), new("late", late, null)] };
     }
 
     [Test]

@@ -1,0 +1,55 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Sets apart the runs that had a problem only after the counted period, so that an answer has one count of
+/// it: that of its metric. result.json keeps the count over whole runs.</summary>
+internal static class LateFindings
+{
+    /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
+    public static IEnumerable<Diagnostic> Split(ScenarioResult result, Diagnostic finding)
+    {
+        if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Code) is not { } metric)
+            return [finding];
+        return finding.Occurrences
+            .SelectMany(one => one.Parts?.Select(part => AffectedRuns.Added(finding.Code, part, result))
+                ?? ByMetric(one, metric))
+            .GroupBy(one => one.IsLate).OrderBy(same => same.Key)
+            .Select(same => finding with { Occurrences = [.. same] });
+    }
+
+    /// <summary>Says that something happened only after the counted period.</summary>
+    public static string Label(string what) => $"After the counted period, {Digits.InLowerCase(what)}";
+
+    /// <summary>The metric that counts a finding within the window; null if the answer counts whole runs.</summary>
+    private static string? MetricOf(ScenarioResult result, string code)
+    {
+        string? metric = code switch
+        {
+            "halt" => WindowMetrics.Halted.Name,
+            "incorrect-seal" => WindowMetrics.IncorrectSeal.Name,
+            "epoch-fallback" => "fallback-run",
+            _ => null,
+        };
+        if (result.KeyMetrics.Contains(metric, StringComparer.Ordinal)) return metric;
+        // The table on new consensus rules has the halts of whole runs.
+        if (code is not "halt" || result.Subject is AnswerSubject.Rules) return null;
+        return result.Subject.IsOfUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;
+    }
+
+    private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)
+    {
+        ILookup<bool, Measurement> isLate = whole.Runs.ToLookup(run => run[metric] == 0);
+        if (!isLate.Contains(true) || whole.Runs.Count != whole.Evidence.Runs) return [whole];
+        return isLate.Select(runs => whole with
+        {
+            IsLate = runs.Key,
+            Evidence = whole.Evidence with { Runs = runs.Count() },
+            Runs = [.. runs],
+            Affected = null,
+            Detail = null,
+        });
+    }
+}

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How far each latency of a rollout lies from its value before, paired by run.</summary>
+internal static class PeriodChanges
+{
+    private static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];
+
+    /// <summary>Adds rows to the Results of a single set. Several sets are compared with each other there.</summary>
+    public static KeyTable AddedTo(KeyTable table, ScenarioResult result)
+    {
+        if (result.Samples.Count > 1 || SamplesOf(result) is not [var only]) return table;
+        if (!table.Columns.Any(column => column.Heading is PeriodRows.Heading)) return table;
+        string[] latencies = LatencySubject.OfImpact(result);
+        Period[] periods = [.. Later.Except([Period.Recovery])
+            .Where(period => latencies.Any(latency => only.Change(latency, period) is not null))];
+        return table with
+        {
+            Rows = [.. table.Rows, .. periods.Select(_ => new KeyRow(""))],
+            Columns = [.. table.Columns.Select(column => column with
+            {
+                Cells = [.. column.Cells, .. periods.Select(period => new KeyCell(TextOf(column, period)))],
+            })],
+            Notes = [.. table.Notes, .. periods.Take(1).Select(_ => "minus before: the median of each run's change.")],
+        };
+
+        Prose TextOf(KeyColumn column, Period period)
+        {
+            if (column.Heading is PeriodRows.Heading) return NameOf(period);
+            return latencies.Contains(column.Metric, StringComparer.Ordinal) ? Cell(only, column.Metric!, period) : "";
+        }
+    }
+
+    /// <summary>The changes of every set, for the details; no table if none was measured.</summary>
+    public static SummaryTable[] Table(ScenarioResult result)
+    {
+        Prose[][] rows =
+        [
+            .. from latency in LatencySubject.OfImpact(result)
+               from sample in SamplesOf(result)
+               select Later.Select(period => Cell(sample, latency, period))
+                   .Prepend(PeriodTable.Label(result, latency, sample)).ToArray(),
+        ];
+        string title = $"Impact of the release, paired by run: median change{ResultTables.Interval(result)}";
+        return rows is [] ? [] : [new SummaryTable(title, ["", .. Later.Select(NameOf)], rows, [])];
+    }
+
+    /// <summary>The same for <see cref="EstimatesCsv"/>.</summary>
+    public static IEnumerable<EstimateRow> Rows(ScenarioResult result) =>
+        from sample in SamplesOf(result)
+        from latency in LatencySubject.OfImpact(result)
+        from period in Later
+        select EstimateRow.Of(sample.Set, sample.Condition, PeriodMetrics.In(latency, period))
+            .Part("vs-before", sample.Change(latency, period));
+
+    private static SamplePeriods[] SamplesOf(ScenarioResult result) => [.. SamplePeriods.All(result)
+        .Where(sample => PrintedRates.ArmOf(result, sample.Set, sample.Condition)?.Impact?.Measures.Count > 0)];
+
+    private static string NameOf(Period period) => $"{PeriodMetrics.NameOf(period)} minus before";
+
+    private static Prose Cell(SamplePeriods sample, string latency, Period period)
+    {
+        if (sample.Change(latency, period) is not { } change) return "-";
+        Digits amounts = new(latency, [sample.In(latency, period)?.Value], change.Value);
+        return amounts.Paired(change) + (change.Runs < sample.Runs ? Prose.Say($" (n={change.Runs})") : "");
+    }
+}
