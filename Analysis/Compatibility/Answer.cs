@@ -104,7 +104,8 @@ public static partial class SensitivityText
 {
     /// <summary>One sentence for each result of the sensitivity analysis.</summary>
     public static IEnumerable<string> Of(SensitivityStudy study) => SensitivityResult.Of(study).Answers
-        .Select(answer => SensitivityStatement.Answer(answer).Text);
+        .Select(answer => SensitivityStatement.Answer(answer).Text
+            + (answer.Reference is null && SensitivityStatement.Values(answer) is { } range ? $" {range}" : ""));
 }
 
 public static partial class AnswerTable

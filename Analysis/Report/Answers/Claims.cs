@@ -95,6 +95,10 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The codes of the findings whose counts the conclusion gives.</summary>
     public IReadOnlyList<string> ToldProblems { get; init; } = [];
 
+    /// <summary>The code of the finding that it is about. If that is told as a problem, its details are not repeated.
+    /// </summary>
+    public string? Finding { get; init; }
+
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>

@@ -14,12 +14,13 @@ internal static class Composer
         Claims[] all = [.. topics.OfType<Claims>().OrderBy(one => (!Leads(one), one.Topic))];
         Claims? lead = all.FirstOrDefault(Leads);
         Diagnostic[] diagnostics = FindingCatalogue.Of(result, isShort);
+        AnswerClaim[] problems = [.. GravestProblems.Of(result, diagnostics, lead)];
         return new Statement("")
         {
             Claims =
             [
                 .. SymptomClaims.Leading(result, diagnostics, lead?.Favoured ?? []),
-                .. all.SelectMany(topic => Ranked(topic, lead)).Concat(GravestProblems.Of(result, diagnostics, lead))
+                .. all.SelectMany(topic => Ranked(topic, lead), Unrepeated).Concat(problems)
                     .OrderBy(claim => claim.Rank).DistinctBy(claim => (claim.Sentence, ConditionOf(claim))),
             ],
             Size = all.Select(one => one.Size).FirstOrDefault(size => size is not null) ?? "",
@@ -29,6 +30,11 @@ internal static class Composer
             Diagnostics = diagnostics,
             Source = result,
         };
+
+        AnswerClaim Unrepeated(Claims topic, AnswerClaim claim) => claim.Place is ClaimPlace.Answer
+            && problems.Any(one => one.Place is not ClaimPlace.Details && Same(one.Code!, topic.Finding))
+                ? claim with { Place = ClaimPlace.Details }
+                : claim;
 
         // Two conditions may have the same meaning, and each keeps its row.
         string? ConditionOf(AnswerClaim claim) =>
@@ -77,6 +83,12 @@ internal static class Composer
 
     private static bool Leads(Claims topic) => topic.MayLead && topic.Has(ClaimRank.Conclusion);
 
+    /// <summary>If Results has the outcomes of new rules, the study's values are only in the details.</summary>
+    private static ClaimPlace DemotedPlace(AnswerClaim claim, Claims? lead) =>
+        lead is { Key: not null, Topic: Topic.Rules } && claim.Topic is Topic.Study && claim.Content.Figures.Any()
+            ? ClaimPlace.Details
+            : ClaimPlace.Answer;
+
     /// <summary>A topic's claims in their final ranks. Any other conclusion than the leading one is a detail, and
     /// takes its qualifiers along.</summary>
     private static IEnumerable<AnswerClaim> Ranked(Claims topic, Claims? lead) =>
@@ -87,7 +99,7 @@ internal static class Composer
         select claim with
         {
             Rank = isDemoted ? ClaimRank.Detail : claim.Rank,
-            Place = isDemoted ? ClaimPlace.Answer : claim.Place,
+            Place = isDemoted ? DemotedPlace(claim, lead) : claim.Place,
             Sets = claim.Rank is ClaimRank.Conclusion ? [.. topic.Favoured.Distinct(StringComparer.Ordinal)] : [],
         };
 }

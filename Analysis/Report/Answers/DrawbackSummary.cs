@@ -23,22 +23,30 @@ internal static class DrawbackSummary
     public static (Prose? Text, ClaimPlace Place) Of(ScenarioResult result)
     {
         if (Costs(result) is not [_, ..] costs) return (Sentences(result, All(result)), ClaimPlace.Details);
-        Drawback[] valued = [.. Valued(result, costs)];
+        Drawback[] valued = HasColumns(result) ? [.. Valued(result, costs)] : [];
         return (Sentences(result, costs, one => Cost(result, one, valued.Contains(one))), ClaimPlace.Answer);
     }
 
     /// <summary>The metrics of the costs whose values the Answer reads out.</summary>
     public static IEnumerable<string> Metrics(ScenarioResult result)
     {
-        if (result is not { Tune: null, Curve: null }) return [];
+        if (result.Curve is not null) return [];
         result = result.Lowest?.VersusOwn ?? result;
-        return Valued(result, Costs(result)).Select(one => PeriodMetrics.Plain(one.Contrast.Metric))
+        return Valued(result, Costs(result)).Concat(InConclusion(result))
+            .Select(one => PeriodMetrics.Plain(one.Contrast.Metric))
             .Distinct(StringComparer.Ordinal);
     }
 
     /// <summary>Some drawbacks, each with its values.</summary>
     public static Prose Sentences(ScenarioResult result, Drawback[] all) =>
         Sentences(result, all, one => Cost(result, one, IsMeasured(result, one)));
+
+    /// <summary>Whether Results has columns for the costs.</summary>
+    private static bool HasColumns(ScenarioResult result) =>
+        result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune or AnswerSubject.Risk;
+
+    private static Drawback[] InConclusion(ScenarioResult result) =>
+        result.Tune is { } tune && new TuneText(result, tune).Warned is { } told ? [told] : [];
 
     private static Drawback[] All(ScenarioResult result)
     {
@@ -55,7 +63,8 @@ internal static class DrawbackSummary
     private static Drawback[] Costs(ScenarioResult result)
     {
         var quoted = ReadoutValues.Quoted(result).ToHashSet();
-        return [.. All(result).Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))];
+        return [.. All(result).Except(InConclusion(result))
+            .Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))];
 
         bool IsNew(Drawback one)
         {
@@ -113,6 +122,7 @@ internal static class DrawbackSummary
         return drawback switch
         {
             { Kind: DrawbackKind.RareHarm } => $"worse {called} in rare runs",
+            { Kind: DrawbackKind.MoreBlocks } when !HasColumns(result) => "more blocks to execute",
             { Kind: DrawbackKind.MoreBlocks } when change is ['+', .. var more] => $"{more} more blocks to execute",
             { Kind: DrawbackKind.MoreBlocks } => Say($"more blocks to execute ({values})"),
             _ when !hasValues => $"worse {called}",

@@ -56,6 +56,8 @@ internal static class SymptomText
     public static string Beside(ScenarioResult result, string set)
     {
         ScopedSymptom? gravest = result.SymptomsOf(set).MinBy(one => (one.Symptom.Kind, -one.Symptom.Each.Count));
+        // An upgrade's one count of halts is that of its window.
+        if (gravest?.Symptom.Kind is SymptomKind.Halt && result.Divergence is not null) return " (but it can halt)";
         if (gravest is not null) return $" (but {InRuns(result, gravest)})";
         return result.LosesMore(set) ? " (but it loses more transactions)" : "";
     }

@@ -94,7 +94,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     /// <summary>The values that a search proposes.</summary>
     private string? Proposal(string set) =>
         result.Tune?.Proposals.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
-            ? TuneText.Changes(found, hasToday: false)
+            ? TuneText.Changes(found)
             : null;
 
     /// <summary>A metric's column, and beside it the paired differences from the baseline with their intervals. They

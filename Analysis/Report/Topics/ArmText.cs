@@ -103,8 +103,10 @@ internal sealed class ArmText(ScenarioResult result)
         Prose values = Prose.Join(" ", asked.Select(metric =>
             counts.TallyOf(metric) is { } tally ? counts.Of(tally) : AskedValue(metric)).OfType<Prose>());
         bool countsRuns = ReadoutLeads.CountsRuns(result);
-        bool showsNodes = UpgradeColumns.Metrics(result).Any(UpgradeColumns.IsOfNodes);
-        Prose rates = result.Runs > 1 && !showsNodes && counts.HasDivergence ? FrequencyText.Of(divergence)
+        bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
+            && UpgradeColumns.Metrics(result).Any(UpgradeColumns.IsOfNodes);
+        Prose rates = !ResultsTable.IsStory(result) && !showsNodes && counts.HasDivergence
+            ? FrequencyText.Of(divergence)
             : DivergenceText.Conclusion(divergence);
         Prose? recovery = RecoveryText.Answer(divergence);
         return claims with

@@ -109,7 +109,7 @@ internal static class DecisionText
         string[] differing = result.DifferingMetrics();
         return (differing.Length == 0
             ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."
-            : $"The sets differ in {Count(differing.Length, "metric")}, most in "
+            : $"The sets differ in {(differing is [_] ? "" : "several metrics, most in ")}"
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 

@@ -27,6 +27,7 @@ public static class DivergenceAnswer
         Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null
             : CountsOnlyRuns(result) ? FrequencyText.Of(rates) : Conclusion(rates),
         Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
+        Finding = "divergence",
         Praised = FrequencyText.Spared(rates),
         MayLead = result.Subject.IsOfUpgrade(),
         Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,

@@ -41,7 +41,7 @@ internal static class ExpectationText
     /// <summary>The tally, which is a detail if the conclusion is about the expectations.</summary>
     public static Claims Of(ScenarioResult result) => AreTheQuestion(result)
         ? new(Topic.Expectations) { Explanations = [.. Tally(result)] }
-        : new(Topic.Expectations) { Details = [.. Tally(result)] };
+        : new(Topic.Expectations) { Details = [.. Tally(result)], Finding = "missed-expectation" };
 
     public static bool AreTheQuestion(ScenarioResult result) =>
         result is { Divergence: null, Map: null, Limits.Count: 0 } && !LoadText.Leads(result)

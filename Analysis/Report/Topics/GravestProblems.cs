@@ -56,13 +56,14 @@ internal static class GravestProblems
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
+            if (isFirst) place = ClaimPlace.Alarm;
             if (lead.ToldProblems.Contains(harm.Code, StringComparer.Ordinal)) place = ClaimPlace.Details;
-            Prose sentence = RepeatsDivergence(harm, findings)
+            Prose sentence = RepeatsDivergence(result, harm, findings)
                 ? $"Diverged nodes crashed repeatedly{Whose(result, places.SelectMany(same => same))}."
                 : Sentence(result, harm, places);
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, sentence)
             {
-                Place = isFirst ? ClaimPlace.Alarm : place,
+                Place = place,
                 Code = harm.Code,
                 Sets = [.. places.SelectMany(same => same).Select(scope => scope.Set).OfType<string>()],
             };
@@ -86,9 +87,9 @@ internal static class GravestProblems
     }
 
     /// <summary>Whether a harm's counts would only repeat those of the divergence that it follows.</summary>
-    private static bool RepeatsDivergence(Diagnostic harm, Diagnostic[] all) =>
+    private static bool RepeatsDivergence(ScenarioResult result, Diagnostic harm, Diagnostic[] all) =>
         harm.Occurrences.All(one => one.FollowsDivergence)
-        && all.Any(one => one is { Code: "divergence", IsInAnswer: true });
+        && all.Any(one => one.Code is "divergence" && (one.IsInAnswer || result.Divergence is not null));
 
     private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
         && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code, StringComparer.Ordinal));

@@ -65,9 +65,9 @@ public static class RareCauseText
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
                     + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
-            Details = [.. OtherCauses(result)],
-            Explanations = [.. WithoutCause(result, strategies)],
             Provisos = Precision(result).Select(text => ("seeds", (Prose?)text)),
+            Explanations = [.. WithoutCause(result, strategies)],
+            Details = [.. OtherCauses(result)],
             Key = result.Risks.Count == 0 ? null : Key(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],

@@ -32,7 +32,8 @@ internal static class RobustnessStatement
                 + "it breaks a limit or halts."],
         };
         if (result.HasUntestedSet) return claims;
-        bool isTooSmall = result.Seeds < result.Decision?.FewestSeeds;
+        string[] losers = robustness.Unbeaten.Count == 0 ? []
+            : [.. robustness.Tested.Except(robustness.Unbeaten, StringComparer.Ordinal)];
         Prose? assumed = result.Decision is not { } decision ? null
             : Say($"With the assumed model: {new Readout(result, decision).Text()}");
 
@@ -42,14 +43,9 @@ internal static class RobustnessStatement
                 : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
                     robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
-            Explanations = [isTooSmall ? assumed : null],
             Provisos = [DecisionText.DefaultMetric(result)],
-            Details =
-            [
-                isTooSmall ? null : assumed,
-                .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
-                    StringComparer.Ordinal).Select(set => Say($"{set} {Losses(robustness, set)}.")),
-            ],
+            Details = losers.Select(set => Say($"{set} {Losses(robustness, set, hasValues: false)}.")),
+            Explanations = [assumed, .. losers.Select(set => Say($"{set} {Losses(robustness, set)}."))],
         };
     }
 
@@ -101,11 +97,11 @@ internal static class RobustnessStatement
     }
 
     /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
-    public static Prose Losses(RobustnessResult robustness, string set)
+    public static Prose Losses(RobustnessResult robustness, string set, bool hasValues = true)
     {
         (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
         return Invariant($"loses in {robustness.LostBy(set)} of {Count(robustness.DistinctCases, "case")}: it ")
-            + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (all[0].Loss.BeatenBy is not { } gain ? ""
+            + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (!hasValues || all[0].Loss.BeatenBy is not { } gain ? ""
                 : Say($" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})"));
     }
 

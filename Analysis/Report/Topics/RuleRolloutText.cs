@@ -21,7 +21,7 @@ internal static class RuleRolloutText
         Claims claims =
             new(Topic.Rules) { Caveats = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
-            return claims with { Details = [.. all.Select(Told)] };
+            return claims with { Details = [.. all.Select(Told)], Values = Disputes(all) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         claims = claims with
         {
@@ -29,18 +29,21 @@ internal static class RuleRolloutText
             Favoured = [first.Set],
             Details = [.. all.Where(one => one != first).Select(Told)],
         };
-        if (!AsksOnlyThis(result)) return claims;
+        if (!AsksOnlyThis(result)) return claims with { Values = Disputes(all) };
         SummaryTable table = Table(all);
         return claims with { Tables = [table], Key = table, Caveats = [ContrastText.Evidence(null, first.Runs)] };
 
-        string Told(RuleRollout one) =>
-            $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";
+        string Told(RuleRollout one) => one.RunsWithHalt > 0 ? $"{one.Set}: {Verdict(result, one)}"
+            : $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";
     }
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
     private static bool AsksOnlyThis(ScenarioResult result) =>
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
+
+    private static Prose[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(one => one.RunsWithDispute > 0)
+        .Select(one => Prose.Say($"Runs of {one.Set} with a disputed leader: {one.RunsWithDispute} of {one.Runs}."))];
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
         "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],

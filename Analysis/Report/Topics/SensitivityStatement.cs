@@ -52,10 +52,11 @@ internal static class SensitivityStatement
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Details =
             [
-                .. Details(answers[0]),
+                leads ? Values(answers[0]) : null, .. Details(answers[0]),
                 .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
                 .. Winners(result, sensitivity),
             ],
+            Explanations = [leads ? null : Values(answers[0]), .. answers.Select(Spread)],
         };
     }
 
@@ -77,11 +78,7 @@ internal static class SensitivityStatement
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
         string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
             : "is not shown to shift beyond the margin with any tested assumption";
-        if (answer.Reference is null)
-        {
-            string start = $"{Digits.Capitalized(metric)} {influence}";
-            return $"{start}: it ranges from {Range(answer, answer.MostInfluential)}.";
-        }
+        if (answer.Reference is null) return $"{Digits.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse }
             && answer.Variants.Append(answer.Assumed).Any(one => one.IsOfMostRuns);
@@ -133,7 +130,9 @@ internal static class SensitivityStatement
             [
                 .. rows.Select(one => (Prose[])
                 [
-                    one.Name, amounts.Cell(one.Estimate, isDifference),
+                    one.Name,
+                    one == answer.Assumed && one.Estimate is { } assumed ? amounts.Of(assumed, isDifference).Wide
+                        : amounts.Cell(one.Estimate, isDifference),
                     one.Shift is null ? "" : amounts.Paired(one.Shift),
                     .. isDifference ? [Verdict(one)] : (string[])[],
                 ]),
@@ -143,15 +142,25 @@ internal static class SensitivityStatement
         };
     }
 
-    private static IEnumerable<Prose> Details(SensitivityAnswer answer)
+    /// <summary>The value as assumed, and its range; null if it was not measured.</summary>
+    public static Prose? Values(SensitivityAnswer answer)
     {
-        if (answer.Assumed.Estimate is not { } assumed) yield break;
+        if (answer.Assumed.Estimate is not { } assumed) return null;
         Digits amounts = AmountsOf(answer);
-        yield return
-            Say($"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed")
+        return Say($"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed")
             + (amounts.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
             + Say($" and ranges from {Range(answer, null)} over the tested variants.");
-        if (answer.Reference is null) yield break;
+    }
+
+    /// <summary>The range of a single set's value with the assumption that moves it most; null for none.</summary>
+    private static Prose? Spread(SensitivityAnswer answer) =>
+        answer is { Reference: null, Assumed.Estimate: not null, MostInfluential: { } most }
+            ? Say($"With {most}, {Called(answer)} ranges from {Range(answer, most)}.")
+            : null;
+
+    private static IEnumerable<Prose> Details(SensitivityAnswer answer)
+    {
+        if (answer.Reference is null || answer.Assumed.Estimate is null) yield break;
         // Variants that are conclusive where the scenario's own model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(one =>
             one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse && !one.IsUntested)];

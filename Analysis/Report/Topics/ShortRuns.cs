@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -52,7 +51,7 @@ internal static class ShortRuns
         (int few, int all) = (samples.Sum(one => one.TooShortRuns), samples.Sum(one => one.Runs));
         string[] sets = [.. samples.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
         string[] conditions = [.. samples.Select(one => one.Condition).Distinct(StringComparer.Ordinal)];
-        string runs = few < all ? Invariant($"{few} of {all} runs") : $"the run{(all == 1 ? "" : "s")}";
+        string runs = few < all ? $"{(2 * few > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
             runs += $" {Strings.Joined(conditions.Select(one => Digits.Under(one, result).TrimStart()), "and")}";

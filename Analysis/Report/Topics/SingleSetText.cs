@@ -13,7 +13,9 @@ internal static class SingleSetText
 {
     public static Claims Of(ScenarioResult result) => new(Topic.Study)
     {
-        Conclusion = AfterHalt(result) ?? Limits(result) ?? ExpectationText.Answer(result) ?? Value(result),
+        Conclusion = Halts(result) ?? AfterHalt(result) ?? Limits(result) ?? ExpectationText.Answer(result)
+            ?? Value(result),
+        ToldProblems = Halts(result) is null ? [] : [Harm.Halt.Code],
         Qualifiers = [result.RankingMetrics.Count == 0 && result.SymptomsOf(result.Sets[0]).Any(one =>
             !one.Symptom.IsConsequence
             && one.Symptom.Kind is SymptomKind.CollectionStall or SymptomKind.UnsealedTransactions
@@ -55,6 +57,14 @@ internal static class SingleSetText
         Prose value = $"{amounts.Subject} {amounts.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
             : Digits.Capitalized(value);
+    }
+
+    /// <summary>The count of halts, if that is the first thing that the scenario asks; otherwise null.</summary>
+    private static Prose? Halts(ScenarioResult result)
+    {
+        if (result is not { PrimaryMetrics: [var metric, ..], Limits: [], Divergence: not null }) return null;
+        ReadoutCounts counts = new(result, new ReadoutNames(result));
+        return Same(metric, WindowMetrics.Halted.Name) ? counts.Of(Tally.Of(metric)!) : null;
     }
 
     private static Prose Value(ScenarioResult result)

@@ -71,6 +71,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => null,
     };
 
+    /// <summary>The drawback that the conclusion tells; null for none.</summary>
+    public Drawback? Warned => tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
+        && Missed(tune.Find(set)) is null ? Serious(set) : null;
+
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> Advised =>
         tune.Chosen.Where(one => Same(one.Set, tune.Overall.Set) || !KeepsFlags(tune.FlagsOnly!));
@@ -80,10 +84,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         result.Tune is { } search ? new TuneText(result, search).Recommended : null;
 
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
-    public static string Changes(ProposedSet set, bool hasToday = true) =>
+    public static string Changes(ProposedSet set) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)
-        : !hasToday ? string.Join(", ", set.Changes.Select(one => $"{one.Name} {one.Value}"))
-            + (set.NeedsRelease ? $" ({Release})" : "")
         : string.Join(", ", set.Changes.Select((one, i) => $"{one.Name} {one.Value} (now {one.Today}"
             + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
 
@@ -131,7 +133,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
         }
 
-        Prose warning = choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner ? Warning(set) : "";
+        Prose warning = Warning();
         string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its problems: ";
         return (choice.Advice is TuneAdvice.Change ? advice : "") + Sentence(choice, Changes(set)) + warning;
     }
@@ -148,8 +150,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             SetPlace.SealsIncorrectly => " Today's values seal incorrect results.",
             SetPlace.BreaksLimit => " Today's values break a limit.",
             _ when gain is null => "",
-            _ => (gain.IsOfMostRuns ? " It typically " : " It ") + Effect(gain)
-                + $"{Where(gain)}.",
+            _ => (gain.IsOfMostRuns ? " It typically " : " It ") + Effect(gain, hasAmount: false)
+                + Say($"{Where(gain)}: {ValueOf(gain, gain.Set)}, vs {ValueOf(gain, gain.Reference)} today."),
         };
         return choice.Advice switch
         {
@@ -164,6 +166,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         string Where(Contrast aim) => Digits.Under(aim.Condition, result);
     }
+
+    private Prose ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
 
     private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
         problem.Kind is ProblemKind.ExpectationMissed && Same(problem.Set, set.Set));
@@ -194,12 +198,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>
     /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
     /// </summary>
-    private Prose Warning(ProposedSet set) => Serious(set.Set) switch
+    private Prose Warning() => Warned switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
-            Say($" Drawback: epochs end {new Digits(worse.Metric, [error]).Step(error)} "
-                + $"{(error < 0 ? "early" : "late")}"
-            + $"{Digits.Under(worse.Condition, result)}."),
+            Say($" Drawback: epochs end {ValueOf(worse, worse.Set)} {(error < 0 ? "early" : "late")}")
+                + $"{Digits.Under(worse.Condition, result)}.",
         { Contrast: var worse } =>
             Say($" Drawback: it {Effect(worse, hasAmount: false)}{Digits.Under(worse.Condition, result)}."),
         null => "",

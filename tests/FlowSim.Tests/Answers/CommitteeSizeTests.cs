@@ -57,7 +57,7 @@ public sealed class CommitteeSizeTests
         Assert.That(result.All("contrasts"), Is.Empty);
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
         const string Answer = "The limit lost-views ≤ 170 per 1000 is met with 24 consensus nodes; broken with 5; "
-            + "the chain halts with 3. 9 of 10 runs of consensus-nodes=5 and consensus-nodes=24 ended too early to "
+            + "the chain halts with 3. Most runs of consensus-nodes=5 and consensus-nodes=24 ended too early to "
             + "measure the latency after the recovery.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
         Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal),

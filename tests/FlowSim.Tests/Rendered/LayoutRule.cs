@@ -7,6 +7,7 @@ internal enum LayoutRule
     FigureCaveats,
     MarkLegends,
     AnswerSentences,
+    AnswerFigures,
     SameCells,
 }
 
@@ -19,6 +20,7 @@ internal static class LayoutRules
         LayoutRule.FigureCaveats => new FigureCaveats(study).Violations(),
         LayoutRule.MarkLegends => MarkLegends.Violations(study),
         LayoutRule.AnswerSentences => new AnswerSentences(study).Violations(),
+        LayoutRule.AnswerFigures => new AnswerFigures(study).Violations(),
         _ => SameCells.Violations(study),
     };
 }

@@ -1,6 +1,6 @@
 namespace FlowSim.Tests.Generated;
 
-/// <summary>The five rules of an answer's layout hold for generated studies of every kind.</summary>
+/// <summary>The rules of an answer's layout hold for generated studies of every kind.</summary>
 /// <remarks>FLOWSIM_RENDERED in the environment selects other seeds: <c>7</c> or <c>34..101</c>.</remarks>
 [Long]
 public sealed class RenderedTextTests
@@ -12,7 +12,7 @@ public sealed class RenderedTextTests
 
     /// <summary>One case checks all rules, so that no test waits while another simulates its study.</summary>
     [TestCaseSource(nameof(Seeds))]
-    public void An_answer_keeps_the_five_rules(int seed)
+    public void An_answer_keeps_the_rules(int seed)
     {
         string failure;
         try

@@ -75,7 +75,8 @@ internal sealed class TerminalTable(string part, KeyTable outline)
 
     /// <summary>Only the first of a set's periods has the set's label.</summary>
     private bool BeginsPeriod(string line) => outline.Columns.Any(column => column.Heading is "period")
-        && Pieces([line]).Any(piece => piece.Value.Says("^(during|recovery|after§?|whole( run)?)$"));
+        && Pieces([line]).Any(piece =>
+            piece.Value.Says("^((during|after)( minus( before)?)?|recovery|after§|whole( run)?)$"));
 
     private List<string> Take(Func<string, bool> belongs)
     {
