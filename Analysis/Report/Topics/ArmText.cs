@@ -75,7 +75,7 @@ internal sealed class ArmText(ScenarioResult result)
         Readout readout = new(result, told);
         bool hasDivergence =
             ReadoutLeads.CountsRuns(result) && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
-        string[] today = isAmongAll && readout.HasVerdict ? [.. InFlowGo()] : [];
+        string[] today = isAmongAll && (readout.HasVerdict || !readout.NeedsSeeds) ? [.. InFlowGo()] : [];
         claims = claims with
         {
             Praised = [.. hasDivergence ? FrequencyText.Spared(divergence) : IsDecided ? [] : Unharmed,

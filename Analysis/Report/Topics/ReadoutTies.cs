@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
@@ -54,13 +52,21 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
             Reason.Undirected => $"The difference{Scope(ties, "and")} is significant, but has no preferred direction.",
             Reason.Censored => $"The runs cannot separate {Groups(ties)}, because "
                 + $"{InconclusiveText.WhyIncomplete(result, first)}.",
-            Reason.Seeds => $"{Count(result.Seeds, "seed")} cannot separate {Groups(ties)}.",
+            Reason.Seeds => $"{Count(result.Seeds, "seed")} cannot separate {Everyone() ?? Groups(ties)}.",
             Reason.Equivalent => Alike(ties, "are equivalent"),
             Reason.Identical => Alike(ties, "are identical"),
             _ => Alike(ties, "cannot differ"),
         };
 
         string Ahead() => $"{names.Set(first.Set)} is ahead of {names.Set(first.Reference)}{Scope(ties[..1], "and")}";
+    }
+
+    /// <summary>The words for all sets, if nothing at all is decided among them; otherwise null.</summary>
+    private string? Everyone()
+    {
+        if (leads.Any(lead => lead.Rivals.Any(one => one.IsSignificant || one.Prevails || IsByConstruction(one))))
+            return null;
+        return leads.All(lead => lead.RuledOut is []) ? "the sets" : "the eligible sets";
     }
 
     private string Groups(Tie[] ties)
@@ -130,8 +136,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         select $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.";
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>
-    private bool LacksPeriod(Contrast tie) => PeriodMetrics.Find(tie.Metric)?.Period is Period.After
-        && tie.Verdict is Claim.Incomplete
+    private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Duration(result) is not null
         && ((string[])[tie.Set, tie.Reference])
             .Any(set => SamplePeriods.Of(result, set, tie.Condition)?.TooShortRuns > 0);
 

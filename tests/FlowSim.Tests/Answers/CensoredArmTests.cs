@@ -14,8 +14,8 @@ public sealed class CensoredArmTests
         using Tiny tiny = Halting("sweep: { chunks-affected: [0%, 100%] }");
         string output = tiny.Run().Output;
         Assert.That(Statistics(tiny, "halted", "value").Select(value => value.GetDouble()), Is.EqualTo([1, 1]));
-        Assert.That(output, Does.Match(@"\nhcu +0† +≥ 0 \(0-\d\.0\)\n")
-            .And.Match(@"\nhcu +100% \(3-100\) +100% \(3-100\)\n").And.Contain("Values with ≥ are lower"));
+        Assert.That(output, Does.Match(@"\nhcu +0† +≥0\n")
+            .And.Match(@"\nhcu +1 of 1 +1 of 1\n").And.Contain("Values with ≥ are lower"));
     }
 
     [Test]

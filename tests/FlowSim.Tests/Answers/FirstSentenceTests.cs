@@ -47,7 +47,7 @@ public sealed class FirstSentenceTests
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
-        Assert.That(said.Answer, Does.Contain(" today").And.Contain("10 seeds cannot separate a from noisy.")
+        Assert.That(said.Answer, Does.Contain(" today").And.Contain("10 seeds cannot separate the eligible sets.")
             .And.EndWith("today may break the limit on local timeouts."));
     }
 

@@ -221,7 +221,7 @@ public sealed class ExposureTests
                   rollout: { over: 1m, roles: execution-and-verification }
                   restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
             """, "--seeds", "2");
-        Assert.That(answer.Result.Answer, Does.Contain("risk per exposed start").And.Contain("100% at 1m"));
+        Assert.That(answer.Result.Answer, Does.Contain("exposed starts at offline-for 2s, and in 2 of 2 at"));
     }
 
     [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]

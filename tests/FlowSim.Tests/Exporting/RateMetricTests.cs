@@ -121,7 +121,8 @@ public sealed class RateMetricTests
         foreach (CsvRow row in Rates(tiny).Where(row => row.Number("high") > 0
             && !row.Has("metric", RateMetrics.Outdated.Metric.Name)))
         {
-            Assert.That(output, Does.Contain($"{Percent("value")}% ({Percent("low")}-{Percent("high")})"));
+            Assert.That(output, Does.Contain($"{row["events"]} of {row["total"]}")
+                .And.Contain($"({Percent("low")}-{Percent("high")}%)"));
 
             string Percent(string heading) => Notation.Rate.Number(row.Number(heading));
         }

@@ -70,7 +70,7 @@ public sealed class LayoutCaseTests
         Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|has|halts in|diverges)"));
-        Assert.That(answer.Parts.Answer, Has.One.Match("3 seeds cannot separate"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go, the choice is between hcu and rolling"));
     }
 
     [Test]
@@ -92,9 +92,9 @@ public sealed class LayoutCaseTests
     public void The_sets_standings_do_not_split_a_table_of_three_rows()
     {
         using StringWriter output = new();
-        new KeyTableWriter(Rejoins.Value.Table, 80).Write(output);
+        new KeyTableWriter(Rejoins.Value.Table, 100).Write(output);
 
-        Assert.That(Rejoins.Value.Table.Columns, Has.Count.EqualTo(2));
+        Assert.That(Rejoins.Value.Table.Columns, Has.Count.EqualTo(4));
         Assert.That(output.ToString().Split('\n'), Has.One.StartsWith("  rolling"));
     }
 
