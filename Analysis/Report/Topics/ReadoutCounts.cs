@@ -23,7 +23,7 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
     /// <summary>The count with each set; null if the sentence on a problem has to give them.</summary>
     public Prose? Of(Tally tally)
     {
-        if (tally.Code is null) return TextOf(tally).Sentences();
+        if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
         if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
         return $"{Digits.Capitalized(tally.Event)} in no run"
             + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
@@ -75,6 +75,13 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
         bool hasStarts = UpgradeColumns.Metrics(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
         return hasStarts && Same(metric, result.Decides[0]) ? RateMetrics.ExposedStart : null;
     }
+
+    /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.
+    /// </summary>
+    private string Window(Tally tally) => tally.Rate is { DependsOnWindow: true }
+        && Rates.Arms.Any(arm => arm.Returns is null && tally.In(arm) is not null)
+            ? $"within {PeriodText.Length(Rates)}, "
+            : "";
 
     private bool IsZero(Tally tally) => Rates.Arms.All(arm => tally.In(arm) is null or { Events: 0, Censored: 0 });
 

@@ -36,7 +36,8 @@ internal static class SweepRules
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
         bool isCurve = AxisOf(scenario) is not null;
-        if (!(isCurve || scenario.Sets[^1].Swept.Count > 0) || !scenario.ComparesSets) yield break;
+        bool isOfRisks = scenario is { Arms: [{ Factors: [_, ..] }, ..], Subject.Value: AnswerSubject.Risk };
+        if (!(isCurve || isOfRisks || scenario.Sets[^1].Swept.Count > 0) || !scenario.ComparesSets) yield break;
         if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario.Decides is [])) yield break;
         long rivals = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf, StringComparer.Ordinal).Max(one => one.Value);
