@@ -90,15 +90,16 @@ internal static class DrawbackSummary
     /// <summary>Beside a verdict by period, those that include the disturbance have a sentence of their own.</summary>
     private static Prose Sentences(ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase) =>
         Prose.Join(" ", all.GroupBy(one => IsPooled(result, one)).OrderBy(same => same.Key)
-            .Select(same => Sentences([.. same], phrase, same.Key ? " over the whole run" : "")));
+            .Select(same => Sentences(result, [.. same], phrase, same.Key ? " over the whole run" : "")));
 
     private static bool IsPooled(ScenarioResult result, Drawback one) => result.RankingMetrics.Any(RunPeriods.Has)
         && one.Kind is not DrawbackKind.MoreBlocks && !one.IsOffSchedule
         && !RunPeriods.Has(one.Contrast.Metric) && !Recovery.Has(one.Contrast.Metric)
         && SamplePeriods.Of(result, one.Contrast.Set, one.Contrast.Condition) is { IsDisturbed: true };
 
-    private static Prose Sentences(Drawback[] all, Func<Drawback, Prose> phrase, string over) => Prose.Join(" ",
-        all.OrderBy(Gravity).GroupBy(phrase, one => one.Contrast.Set)
+    private static Prose Sentences(
+        ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase, string over) => Prose.Join(" ",
+        all.OrderBy(Gravity).GroupBy(phrase, one => SweepLabels.InFull(result, one.Contrast.Set))
             .GroupBy(same => Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same => same.Key,
                 StringComparer.Ordinal)
             .Select(sets =>

@@ -91,7 +91,12 @@ internal sealed class ResultCells(ScenarioResult result)
     {
         if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return Mean(metric, set, condition);
         if (Tally.Of(metric.Name) is { } tally)
-            return tally.In(arm) is { } count ? Of(result.Divergence!, count, tally.IsZeroByConstruction(arm)) : null;
+        {
+            if (tally.In(arm) is not { } count) return null;
+            Tone tone = tally.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
+            return Of(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
+        }
+
         bool isOfNodes = Same(ExposureFigures.Shown(result, metric.Name), ExposureMetrics.Diverged.Name);
         KeyCell? cell = isOfNodes && arm.Exposure is not null ? new ExposureTable(result).Total(arm).Diverged
             : Mean(metric, set, condition);

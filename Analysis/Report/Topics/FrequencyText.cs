@@ -70,7 +70,7 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
         {
             bool isRest = hasAll && told == alike && same == alike[^1] && same.Length > 1 && !same.Any(IsLucky);
             return isRest && Share(same[0]) == 0 && tally != Tally.DivergedRuns ? "the others"
-                : OverrideText.Named(same.Select(arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : "")));
+                : OverrideText.Named(same, arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""));
         }
     }
 

@@ -44,8 +44,13 @@ internal static class OverrideText
             ],
         };
 
-    public static string Named(IEnumerable<string> names) => names.ToArray() is { Length: > MostNamed } many
-        ? FormattableString.Invariant($"{string.Join(", ", many[..(MostNamed - 1)])} and ")
-            + Count(many.Length - MostNamed + 1, "other")
-        : Joined(names, "and");
+    public static string Named(IEnumerable<string> names) => Named(names, name => name);
+
+    /// <param name="nameOf">It is called once for each name that is printed.</param>
+    public static string Named<T>(IEnumerable<T> items, Func<T, string> nameOf)
+    {
+        T[] all = [.. items];
+        if (all.Length <= MostNamed) return Joined(all.Select(nameOf), "and");
+        return Joined([.. all[..(MostNamed - 1)].Select(nameOf), Count(all.Length - MostNamed + 1, "other")], "and");
+    }
 }

@@ -14,7 +14,7 @@ internal sealed class ReadoutNames(ScenarioResult result)
         SweepLabels.InFull(result, set) + (named.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
 
     public string Sets(IEnumerable<string> sets) =>
-        OverrideText.Named(result.Sets.Intersect(sets, StringComparer.Ordinal).Select(Set));
+        OverrideText.Named(result.Sets.Intersect(sets, StringComparer.Ordinal), Set);
 
     public string Metric(string metric)
     {

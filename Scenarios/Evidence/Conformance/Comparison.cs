@@ -15,7 +15,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     private int compared;
     private bool insideCase;
 
-    public Tally Tally { get; private set; }
+    public CaseTally Tally { get; private set; }
 
     /// <summary>Sets the name of the test family or file that prefixes messages.</summary>
     public void Enter(string name) => recording = name;
@@ -150,9 +150,9 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 /// <param name="Mismatches">Values that differ from flow-go's.</param>
 /// <param name="Refusals">Cases, files and folders that cannot be replayed.</param>
 /// <param name="Known">Cases with a documented difference.</param>
-internal readonly record struct Tally(int Cases, int Mismatches, int Refusals, int Known)
+internal readonly record struct CaseTally(int Cases, int Mismatches, int Refusals, int Known)
 {
-    public Tally Since(Tally earlier) =>
+    public CaseTally Since(CaseTally earlier) =>
         new(Cases - earlier.Cases, Mismatches - earlier.Mismatches, Refusals - earlier.Refusals, Known - earlier.Known);
 
     public override string ToString() => FormattableString.Invariant($"{Cases} cases, {Mismatches} mismatches")

@@ -79,17 +79,17 @@ public static class ConformCommand
 
     private static void Replay(IRunRecordings networks, string folder, Comparison total, TextWriter output)
     {
-        Tally before = total.Tally;
+        CaseTally before = total.Tally;
         total.Enter(networks.Name);
         networks.Replay(folder, total);
-        Tally own = total.Tally.Since(before);
+        CaseTally own = total.Tally.Since(before);
         if (own is { Cases: 0, Refusals: 0 }) throw new RecordingException("no case was replayed");
         output.Write($"{networks.Name}  {own}\n");
     }
 
     private static void Replay(RecordedFolder folder, Comparison total, TextWriter output)
     {
-        Tally before = total.Tally;
+        CaseTally before = total.Tally;
         foreach (string file in folder.Files)
         {
             total.Enter($"{folder.Family.Name}/{Path.GetFileName(file)}");
@@ -97,7 +97,7 @@ public static class ConformCommand
         }
 
         total.Enter(folder.Family.Name);
-        Tally own = total.Tally.Since(before);
+        CaseTally own = total.Tally.Since(before);
         if (own is { Cases: 0, Refusals: 0 }) throw new RecordingException("no case was replayed");
         output.Write(string.Create(CultureInfo.InvariantCulture,
             $"{folder.Family.Name}  {folder.Files.Count} files  {own}\n"));

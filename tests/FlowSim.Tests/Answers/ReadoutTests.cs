@@ -97,6 +97,16 @@ public sealed class ReadoutTests
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
 
+    [Test]
+    public void A_set_that_flow_go_lacks_is_marked_once([Values(3, 20)] int seeds)
+    {
+        ScenarioResult result = SetEvaluation.Of(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
+
+        string answer = ResultText.Of(result with { SetsWithRules = ["a"] }).Conclusion;
+
+        Assert.That(answer.Split("a (not in flow-go)"), Has.Length.EqualTo(2));
+    }
+
     private static Measurement[] Exact(string set, params (string, double)[] values) => Runs(set, 20, _ => values);
 
     private static AnswerParts PartsOf(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;

@@ -36,14 +36,15 @@ internal static class SweepRules
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
         bool isCurve = AxisOf(scenario) is not null;
-        bool isOfRisks = scenario is { Arms: [{ Factors: [_, ..] }, ..], Subject.Value: AnswerSubject.Risk };
-        if (!(isCurve || isOfRisks || scenario.Sets[^1].Swept.Count > 0) || !scenario.ComparesSets) yield break;
+        if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
         if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario.Decides is [])) yield break;
         long rivals = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf, StringComparer.Ordinal).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int fewest = SequentialTest.Fewest(Family.EvidenceAmong(pairs));
-        if (pairs > 0 && scenario.Seeds.Count < fewest)
+        if (pairs == 0 || scenario.Seeds.Count >= fewest) yield break;
+        // Other subjects of an upgrade study, such as its stalls, need no verdict.
+        if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })
             yield return new Note("seeds of a sweep",
                 Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {rivals:N0} ")
                 + Invariant($"different sets{(isCurve ? " at a level" : "")}, only their values; ")

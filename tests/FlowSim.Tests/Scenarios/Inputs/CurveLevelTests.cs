@@ -84,10 +84,12 @@ public sealed class CurveLevelTests
         }
     }
 
-    [TestCase(3, true)]
-    [TestCase(10, false)]
-    public void The_plan_of_a_study_says_when_the_seeds_cannot_give_a_verdict(int seeds, bool isSaid) => Assert.That(
-        SweepRules.FewSeeds(Load(Links, Delays, Study, $"seeds: 1..{seeds}").Scenarios[0]).Any(), Is.EqualTo(isSaid));
+    [TestCase(Delays, 3, true)]
+    [TestCase(Delays, 10, false)]
+    [TestCase("sweep: { waves: [1, 2] }", 3, true)]
+    public void The_plan_of_a_study_says_when_the_seeds_cannot_give_a_verdict(string sweep, int seeds, bool isSaid) =>
+        Assert.That(SweepRules.FewSeeds(Load(Links, sweep, Study, $"seeds: 1..{seeds}").Scenarios[0]).Any(),
+            Is.EqualTo(isSaid));
 
     [Test, Long]
     public void Each_level_of_a_study_has_its_best_arm_in_flow_go()
