@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;

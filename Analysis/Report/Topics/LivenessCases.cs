@@ -36,9 +36,9 @@ internal static class LivenessCases
     public static string Sets(ScenarioResult result, string[] sets)
     {
         IEnumerable<string> names =
-            from arm in result.Arms.IntersectBy(sets, arm => arm.Set, StringComparer.Ordinal)
-            group arm.Factors.Select(level => (level.Factor, level.Text)).ToArray() by arm.Series into series
-            from levels in Merged([.. series])
+            from series in result.Arms.IntersectBy(sets, arm => arm.Set, StringComparer.Ordinal)
+                .GroupBy(arm => arm.Series, arm => arm.Factors, StringComparer.Ordinal)
+            from levels in Merged([.. series.Select(own => own.Select(level => (level.Factor, level.Text)).ToArray())])
             select levels is "" ? series.Key : $"{series.Key} ({levels})";
         return OverrideText.Named(result.Arms is [] ? sets : names);
     }

@@ -88,13 +88,14 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         same.Where(one => one.Lead == same[0].Lead).Select(one => one.Contrast.Reference);
 
     /// <summary>The ties of leads that concern the same sets.</summary>
-    private static Tie[][] Grouped(Tie[] ties) =>
-    [
-        .. from own in ties.GroupBy(one => one.Lead)
-           let sets = own.Select(one => one.Contrast.Reference).Append(own.Key.Set).Order(StringComparer.Ordinal)
-           group own by string.Join('\n', sets) into same
-           select same.SelectMany(own => own).ToArray(),
-    ];
+    private static Tie[][] Grouped(Tie[] ties)
+    {
+        return [.. ties.GroupBy(one => one.Lead)
+            .GroupBy(SetsOf, (_, same) => same.SelectMany(own => own).ToArray(), StringComparer.Ordinal)];
+
+        static string SetsOf(IGrouping<MetricLead, Tie> own) => string.Join('\n',
+            own.Select(one => one.Contrast.Reference).Append(own.Key.Set).Order(StringComparer.Ordinal));
+    }
 
     /// <summary>The metrics and conditions of some ties; empty where that is all of them.</summary>
     private string Scope(Tie[] ties, string conjunction)
@@ -129,11 +130,10 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         && PrintedRates.ArmOf(result, tie.Set, tie.Condition)?.Exposure is { IsZero: true }
         && PrintedRates.ArmOf(result, tie.Reference, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
 
-    private IEnumerable<string> Impossible() =>
-        from lead in leads
-        where Same(lead.Metric, Tally.DivergedRuns.Metric) && lead.Ties.Any(IsByConstruction)
-        group lead by lead.Set into same
-        select $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.";
+    private IEnumerable<string> Impossible() => leads
+        .Where(lead => Same(lead.Metric, Tally.DivergedRuns.Metric) && lead.Ties.Any(IsByConstruction))
+        .GroupBy(lead => lead.Set, StringComparer.Ordinal)
+        .Select(same => $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.");
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>
     private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Duration(result) is not null

@@ -1,4 +1,3 @@
-using FlowSim.Tests.Answers;
 using FlowSim.Tests.Divergence;
 
 namespace FlowSim.Tests.Generated;
