@@ -10,6 +10,9 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private const int Gap = 2, NarrowestLabel = 24, AmpleLabel = 52, ShortHeading = 6;
     private const int MostHeadingLines = 6, UsualHeadingLines = 3;
 
+    /// <summary>Fitting a table wraps each heading many times.</summary>
+    private readonly Dictionary<string, string[]> wordsOfHeadings = new(StringComparer.Ordinal);
+
     private readonly int labelWidth = table.Rows.Select(row => Indent(row).Length + row.Label.Length)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
 
@@ -121,7 +124,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
 
     private static string Indent(KeyRow row) => row.IsPart || row.Group is not "" ? "  " : "";
 
-    private static int Narrowest(string heading, int lines)
+    private int Narrowest(string heading, int lines)
     {
         if (heading.Length <= ShortHeading) return heading.Length;
         int room = Wrapped(heading, 0).Select(word => word.Length).Append(heading.Length / lines - 1).Max();
@@ -130,10 +133,12 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     }
 
     /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not in a code or a short aside.</summary>
-    private static string[] Wrapped(string heading, int room)
+    private string[] Wrapped(string heading, int room)
     {
+        if (!wordsOfHeadings.TryGetValue(heading, out string[]? words))
+            wordsOfHeadings[heading] = words = Regex.Split(heading, @"(?<=[ +-])(?![^\[]*\]|[^(]{0,6}\))");
         List<string> lines = [];
-        foreach (string word in Regex.Split(heading, @"(?<=[ +-])(?![^\[]*\]|[^(]{0,6}\))"))
+        foreach (string word in words)
         {
             if (word is "") continue;
             if (lines is [] || lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);

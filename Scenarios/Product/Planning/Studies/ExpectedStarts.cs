@@ -111,14 +111,15 @@ internal sealed class ExpectedStarts
     public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
-        var known = new bool?[Enum.GetValues<OrderingEvent>().Length * periods * periods * 2];
+        var known = new bool?[Enum.GetValues<CaseKind>().Length * periods * periods * 2];
         return start =>
         {
-            OrderingEvent what = EventOf(start.Kind);
-            int index = ((((int)what * periods) + PeriodOf(start.At)) * periods) + PeriodOf(start.State);
-            return known[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= matches(
-                Ordering.Of(Role.Execution, what, start.At, start.IsImageNew, start.State, announcement, Activation));
+            int index = ((((int)start.Kind * periods) + PeriodOf(start.At)) * periods) + PeriodOf(start.State);
+            return known[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= Matches(start);
         };
+
+        bool Matches(ExpectedStart start) => matches(Ordering.Of(
+            Role.Execution, EventOf(start.Kind), start.At, start.IsImageNew, start.State, announcement, Activation));
     }
 
     /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
