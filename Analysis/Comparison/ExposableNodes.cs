@@ -13,7 +13,7 @@ internal static class ExposableNodes
     {
         // A recovery may give any node another image or state.
         if (plan?.Upgrade is not { Strategy: HeightCoordinatedUpgrade, Runbook: null }) return null;
-        if (!WindowValues.TookEffect(run) || HasOutagesOfOtherRoles(plan)) return null;
+        if (!WindowValues.TookEffect(run) || !HasOutagesOfExecutionOnly(plan)) return null;
 
         int[] all = [.. Enumerable.Range(0, plan.Nodes.Count).Where(node => plan.Nodes[node].Role is Role.Execution)];
         HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
@@ -30,8 +30,9 @@ internal static class ExposableNodes
     public static double Limited(double observed, double worst, double? limit) =>
         limit is { } most ? Math.Max(observed, Math.Min(worst, most)) : worst;
 
-    /// <summary>Whether other seeds may take execution nodes offline instead.</summary>
-    private static bool HasOutagesOfOtherRoles(RunSpec plan) =>
+    /// <summary>Whether the plan takes a fixed number of nodes offline. If they may be of other roles, other seeds may
+    /// expose more. Plans without such outages keep their released intervals.</summary>
+    private static bool HasOutagesOfExecutionOnly(RunSpec plan) =>
         plan.Upgrade!.Operators.Restarts is { Lasting: not null } outages
-        && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Any(node => node.Role is not Role.Execution);
+        && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).All(node => node.Role is Role.Execution);
 }

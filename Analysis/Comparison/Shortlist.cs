@@ -55,7 +55,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     internal bool AppliesTo(string set)
     {
         if (Pairs is not null) return Pairs.ContainsKey(set);
-        return Set?.Equals(set, StringComparison.Ordinal) is not false && !set.Equals(Than, StringComparison.Ordinal);
+        return Set?.Equals(set, StringComparison.Ordinal) is not false
+            && Than?.Equals(set, StringComparison.Ordinal) is not true;
     }
 
     /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>

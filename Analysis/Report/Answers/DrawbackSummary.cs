@@ -18,6 +18,9 @@ internal static class DrawbackSummary
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
     ];
 
+    public static bool IsMechanism(string metric) =>
+        Mechanisms.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+
     /// <summary>The sentences, and their place. The Answer has the costs, and the details all other drawbacks.
     /// </summary>
     public static (Prose? Text, ClaimPlace Place) Of(ScenarioResult result)
@@ -71,7 +74,7 @@ internal static class DrawbackSummary
             (string metric, string set, string condition) =
                 (one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition);
             if (!result.Decides.Contains(result.RankedAs(metric), StringComparer.Ordinal))
-                return !Mechanisms.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+                return !IsMechanism(metric);
             if (one.Kind is DrawbackKind.RareHarm) return !one.Contrast.IsMixed;
             return Tally.Of(metric) is null && !quoted.Contains((metric, set, condition));
         }

@@ -89,7 +89,11 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         if (cells.Any(cell => cell.IsBest))
             sentences.Add($"* Significantly best{(areAllEligible ? "" : " of the eligible sets")}.");
         if (cells.Any(cell => cell.Change is not ""))
-            sentences.Add($"Changes are from {SweepLabels.InFull(result, result.Sets[0])}.");
+        {
+            sentences.Add(result.Curve is null ? $"Changes are from {SweepLabels.InFull(result, result.Sets[0])}."
+                : "Changes are from the first set at the same level.");
+        }
+
         return sentences is [] ? [] : [string.Join(' ', sentences)];
     }
 

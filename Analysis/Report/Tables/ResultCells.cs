@@ -79,7 +79,8 @@ internal sealed class ResultCells(ScenarioResult result)
         return new KeyCell(isZeroByConstruction ? counts + "†" : share.Marked(counts) + interval)
         {
             Figure = share,
-            Words = (count.Censored > 0 ? "at least " : "") + counts,
+            Words = count is { Events: 0, Censored: > 0 } ? Say($"an unknown number of {count.Total}")
+                : (count.Censored > 0 ? "at least " : "") + counts,
         };
     }
 

@@ -42,7 +42,8 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
                     from metric in metrics
                     from row in Rows(line, metric, condition)
                     where Same(row.Label, Label(metrics[0])) || row.Cells.Any(one => one?.Figure?.Value > 0)
-                        || (Tally.Of(metric) is { Code: null } && row.Cells.Any(one => one is not null))
+                        || (ReadoutLeads.IsOfDivergence(metric) && !Same(metric, ExposureMetrics.Starts.Name)
+                            && row.Cells.Any(one => one is not null))
                     select (First: line[0], Condition: condition, row.Label, row.Cells)).ToArray();
         bool hasLabels = rows.Any(row => !Same(row.Label, rows[0].Label));
         Prose[][] printed = [.. rows.Select(row => (Prose[])

@@ -74,7 +74,7 @@ internal sealed class ArmText(ScenarioResult result)
         Readout readout = new(result, told);
         bool hasDivergence =
             ReadoutLeads.CountsRuns(result) && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
-        string[] today = isAmongAll && (readout.HasVerdict || !readout.NeedsSeeds) ? [.. InFlowGo()] : [];
+        string[] today = isAmongAll && (readout.HasVerdict || !readout.NeedsSeeds) ? [.. InFlowGo(readout)] : [];
         claims = claims with
         {
             Praised = [.. hasDivergence ? FrequencyText.Spared(divergence) : IsDecided ? [] : Unharmed,
@@ -201,7 +201,9 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>Whether the answer says that more seeds cannot decide.</summary>
     public bool IsBeyondSeeds => !IsDecided
-        && (IsCensored(result.Decision!) || !new Readout(result, result.Decision!).NeedsSeeds);
+        && (IsCensored(result.Decision!) || !NeedsSeeds(new Readout(result, result.Decision!)));
+
+    private bool NeedsSeeds(Readout readout) => readout.NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
 
     /// <summary>Whether censoring prevents the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
@@ -227,7 +229,7 @@ internal sealed class ArmText(ScenarioResult result)
             "More seeds cannot rank the sets. Lengthen 'duration', or name another metric under 'decides'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
             + "whatever the seed.",
-        _ when !readout.NeedsSeeds => "More seeds narrow the intervals.",
+        _ when !NeedsSeeds(readout) => "More seeds narrow the intervals.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
         _ when Unconfirmed().FirstOrDefault() is { } why => why,
         _ when result.Verdicts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
@@ -243,14 +245,16 @@ internal sealed class ArmText(ScenarioResult result)
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
     /// <summary>Says that the first set does not beat all other eligible ones; null if it does.</summary>
-    private string? Tied(Decision decision)
+    private string? Tied(Decision decision, Readout readout)
     {
         string[] sets = [.. decision.Ranking
             .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set)];
         if (sets.Length < 2) return null;
         if (RejoinText.LeavesNoPair(result, sets)) return $"{Capped(sets, "and")} cannot be compared";
         if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
-        return $"the choice is between {Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")}";
+        // The Answer blames the seeds only once.
+        string open = readout.NeedsSeeds ? "the choice is between" : $"{Count(result.Seeds, "seed")} cannot separate";
+        return $"{open} {Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")}";
     }
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
@@ -269,7 +273,7 @@ internal sealed class ArmText(ScenarioResult result)
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 
-    private IEnumerable<string> InFlowGo()
+    private IEnumerable<string> InFlowGo(Readout readout)
     {
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
@@ -281,7 +285,7 @@ internal sealed class ArmText(ScenarioResult result)
             _ when SealsOrWorse(decision) is { } choice => $"{Start} {choice}.",
             { Outcome: DecisionOutcome.TradeOff } =>
                 $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
-            _ when Tied(decision) is { } tied => $"{Start} {tied}.",
+            _ when Tied(decision, readout) is { } tied => $"{Start} {tied}.",
             _ => $"{Start} {best} {SymptomText.IsBest(result, best)}.",
         };
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))

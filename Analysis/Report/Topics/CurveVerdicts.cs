@@ -63,6 +63,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             string symptoms = SymptomLabel.Of(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
                 .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
+                .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
                 .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
             bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";

@@ -58,7 +58,11 @@ internal static class ExpectationText
         string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => MetricCatalogue.Named(one.Metric).Called)
             .Distinct(StringComparer.Ordinal)];
         int held = all.Count(one => one.Runs > 0);
-        yield return missed is not [] ? $"Expectations not met: {Joined(missed, "and")}."
+        // Without a curve, the sentence on the problem names the sets.
+        string[] points = [.. result.Problems.Where(one => one.Kind is ProblemKind.ExpectationMissed)
+            .Select(one => one.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
+        string whose = result.Curve is null || points is [] ? "" : $" with {new ReadoutNames(result).Sets(points)}";
+        yield return missed is not [] ? $"Expectations not met{whose}: {Joined(missed, "and")}."
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
             : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {all.Count}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."

@@ -30,8 +30,11 @@ internal static class GravestProblems
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
             var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
-                .Where(set => !lead.ToldOnsets.Contains((harm.Code, set.Key)))
                 .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
+            // A curve tells where a line's problem begins. Its sets are named again only beside others that fare alike.
+            double? mildest = worst.Where(one => !lead.ToldOnsets.Contains((harm.Code, one.Key.Set)))
+                .Min(one => (double?)one.Value.Share);
+            worst = [.. worst.Where(one => one.Value.Share >= mildest)];
             bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
             var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();
             if (harm.IsLate)
@@ -59,7 +62,7 @@ internal static class GravestProblems
             if (isFirst) place = ClaimPlace.Alarm;
             if (lead.ToldProblems.Contains(harm.Code, StringComparer.Ordinal)) place = ClaimPlace.Details;
             Prose sentence = RepeatsDivergence(result, harm, findings)
-                ? $"Diverged nodes crashed repeatedly{Whose(result, places.SelectMany(same => same))}."
+                ? $"Diverged nodes crashed repeatedly{Whose(result, counts.Keys)}."
                 : Sentence(result, harm, places);
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, sentence)
             {
@@ -89,6 +92,7 @@ internal static class GravestProblems
     /// <summary>Whether a harm's counts would only repeat those of the divergence that it follows.</summary>
     private static bool RepeatsDivergence(ScenarioResult result, Diagnostic harm, Diagnostic[] all) =>
         harm.Occurrences.All(one => one.FollowsDivergence)
+        && (result.Arms.Count <= 1 || ReadoutLeads.CountsRuns(result))
         && all.Any(one => one.Code is "divergence" && (one.IsInAnswer || result.Divergence is not null));
 
     private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }

@@ -124,12 +124,9 @@ internal static class InconclusiveText
     private static string NoneEligible(ScenarioResult result, Decision decision)
     {
         if (decision.At(SetPlace.SealsIncorrectly).Count > 0) return "No set is eligible";
+        if (LimitText.BrokenByAll(result, decision) is { } limit) return $"No set meets {limit}";
         if (decision.At(SetPlace.Halts).Count == 0) return "No set meets the limits";
         if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt";
-        ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
-        bool forks = halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork);
-        string verb = forks ? "forks" : "halts";
-        if (halts.Any(one => one.Kind is ProblemKind.ProtocolViolation)) verb = "halts or violates an invariant";
-        return $"No winner: every set {verb} in some runs";
+        return "No winner: every set is ruled out";
     }
 }

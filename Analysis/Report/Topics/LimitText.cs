@@ -41,20 +41,21 @@ internal static class LimitText
     public static IEnumerable<string> Standings(ScenarioResult result, Decision decision, ReadoutNames names)
     {
         string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
-        var unmet = decision.Ranking.Where(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
-            .SelectMany(set => Of(result, set.Set).Take(1))
-            .ToLookup(limit => (limit.State, limit.Metric, limit.Condition), limit => limit.Set);
-        foreach (var sets in unmet)
+        if (BrokenByAll(result, decision) is not null) yield break;
+        foreach (var sets in Unmet(result, decision))
         {
             string verb = sets.Key.State is not LimitState.Broken ? "may break" : sets.Count() > 1 ? "break" : "breaks";
-            yield return $"{names.Sets(sets)} {verb} the limit on {MetricCatalogue.Named(sets.Key.Metric).Called}"
-                + $"{Digits.Under(sets.Key.Condition, result)}.";
+            yield return $"{names.Sets(sets)} {verb} {sets.Key.Limit}.";
         }
 
         if (decision.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
             yield return $"Incorrect seals rule out {names.Sets(wrong)}.";
         if (decision.At(SetPlace.Halts) is [_, ..] halting && halting.Count < decision.Ranking.Count)
-            yield return $"{names.Sets(halting)} {(halting.Count > 1 ? "are" : "is")} ruled out.";
+        {
+            bool isHalt = halting.All(set => decision.PlaceOf(set).HarmKinds.Contains(Harm.Halt));
+            yield return $"{(isHalt ? "A halt" : "A halt, fork or violation")} rules out {names.Sets(halting)}.";
+        }
+
         bool isRarelyBroken = met.Any(set => RarelyBroken(result, set).Any());
         if (isRarelyBroken || (met.Length == result.Sets.Count && result.Bounds.Any(one => one.Key is BoundKey.Limits)))
         {
@@ -62,6 +63,17 @@ internal static class LimitText
                 + (isRarelyBroken ? " in typical runs." : ".");
         }
     }
+
+    /// <summary>The one limit that rules out every set, in words; null if there is none.</summary>
+    public static string? BrokenByAll(ScenarioResult result, Decision decision) => Unmet(result, decision)
+        .FirstOrDefault(sets => sets.Key.State is LimitState.Broken && sets.Count() == decision.Ranking.Count)
+        ?.Key.Limit;
+
+    private static ILookup<(LimitState State, string Limit), string> Unmet(ScenarioResult result, Decision decision) =>
+        decision.Ranking.Where(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
+            .SelectMany(set => Of(result, set.Set).Take(1)).ToLookup(limit => (limit.State,
+                $"the limit on {MetricCatalogue.Named(limit.Metric).Called}{Digits.Under(limit.Condition, result)}"),
+                limit => limit.Set);
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)

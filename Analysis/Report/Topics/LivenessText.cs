@@ -119,7 +119,7 @@ internal static class LivenessText
     {
         var longest = Figure.Longest(stalls);
         bool isRange = longest.Bound is not Bound.None && !longest.Plainly.Equals(longest.Alone().Words);
-        return isRange ? Say($"up to {longest.Amount} or more") : longest.Plainly;
+        return isRange ? Say($"{longest.Alone()} at worst") : longest.Plainly;
     }
 
     /// <summary>Counts the affected runs of each row, unless that is all of them.</summary>

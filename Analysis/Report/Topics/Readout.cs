@@ -26,7 +26,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     public Claims AddedTo(Claims claims, string preamble = "")
     {
         Prose? runs = ReadoutLeads.CountsRuns(result) ? Runs() : null;
-        string? obstacle = InconclusiveText.Obstacle(result, decision);
+        string? obstacle = InconclusiveText.Obstacle(result, decision) ?? OnlyChoice();
         Prose?[] cells =
             [.. Counts.Verdicts(leads, Tally.DivergedRuns.Metric), .. new ResultCells(result).Deciding.SelectMany(Of)];
         Prose ties = string.Join(' ', new ReadoutTies(result, leads, names).Sentences());
@@ -48,6 +48,11 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     /// <summary>The same sentences in one paragraph, for an answer that has another conclusion.</summary>
     public Prose Text(bool hasLimits = true) => Paragraph(AddedTo(new Claims(Topic.Study)).All
         .Where(claim => hasLimits || claim.Rank is not ClaimRank.Qualifier).Select(claim => claim.Content));
+
+    private string? OnlyChoice() => decision.Ranking.Where(one => one.IsEligible).ToArray() is [var only]
+        && !leads.Any(lead => lead.IsBest)
+            ? $"Only {names.Set(only.Set)} is eligible."
+            : null;
 
     private static bool LooksGood(MetricLead lead) => lead.All.Any(one => one.MedianGain > 0) || lead.Wins.Any();
 

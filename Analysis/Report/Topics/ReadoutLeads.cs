@@ -36,7 +36,9 @@ internal static class ReadoutLeads
 
     private static IEnumerable<MetricLead> OfRuns(ScenarioResult result, Decision decision)
     {
-        ILookup<bool, string> isEligible = decision.Ranking.ToLookup(one => one.IsEligible, one => one.Set);
+        bool hasEligible = decision.Ranking.Any(one => one.IsEligible);
+        ILookup<bool, string> isEligible =
+            decision.Ranking.ToLookup(one => one.IsEligible || !hasEligible, one => one.Set);
         return from condition in CountsRuns(result) ? result.Conditions : []
                let ordered = isEligible[true].OrderBy(set => AtWorst(set, condition))
                select MetricLead.Of([.. ordered], [.. isEligible[false]], result.Sets[0],

@@ -17,13 +17,14 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         Undirected,
         Censored,
         Seeds,
+        Close,
         Equivalent,
         Identical,
         CannotDiffer,
     }
 
     /// <summary>Whether more seeds could settle something that the sentences leave open.</summary>
-    public bool NeedSeeds => Ties.Any(one => ReasonOf(one.Contrast) is Reason.Seeds);
+    public bool NeedSeeds => Ties.Any(one => ReasonOf(one.Contrast) is Reason.Seeds or Reason.Close);
 
     private Tie[] Ties => field ??= [.. leads.SelectMany(lead => lead.Ties, (lead, one) => new Tie(lead, one))
         .Where(one => !IsSettledOtherwise(one.Contrast) && !LacksPeriod(one.Contrast))];
@@ -39,6 +40,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         { IsEqual: true } => tie.Verdict is Claim.Equivalent ? Reason.Equivalent : Reason.Identical,
         { Verdict: Claim.Incomplete } => Reason.Censored,
         { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None } => Reason.Censored,
+        { IsOpenOffZero: true, Margin: > 0, Size: <= 1 } => Reason.Close,
         _ => Reason.Seeds,
     };
 
@@ -53,6 +55,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
             Reason.Censored => $"The runs cannot separate {Groups(ties)}, because "
                 + $"{InconclusiveText.WhyIncomplete(result, first)}.",
             Reason.Seeds => $"{Count(result.Seeds, "seed")} cannot separate {Everyone() ?? Groups(ties)}.",
+            Reason.Close => Alike(ties, "so far differ by less than the equivalence margin"),
             Reason.Equivalent => Alike(ties, "are equivalent"),
             Reason.Identical => Alike(ties, "are identical"),
             _ => Alike(ties, "cannot differ"),
@@ -117,11 +120,16 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
     }
 
     /// <summary>Counts of harm go together, so one verdict on a pair suffices unless another count speaks against it.
-    /// </summary>
-    private bool IsSettledOtherwise(Contrast tie) => IsHarm(tie.Metric) && (IsByConstruction(tie)
-        || leads.Where(lead => IsHarm(lead.Metric)).SelectMany(lead => lead.Wins).Any(win =>
+    /// The diverged runs always get their own.</summary>
+    private bool IsSettledOtherwise(Contrast tie)
+    {
+        if (!IsHarm(tie.Metric)) return false;
+        if (IsByConstruction(tie)) return true;
+        if (Same(tie.Metric, Tally.DivergedRuns.Metric)) return false;
+        return leads.Where(lead => IsHarm(lead.Metric)).SelectMany(lead => lead.Wins).Any(win =>
             (win.Set, win.Reference) == (tie.Set, tie.Reference)
-            || ((win.Reference, win.Set) == (tie.Set, tie.Reference) && tie.MeanGain <= 0)));
+            || ((win.Reference, win.Set) == (tie.Set, tie.Reference) && tie.MeanGain <= 0));
+    }
 
     private static bool IsHarm(string metric) => ReadoutLeads.IsOfDivergence(metric) || Tally.Of(metric) is not null;
 

@@ -80,14 +80,17 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
             + Say($" {(isPlural ? "are" : "is")} {own}");
         if (result.Sets.All(set => cells.Words(lead.Metric, set, lead.Condition).Equals(own)))
             return $"{start} with every set.";
-        ILookup<bool, Contrast> isSame = References(result, lead)
+        ILookup<bool, Contrast> isSame = References(result, lead).Where(one => one.ReferenceValue is not null)
             .ToLookup(one => cells.Words(one.Metric, one.Reference, one.Condition).Equals(own));
         start += $" with {names.Sets(isSame[true].Select(one => one.Reference).Append(lead.Set))}";
         return isSame[false].Any() ? Say($"{start}, vs {Values(isSame[false])}.") : start + ".";
     }
 
     private Prose Values(IEnumerable<Contrast> references) => Joined(references.Select(one =>
-        Say($"{cells.Words(one.Metric, one.Reference, one.Condition)} with {names.Set(one.Reference)}")), "and");
+        Say($"{cells.Words(one.Metric, one.Reference, one.Condition)} with {names.Set(one.Reference)}")
+        + (IsEligible(one.Set) && !IsEligible(one.Reference) ? " (not eligible)" : "")), "and");
+
+    private bool IsEligible(string set) => result.Decision?.PlaceOf(set).IsEligible is not false;
 
     /// <summary>The words without which a verdict would say too much; empty for none.</summary>
     private string Proviso(MetricLead[] alike, Contrast win)
@@ -97,11 +100,12 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
         if (areValuesReversed) return "Compared seed by seed, and not by these medians, ";
         bool isTypical = win.IsOfMostRuns && (win.IsMeanUnknown || OutageText.AreRare(result));
         bool isAmongEligible = alike.Any(lead => lead.IsBest && lead.RuledOut.Except(lead.Wins).Any());
+        string sets = IsEligible(win.Set) ? "the eligible sets" : "the sets that are not ruled out";
         return (isTypical, isAmongEligible) switch
         {
-            (true, true) => "In typical runs of the eligible sets, ",
+            (true, true) => $"In typical runs of {sets}, ",
             (true, false) => "In typical runs, ",
-            (false, true) => "Of the eligible sets, ",
+            (false, true) => $"Of {sets}, ",
             _ => "",
         };
     }

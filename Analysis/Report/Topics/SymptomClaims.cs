@@ -79,7 +79,9 @@ internal static class SymptomClaims
         result is { Tune: null, Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
         && !result.MayBeBest(leader)
         && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
-            ? $"Without such problems, {other} ranks first. A limit on 'symptoms' rules sets out."
+            ? $"{other} is the next choice if you cannot accept {leader}'s problem ("
+                + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
+                    .FirstOrDefault("lost transactions") + ")."
             : null;
 
     private static Prose? Planned(ScenarioResult result)

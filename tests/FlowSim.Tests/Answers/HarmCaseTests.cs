@@ -87,7 +87,7 @@ public sealed class HarmCaseTests
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
         Assert.That(result.Answer, Does.StartWith("The target view time was not held")
-            .And.Contain("half-second leads").And.Not.Contain("is best"));
+            .And.Contain("half-second has the lowest").And.Not.Contain("is best"));
         Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
     }
 

@@ -99,7 +99,7 @@ public sealed class HarmTableTests
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
         Assert.That(Answer(outcome), Does.Match($"fast has the lowest.*({Words[harm]}).* every set"));
         Assert.That(ResultText.Of(outcome.Result).Answer,
-            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is better"));
+            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast has the lowest"));
     }
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a

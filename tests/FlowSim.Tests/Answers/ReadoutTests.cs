@@ -71,6 +71,22 @@ public sealed class ReadoutTests
         Assert.That(parts.Results!.Columns[0].Cells.Select(cell => cell.IsBest), Is.EqualTo([false, true, false]));
     }
 
+    [TestCase(30, "Only today is eligible. Median finality latency is 3.00 s with today, vs 1.00 s with a (not elig")]
+    [TestCase(1, "No set meets the limit on local timeouts. a has the lowest")]
+    public void Limits_that_leave_one_set_or_none_come_first(double most, string expected)
+    {
+        Measurement[] runs = [.. Exact("today", (P50, 3), (Timeouts, 5)), .. Exact("a", (P50, 1), (Timeouts, 90))];
+        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
+        AnswerParts parts = PartsOf(Judged([P50], runs) with
+        {
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+        });
+
+        Assert.That(parts.Answer[0], Does.StartWith(expected));
+        Assert.That(parts.Answer[0].Split("the limit"), Has.Length.EqualTo(2));
+        Assert.That(parts.Results!.Columns[0].Cells.Select(cell => cell.IsBest), Has.All.False);
+    }
+
     [TestCase(1, "a has the lowest median finality latency under every condition: 2.00 s in the base case, vs 3.00")]
     [TestCase(9, "today has the lowest median finality latency under condition 'slow': 5.00 s, vs 9.00 s with a.")]
     public void Conditions_share_a_sentence_only_if_they_share_the_leader(double slow, string expected)

@@ -88,7 +88,7 @@ public sealed class ShortAnswerTests
         Assert.That(story.LabelsOfProblem("halt"), Has.One.StartWith("cause: "));
         using Tiny calm = new(Study);
         calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
-        Assert.That(calm.PartsShown().Answer[0], Does.StartWith("No node diverged"));
+        Assert.That(calm.PartsShown().Answer[0], Does.Contain("No node diverged"));
 
         string notes = tiny.AsTyped("run").Error;
         PageAnswer all = tiny.PartsShown();

@@ -26,7 +26,8 @@ public sealed class SymptomAnswerTests
         Assert.That(statement.At(ClaimRank.Symptom), Has.Some.Match(words));
         PageAnswer answer = result.PartsShown();
         Assert.That(answer.AffectedBy(code), Is.Not.Empty);
-        Assert.That(ToldIn(statement).Select(one => one.Code), Does.Contain(answer.ProblemsShown().First().Code));
+        Assert.That(answer.Answer,
+            Has.Some.Match(Generated.KnownHarm.Of(answer.ProblemsShown().First().Code)!.Words).IgnoreCase);
     }
 
     [TestCase("winner-loses-a-node", "nodes-behind")]
@@ -41,7 +42,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
-        Assert.That(answer.Answer, Has.One.StartWith("fast has the lowest"));
+        Assert.That(answer.Answer, Has.One.Match("^fast has the (lowest|shortest)"));
         Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
         Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
         Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));

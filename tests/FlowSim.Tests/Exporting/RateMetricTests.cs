@@ -105,7 +105,7 @@ public sealed class RateMetricTests
         double rate = Sum(runs, "execution-rejoins-diverged") / Sum(runs, "execution-rejoins");
         Assert.That(Sum(runs, "execution-rejoins-censored"), Is.Positive.And.EqualTo(row.Number("censored")));
         Assert.That((row.Number("value"), row["qualifiers"]), Is.EqualTo((rate, "lower-bound")));
-        Assert.That(output, Does.Contain($"≥ {Notation.Rate.Text(rate)} ("));
+        Assert.That(output, Does.Contain($"≥{row["events"]} of {row["total"]} "));
     }
 
     [Test, Long]
@@ -172,8 +172,8 @@ public sealed class RateMetricTests
             Is.EqualTo(printed.Select(row => row.Number("rate"))).Within(1e-5));
 
         File.AppendAllText(tiny.Scenario, $"    decides: [{Split}, {Verifiers}, diverged-access-share]\n");
-        Assert.That(Answered.Of(tiny, "--figures").Table.Caption,
-            Does.Contain("per restore (new image, old state) by backup-age"));
+        Assert.That(Answered.Of(tiny, "--figures").Table.Columns[0].Cells.Select(cell => cell.Text),
+            Has.Member("divergence per restore (new image, old state)"));
         Assert.That(Named().Select(Cells), Is.EquivalentTo(unnamed.Select(Cells)));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("verification"));
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);

@@ -40,7 +40,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
         string metric = cell.InPeriod(cells.MetricOf(cell) ?? data.Result.Texts("keyMetrics").First());
         if (data.Estimates.Contains($"{metric}:absolute")) metric += ":absolute";
         double? change =
-            cell.Heading.Says("paired") ? cells.OfResults(cell).First().Numbers[0] : ValueOf(own) - ValueOf(baseline);
+            cell.Heading.Says("paired") ? cells.OfResults(cell).FirstOrDefault()?.Numbers[0]
+                : ValueOf(own) - ValueOf(baseline);
         return PrintedNumber.In(cell.Change)[0].Is(cell.Change.Says("%") ? change / ValueOf(baseline) : change);
 
         double? ValueOf(DataSample sample) => data.EstimatesOf(metric, sample).First().FindNumber("value");

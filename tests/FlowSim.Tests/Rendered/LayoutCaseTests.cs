@@ -70,7 +70,7 @@ public sealed class LayoutCaseTests
         Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|has|halts in|diverges)"));
-        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go, the choice is between hcu and rolling"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go, 3 seeds cannot separate hcu and rolling"));
     }
 
     [Test]

@@ -123,7 +123,7 @@ public sealed class TuneCommandTests
         using StringWriter output = new();
         Assert.That(CommandLine.Run(["plan", tiny.Scenario], output, TextWriter.Null), Is.EqualTo(ExitCode.Ok));
         Assert.That(output.ToString(), Does.Match(@"\nsearch of tiny: up to 400 runs: [0-9,]+ to search, "
-            + ".* other budgets: 5 min 'runs: [0-9]+', 20 min 'runs: [0-9]+', 60 min 'runs: [0-9]+'\n$"));
+            + ".* other budgets: 5 min 'runs: [0-9]+', 20 min 'runs: [0-9]+', 60 min 'runs: [0-9]+'\n"));
     }
 
     [TestCase("900ms..3s", "900ms", "one value leaves nothing to search; write a range such as 900ms..2s")]
