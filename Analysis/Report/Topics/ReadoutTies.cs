@@ -84,7 +84,8 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
 
     private string Alike(Tie[] ties, string predicate) => string.Join(' ',
         from same in Grouped(ties).Take(MostGroups)
-        let scope = Scope(same, "and") is [_, ..] some ? some : " in that"
+        let all = result.Decides is [var only] ? names.Metric(only) : "all deciding metrics"
+        let scope = Scope(same, "and") is [_, ..] some ? some : $" in {all}"
         select $"{names.Sets(Rivals(same).Append(same[0].Lead.Set))} {predicate}{scope}.");
 
     private static IEnumerable<string> Rivals(Tie[] same) =>

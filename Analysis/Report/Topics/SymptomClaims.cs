@@ -79,7 +79,7 @@ internal static class SymptomClaims
         result is { Tune: null, Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
         && !result.MayBeBest(leader)
         && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
-            ? $"{other} is the next choice if you cannot accept {leader}'s problem ("
+            ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
                 + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
                     .FirstOrDefault("lost transactions") + ")."
             : null;

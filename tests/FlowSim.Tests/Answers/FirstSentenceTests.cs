@@ -79,7 +79,7 @@ public sealed class FirstSentenceTests
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
         Assert.That(said.Answer, Does.StartWith("a has a lower median finality latency than today"));
-        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("cannot separate a from b"));
+        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("a and b so far differ by less"));
         Assert.That(said.Details, Has.One.StartWith("b is close to a"));
         Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: b."));
     }

@@ -37,7 +37,7 @@ internal static class SweepRules
     {
         bool isCurve = AxisOf(scenario) is not null;
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
-        if (!isCurve && (scenario.Criteria.Committees.Count > 0 || scenario.Decides is [])) yield break;
+        if (!isCurve && scenario is { Criteria.Committees.Count: > 0 } or { Decides: [], Arms: [] }) yield break;
         long rivals = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf, StringComparer.Ordinal).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;

@@ -145,7 +145,7 @@ public sealed class UnsafeOrderingsTests
         string folder = Path.Combine(tiny.Results, "s", "study");
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
         JsonElement scenario = json.RootElement.GetProperty("scenarios")[0], risks = scenario.GetProperty("rareCause");
-        Assert.That(scenario.GetProperty("answer").GetString(), Does.Contain("total halt risk is below"));
+        Assert.That(scenario.GetProperty("answer").GetString(), Does.Contain("total halt risk per upgrade is below"));
         JsonElement[] halts = [.. risks.GetProperty("risks").EnumerateArray()
             .Concat(risks.GetProperty("totals").EnumerateArray())
             .Where(risk => risk.GetProperty("outcome").GetString() is "halt")];
