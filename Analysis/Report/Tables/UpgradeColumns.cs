@@ -31,9 +31,21 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         bool isExplained = HasExposure(deciding[0]) || Same(deciding[0], Tally.DivergedRuns.Metric);
         if (isExplained && ExposureTable.IsInResults(result))
             metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
+        metrics.AddRange(Starts(result));
         metrics.AddRange(result.Limits.Select(limit => PeriodMetrics.Plain(limit.Metric)));
         metrics.AddRange(DrawbackSummary.Metrics(result));
         return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric), StringComparer.Ordinal)];
+    }
+
+    /// <summary>The rates of rejoins and node upgrades in which nodes diverged, if a comparison of divergence counts
+    /// no other starts.</summary>
+    public static IEnumerable<string> Starts(ScenarioResult result)
+    {
+        if (result.Decision is null || !ReadoutLeads.CountsRuns(result) || ExposureTable.IsInResults(result)) return [];
+        if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) return [];
+        return from rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade]
+               where result.Divergence!.Arms.Any(arm => arm.Of(rate)?.Diverged.Events > 0)
+               select rate.Metric.Name;
     }
 
     public static bool IsOfNodes(string metric) =>

@@ -57,11 +57,13 @@ internal static class LimitText
         }
 
         bool isRarelyBroken = met.Any(set => RarelyBroken(result, set).Any());
-        if (isRarelyBroken || (met.Length == result.Sets.Count && result.Bounds.Any(one => one.Key is BoundKey.Limits)))
-        {
-            yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the limits"
-                + (isRarelyBroken ? " in typical runs." : ".");
-        }
+        string[] limited = [.. result.Bounds.Where(one => one.Key is BoundKey.Limits).Select(one => one.Metric)
+            .Union(result.Limits.Select(one => one.Metric), StringComparer.Ordinal)
+            .Select(metric => MetricCatalogue.Named(metric).Called)];
+        if (limited is [] || !(isRarelyBroken || met.Length == result.Sets.Count)) yield break;
+        yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the "
+            + $"limit{(limited is [_] ? "" : "s")} on {Strings.Joined(limited, "and")}"
+            + (isRarelyBroken ? ", though not in every run." : ".");
     }
 
     /// <summary>The one limit that rules out every set, in words; null if there is none.</summary>

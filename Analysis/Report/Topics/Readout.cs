@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -28,7 +29,10 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         Prose? runs = ReadoutLeads.CountsRuns(result) ? Runs() : null;
         string? obstacle = InconclusiveText.Obstacle(result, decision) ?? OnlyChoice();
         Prose?[] cells =
-            [.. Counts.Verdicts(leads, Tally.DivergedRuns.Metric), .. new ResultCells(result).Deciding.SelectMany(Of)];
+        [
+            .. Counts.Verdicts(leads, Tally.DivergedRuns.Metric),
+            .. UpgradeColumns.Starts(result).Concat(new ResultCells(result).Deciding).SelectMany(Of),
+        ];
         Prose ties = string.Join(' ', new ReadoutTies(result, leads, names).Sentences());
         // Without a verdict, the values must not be quoted alone.
         Prose conclusion = Paragraph([obstacle, .. cells, HasVerdict ? null : ties]);
@@ -66,9 +70,15 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         if (Counts.TallyOf(metric) is { } tally)
             return [Counts.Of(tally), Counts.CalculatedRisk(metric), .. Counts.Verdicts(leads, metric)];
         MetricLead[] own = Array.FindAll(leads, lead => Same(PeriodMetrics.Plain(lead.Metric), metric));
+        if (own is [var only] && RestatesRuns(only)) return [Values.OfRivals(only), Counts.CalculatedRisk(metric)];
         return [.. Values.Of(own), Counts.CalculatedRisk(metric)];
     }
 
+    /// <summary>Whether the diverged runs tell a leader's diverged nodes and all its verdicts already.</summary>
+    private bool RestatesRuns(MetricLead lead) => UpgradeColumns.IsOfNodes(lead.Metric)
+        && leads[0] is var runs && (runs.Metric, runs.Set) == (Tally.DivergedRuns.Metric, lead.Set)
+        && runs.All.First().Compared.Set is { Value: 0, Censoring: Bound.None }
+        && lead.Wins.All(win => runs.Wins.Any(told => Same(told.Reference, win.Reference)));
     private bool FollowsFromRuns(string metric) => ReadoutLeads.CountsRuns(result)
         && (Same(metric, Tally.DivergedRuns.Metric)
             || (!Counts.HasDivergence && ReadoutLeads.IsOfDivergence(metric) && IsZero(metric)));

@@ -71,7 +71,8 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
     private RatePerCase? RateBeside(string metric)
     {
         if (!ReadoutLeads.CountsRuns(result)) return null;
-        if (result.Decides.Any(one => RateMetrics.Find(one) is not null)) return RateMetrics.Find(metric);
+        if (result.Decides.Append(metric).Any(one => RateMetrics.Find(one) is not null))
+            return RateMetrics.Find(metric);
         bool hasStarts = UpgradeColumns.Metrics(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
         return hasStarts && Same(metric, result.Decides[0]) ? RateMetrics.ExposedStart : null;
     }

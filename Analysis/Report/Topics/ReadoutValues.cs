@@ -26,6 +26,13 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
     public IEnumerable<Prose> Of(MetricLead[] leads) =>
         Told(result, leads).Select(alike => alike[0].Wins.Any() ? WithVerdict(alike) : WithoutVerdict(alike[0]));
 
+    /// <summary>The values of a leader's rivals, where its own is known to be 0.</summary>
+    public Prose OfRivals(MetricLead lead)
+    {
+        lastLeader = null;
+        return $"{Subject(lead)} {Values(References(result, lead))}.";
+    }
+
     /// <summary>Conditions share a sentence if their verdicts agree. Those without one follow if they suggest a loss
     /// for a leader. If there is no verdict at all, the largest difference stands for them.</summary>
     private static IEnumerable<MetricLead[]> Told(ScenarioResult result, MetricLead[] leads)
@@ -60,7 +67,7 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
         string subject = proviso is "" && Same(lastLeader, lead.Set) ? "It also" : proviso + names.Set(lead.Set);
         lastLeader = lead.Set;
         (string comparative, string superlative) = Adjectives(references[0]);
-        string metric = names.Metric(lead.Metric);
+        string metric = names.Metric(alike.Select(one => one.Metric).FirstOrDefault(RunPeriods.Has, lead.Metric));
         string verdict = lead.IsBest ? $"the {superlative} {metric}"
             : $"{comparative} {metric} than {names.Set(references[0].Reference)}";
         string where = Digits.Under(lead.Condition, result, lead.Metric);
@@ -74,16 +81,20 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
     private Prose WithoutVerdict(MetricLead lead)
     {
         lastLeader = null;
-        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(ExposureFigures.Shown(result, lead.Metric)));
-        Prose own = cells.Words(lead.Metric, lead.Set, lead.Condition);
-        Prose start = Digits.Capitalized(names.Metric(lead.Metric)) + Digits.Under(lead.Condition, result, lead.Metric)
-            + Say($" {(isPlural ? "are" : "is")} {own}");
+        Prose own = cells.Words(lead.Metric, lead.Set, lead.Condition), start = $"{Subject(lead)} {own}";
         if (result.Sets.All(set => cells.Words(lead.Metric, set, lead.Condition).Equals(own)))
             return $"{start} with every set.";
         ILookup<bool, Contrast> isSame = References(result, lead).Where(one => one.ReferenceValue is not null)
             .ToLookup(one => cells.Words(one.Metric, one.Reference, one.Condition).Equals(own));
         start += $" with {names.Sets(isSame[true].Select(one => one.Reference).Append(lead.Set))}";
         return isSame[false].Any() ? Say($"{start}, vs {Values(isSame[false])}.") : start + ".";
+    }
+
+    private string Subject(MetricLead lead)
+    {
+        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(ExposureFigures.Shown(result, lead.Metric)));
+        return Digits.Capitalized(names.Metric(lead.Metric)) + Digits.Under(lead.Condition, result, lead.Metric)
+            + (isPlural ? " are" : " is");
     }
 
     private Prose Values(IEnumerable<Contrast> references) => Joined(references.Select(one =>

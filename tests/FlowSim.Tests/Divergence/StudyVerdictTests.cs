@@ -53,7 +53,7 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.Contain("protocol-version (not in flow-go)").And.Contain("fewest diverged execution"));
+        Assert.That(answer, Does.Contain("protocol-version (not in flow-go)").And.Contain("significantly fewer runs"));
         string[] paragraphs = tiny.Html().GetProperty("parts").Texts("answer");
         Assert.That(paragraphs[1], Does.StartWith(answer[..answer.IndexOf(". ", StringComparison.Ordinal)]));
         Assert.That(output, Does.Contain("All verdicts are final"));

@@ -55,6 +55,7 @@ internal sealed class CellData(StudyData data)
         ("^diverged execution nodes per upgrade", "diverged-per-upgrade"),
         ("calculated risk per exposed start", "diverged-per-exposed-start:calculated"),
         ("calculated risk per rejoin", "diverged-per-rejoin:calculated"),
+        ("calculated risk per node upgrade", "diverged-per-node-upgrade:calculated"),
         (", diverged nodes$", "diverged-per-upgrade"), (", halted runs$", "halted"),
         ("(^|, )exposed starts", "exposed-starts"), ("(^|, )risk per exposed start", "diverged-per-exposed-start"),
         ("^runs: any divergence|of any role diverged", "diverged-run"), ("^runs: halted", "halted"),
