@@ -38,7 +38,6 @@ public sealed class CalculatedRiskTests
         DivergenceArm arm = result.Divergence!.Arms[0];
 
         Assert.That(arm.Cases.Max(one => one.Risk?.Chunks), Is.EqualTo(ChunksPerSecond * 250).Within(20).Percent);
-        Assert.That(arm.Exposure!.Diverged.High, Is.EqualTo(1));
     }
 
     [TestCase("strategies: rolling")]

@@ -78,7 +78,7 @@ public sealed class RateMetricTests
         File.AppendAllText(tiny.Scenario,
             $"    decides: [{string.Join(", ", RateMetrics.Main.Select(rate => rate.Metric.Name))}]\n");
         var named = Answered.Of(tiny, "--figures");
-        Assert.That(named.Table.Caption, Does.Contain("per rejoin by backup-age in a window of"));
+        Assert.That(named.Table.Caption, Does.Contain("runs with a divergence by backup-age over"));
         Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("per rejoin (%)"));

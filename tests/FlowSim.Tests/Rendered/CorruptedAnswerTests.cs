@@ -57,7 +57,7 @@ public sealed class CorruptedAnswerTests
     }
 
     [TestCase(Upgrade, "^≥ Lower.*", "", "no legend for '≥'")]
-    [TestCase(Upgrade, "^0†", "0", "the unused '†'")]
+    [TestCase(Upgrade, "(?<=[0-9])†", "", "the unused '†'")]
     [TestCase(Upgrade, @"^≥ ?([\d.]+)", "$1*", "an asterisk")]
     [TestCase(Leader, @" \(90% CI\)", "", "without its level")]
     public void A_mark_without_its_legend_fails(int seed, string from, string to, string violation) =>

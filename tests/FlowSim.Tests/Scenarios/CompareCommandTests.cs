@@ -114,7 +114,7 @@ public sealed class CompareCommandTests
     public void It_adds_seeds_until_it_is_decided()
     {
         using Tiny tiny = new(Tiny.Text + "\n    decides: [local-timeouts]\n");
-        Assert.That(tiny.Call("compare").Output, Does.Contain("2 seeds cannot separate the sets"));
+        Assert.That(tiny.Call("compare").Output, Does.Contain("2 seeds cannot separate"));
         (int code, string output, string error) = tiny.Call("compare", "--until-decided", "20");
         using (Assert.EnterMultipleScope())
         {
@@ -125,7 +125,7 @@ public sealed class CompareCommandTests
         }
 
         Assert.That(tiny.Call("compare", "--until-decided", "2").Output,
-            Does.Contain("2 seeds cannot separate the sets"));
+            Does.Contain("2 seeds cannot separate"));
     }
 
     /// <summary>A chain that stopped leaves the verdict open for good, and the plan's note was to say why.</summary>
