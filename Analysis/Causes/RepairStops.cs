@@ -26,6 +26,6 @@ internal sealed class RepairStops
     }
 
     private bool WasStopped(string node, SimTime since) => stops.Exists(stop =>
-        stop.Node.Equals(node, StringComparison.Ordinal)
+        stop.Node == node
         && stop.At <= since + StallTracker.Onset && since <= stop.At + Drain);
 }

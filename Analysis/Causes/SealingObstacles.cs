@@ -181,7 +181,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
             .Select(one => one.Name)];
         foreach (NodeId node in Roster.Of(Role.Verification))
         {
-            if (old.Contains(nodes.ImageOf(node.Index), StringComparer.Ordinal))
+            if (old.Contains(nodes.ImageOf(node.Index)))
                 awaited[node.Index] = Involvement.Outdated;
         }
     }
@@ -240,8 +240,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         Work[] alone = [.. WorkOn(block.Id).Where(one => one.Result is not null).Reverse().DistinctBy(one => one.Node)];
         if (alone.Length < 2 || alone.DistinctBy(one => one.Result!.Id).Count() < alone.Length) return null;
         InvolvedNode[] own = [.. Named(alone, Involvement.OwnResult)];
-        InvolvedNode[] others =
-            [.. executors.Nodes.ExceptBy(own.Select(node => node.Name), node => node.Name, StringComparer.Ordinal)];
+        InvolvedNode[] others = [.. executors.Nodes.ExceptBy(own.Select(node => node.Name), node => node.Name)];
         return own.Length > 2 || others is []
             ? new Obstacle(StallCause.NoMatchingResults, executors.Height, [.. own, .. others])
             : null;
@@ -331,7 +330,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         if (drained.TryGetValue(node, out Height stop) && Sealed.Next >= stop)
             return stop == drainsAt ? Involvement.Outdated : Involvement.StoppedByOperator;
         bool isStillOutdated = lags[node] is not null && outdated.TryGetValue(node, out string? image)
-            && string.Equals(image, nodes.ImageOf(node), StringComparison.Ordinal);
+            && image == nodes.ImageOf(node);
         return isStillOutdated ? Involvement.Outdated : Pending(node, at);
     }
 

@@ -67,5 +67,5 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     /// <summary>Whether a node is not Byzantine, and no Byzantine node can leave it without a block.</summary>
     private bool IsHonest(int node) =>
         !spec.Liars.Any(liar => liar.WithholdsBlocks || liar.Nodes.Contains(node))
-        && !spec.Nodes.Any(other => spec.Nodes[node].Name.Equals(other.TwinOf, StringComparison.Ordinal));
+        && !spec.Nodes.Any(other => spec.Nodes[node].Name == other.TwinOf);
 }

@@ -94,9 +94,9 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
         var own = samples.FindAll(one => one.Obstacle.Cause == cause);
         SimDuration held = Total(own);
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
-        var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle)), StringComparer.Ordinal).MaxBy(Total)!;
+        var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle))).MaxBy(Total)!;
         if (!cause.Has(CauseTrait.Accumulates)
-            && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle), StringComparer.Ordinal).Any())
+            && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle)).Any())
             own = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
         Obstacle obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle

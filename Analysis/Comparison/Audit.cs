@@ -44,7 +44,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         CancellationToken cancel = default)
     {
         Dictionary<string, JudgedMetric> truth = JudgedStudy.Of(runs, criteria).Metrics.ToDictionary(
-            metric => metric.Metric.Name, StringComparer.Ordinal);
+            metric => metric.Metric.Name);
         ILookup<ulong, Measurement> bySeed = runs.ToLookup(run => run.Key.Seed);
         ulong[] seeds = [.. bySeed.Select(of => of.Key)];
         var found = new Findings[studies];
@@ -66,7 +66,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
     {
         (string Kind, double Share)[] kinds = [.. found.SelectMany(of => of.Intervals)
             .Where(interval => interval.Seeds == size)
-            .GroupBy(interval => interval.Kind, StringComparer.Ordinal)
+            .GroupBy(interval => interval.Kind)
             // Skip a confidence interval unless most subsamples yield it; otherwise its coverage cannot be estimated.
             .Where(kind => kind.Count() * 2 > found.Length)
             .Select(kind => (kind.Key, kind.Average(interval => interval.Holds ? 1.0 : 0.0)))];
@@ -77,14 +77,14 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
 
     private static FalseClaims Claims(Findings[] found, Func<Findings, IReadOnlySet<string>> of) => new(
         found.Count(study => of(study).Count > 0),
-        found.SelectMany(of).GroupBy(claim => claim, StringComparer.Ordinal)
+        found.SelectMany(of).GroupBy(claim => claim)
             .MaxBy(claims => claims.Count())?.Key);
 
     /// <summary>The intervals and false verdicts of one subsample.</summary>
     private sealed class Findings(IReadOnlyDictionary<string, JudgedMetric> truth)
     {
-        private readonly HashSet<string> differences = new(StringComparer.Ordinal);
-        private readonly HashSet<string> equivalences = new(StringComparer.Ordinal);
+        private readonly HashSet<string> differences = [];
+        private readonly HashSet<string> equivalences = [];
 
         public List<(int Seeds, string Kind, bool Holds)> Intervals { get; } = [];
 

@@ -27,7 +27,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         BoundValue found = ValueOf(bound, run);
         if (bound.Than is not null)
         {
-            bool isSameRun = run?.Digest is { } digest && digest.Equals(reference?.Digest, StringComparison.Ordinal);
+            bool isSameRun = run?.Digest is { } digest && digest == reference?.Digest;
             found = BoundStatistic.Change(bound, found, ValueOf(bound, reference), isSameRun);
         }
 

@@ -73,15 +73,15 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
         }
     }
 
-    private SetOfRuns? Own => Array.Find(Sets, one => Same(one.Name, check.Set));
+    private SetOfRuns? Own => Array.Find(Sets, one => one.Name == check.Set);
 
-    private SetOfRuns? Reference => Array.Find(Sets, one => Same(one.Name, Than));
+    private SetOfRuns? Reference => Array.Find(Sets, one => one.Name == Than);
 
     private string? Than => bound.ReferenceOf(check.Set);
 
     /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
     private SetOfRuns[] Sets => field ??= Grouped([.. there.Runs
-        .Where(run => metric == WindowMetrics.Downtime || Same(run.Key.Set, check.Set) || Same(run.Key.Set, Than))
+        .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == Than)
         .Select(bound.Limit.Judged)]);
 
     /// <summary>The change from the reference in one pair of runs.</summary>
@@ -106,8 +106,6 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     }
 
     private static SetOfRuns[] Grouped(Measurement[] runs) => runs is [] ? [] : SetOfRuns.Group(runs);
-
-    private static bool Same(string name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
 
     /// <summary>A ratio of sums needs no ratio from each run.</summary>
     private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;

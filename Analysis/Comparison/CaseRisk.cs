@@ -47,8 +47,7 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
 
     private static ILookup<DivergenceCase?, ProcessStart> ByCase(Measurement run)
     {
-        var exposed = run.Divergence!.Cases.Where(one => one.Exposure is not null)
-            .ToLookup(one => one.Node, StringComparer.Ordinal);
+        var exposed = run.Divergence!.Cases.Where(one => one.Exposure is not null).ToLookup(one => one.Node);
         return run.Starts.Where(process => process.IsExposed && !InheritsDivergence(process))
             .ToLookup(process => CaseOf(process.StartedAtSeconds, exposed[process.Node]));
     }

@@ -74,8 +74,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
     {
-        int events = Cases.Where(one => one.Case.Role == role && isSo(one))
-            .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+        int events = Cases.Where(one => one.Case.Role == role && isSo(one)).DistinctBy(one => one.Case.Node).Count();
         return new RateCount(events, nodes, int.Min(nodes - events, IsCutShort ? nodes : UnobservedOf(role)));
     }
 
@@ -103,7 +102,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>For each node of a role that diverged in the window, the case in which it first did.</summary>
     public IEnumerable<WindowedCase> FirstDivergences(Role role) =>
         Cases.Where(one => one.DivergedInWindow && one.Case.Role == role).OrderBy(one => one.Case.Divergence!.At)
-            .DistinctBy(one => one.Case.Node, StringComparer.Ordinal);
+            .DistinctBy(one => one.Case.Node);
 
     private static RateCount OfRun(bool isSo, bool isOpen) => new(isSo ? 1 : 0, 1, isOpen && !isSo ? 1 : 0);
 }

@@ -21,7 +21,7 @@ internal static class CrashLoops
         if (crashes is []) return null;
         return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(one => one.Count))
         {
-            Nodes = [.. crashes.Select(one => one.Node).Distinct(StringComparer.Ordinal)],
+            Nodes = [.. crashes.Select(one => one.Node).Distinct()],
             IsConsequence = crashes.All(one => IsExplained(one.Cause)),
             FollowsDivergence = crashes.All(one => one.Cause is CrashCause.DivergedState),
         };
@@ -38,7 +38,7 @@ internal static class CrashLoops
         if (run[ChunkCrash.Kind.Name] is not > 1) return [];
         return run.Starts.Where(start =>
                 start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification })
-            .GroupBy(start => start.Node, StringComparer.Ordinal)
+            .GroupBy(start => start.Node)
             .Select(node => new NodeCrashes(node.Key, CrashCause.Bug, node.Count()));
     }
 }

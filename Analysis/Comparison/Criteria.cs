@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
 public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
 {
-    public static readonly Criteria Usual = new([], new Dictionary<string, Margin>(StringComparer.Ordinal));
+    public static readonly Criteria Usual = new([], new Dictionary<string, Margin>());
 
     private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
 
@@ -25,14 +25,13 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     /// <summary>Further metrics that bounds or the command line name.</summary>
     internal IReadOnlyList<string> Named { get; init; } = [];
 
-    internal bool IsPrimary(string metric) => Decides.Contains(metric, StringComparer.Ordinal);
+    internal bool IsPrimary(string metric) => Decides.Contains(metric);
 
     /// <summary>Whether a primary metric is a latency whose periods rank disturbed runs.</summary>
     internal bool RanksByPeriod(string metric) => PeriodMetrics.IsLatency(metric) && IsPrimary(metric)
-        && (Written.Contains(metric, StringComparer.Ordinal) || !AsksForWholeRun(metric));
+        && (Written.Contains(metric) || !AsksForWholeRun(metric));
 
-    internal bool AsksForWholeRun(string metric) =>
-        Written.Contains(metric + PeriodMetrics.WholeRun, StringComparer.Ordinal);
+    internal bool AsksForWholeRun(string metric) => Written.Contains(metric + PeriodMetrics.WholeRun);
 
     /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);

@@ -315,7 +315,7 @@ public sealed record DivergenceArm
                     && (window.LastHeight is null ? run.Halted is null : RunHalt.Of(run, window) is null))
                 .Min(run => (SimTime?)run.Upgrade!.End),
             Stalls = [.. runs.SelectMany(run => run.Upgrade!.Layers)
-                .GroupBy(layer => layer.Name, StringComparer.Ordinal)
+                .GroupBy(layer => layer.Name)
                 .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
             RunsStoppedByGate = runs.Count(run => run[Metrics.SkippedActions.Count.Name] > 0
                 && RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true),

@@ -54,7 +54,7 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
         if (Overtime is null || plan?.Upgrade?.Operators.Restarts is not { Lasting: not null } outages)
             return _ => Until;
         HashSet<string> returning = new(
-            plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Select(node => node.Name), StringComparer.Ordinal);
+            plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Select(node => node.Name));
         return node => returning.Contains(node) ? Overtime.Until : Until;
     }
 

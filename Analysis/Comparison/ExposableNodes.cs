@@ -17,7 +17,7 @@ internal static class ExposableNodes
 
         int[] all = [.. Enumerable.Range(0, plan.Nodes.Count).Where(node => plan.Nodes[node].Role is Role.Execution)];
         HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
-            .Select(node => plan.Nodes[node].Name), StringComparer.Ordinal);
+            .Select(node => plan.Nodes[node].Name));
         if (safe.Count == 0 || safe.Count == all.Length) return null;
         bool isContradicted = run.Divergence!.Cases.Any(one => KindRate.WentWrong(one) && safe.Contains(one.Node));
         return isContradicted ? null : all.Length - safe.Count;

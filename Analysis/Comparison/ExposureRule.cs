@@ -102,8 +102,7 @@ internal sealed class ExposureRule
         (ImageOf(one).Version, plan!.Upgrade!.Images[0].Version) is ({ } own, { } usual) && own.CompareTo(usual) < 0
         && one.Kind is CaseKind.FirstStart;
 
-    private Image ImageOf(DivergenceCase one) =>
-        plan!.Upgrade!.Images.First(image => image.Name.Equals(one.Image, StringComparison.Ordinal));
+    private Image ImageOf(DivergenceCase one) => plan!.Upgrade!.Images.First(image => image.Name == one.Image);
 
     /// <summary>Whether a bug of the started image can strike in all the blocks for which the process is cold.
     /// </summary>

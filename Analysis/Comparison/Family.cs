@@ -13,7 +13,7 @@ public sealed class Family
 {
     private const double ShareOfDecisive = 0.8;
 
-    private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = [];
 
     /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
     /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
@@ -22,7 +22,7 @@ public sealed class Family
     {
         Differences[] first = Distinct(differences.Take(decisive));
         Differences[] rest = [.. Distinct(differences.Skip(decisive))
-            .ExceptBy(first.Select(one => one.Course), one => one.Course, StringComparer.Ordinal)];
+            .ExceptBy(first.Select(one => one.Course), one => one.Course)];
         double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
         int parts = rest.Sum(Parts);
         (Differences Of, double Weight)[] weighted =
@@ -94,7 +94,7 @@ public sealed class Family
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
-        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course, StringComparer.Ordinal)];
+        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course)];
 }
 
 /// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>

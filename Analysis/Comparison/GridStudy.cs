@@ -40,7 +40,7 @@ public sealed record GridStudy(
     {
         foreach (GridCell cell in Cells)
         {
-            if (string.Equals(cell.Strategy, strategy, StringComparison.Ordinal) && cell.Case == one
+            if (cell.Strategy == strategy && cell.Case == one
                 && cell.Sensitivity.Equals(sensitivity)) return cell;
         }
 
@@ -79,7 +79,7 @@ public sealed record GridScore(
             known++;
             if (!asked.All(one => one.Condition.Outcome.IsMet(one.Condition.Outcome.ValueOf(one.Run!)))) continue;
             bool isIdle = asked.Where(one => one.Condition.Outcome.Metric.Among is not null)
-                .GroupBy(one => one.Condition.Case, StringComparer.Ordinal)
+                .GroupBy(one => one.Condition.Case)
                 .Any(one => one.All(of => of.Run![of.Condition.Outcome.Metric.Among!.Name] == 0));
             if (isIdle) idle++;
             else met++;

@@ -81,7 +81,7 @@ internal static class HaltEstimator
     {
         if (metric != WindowMetrics.Downtime) return Worst(set.Runs, metric);
         WeightedRun[][] terms = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)
-            .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition, StringComparer.Ordinal)
+            .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition)
             .Select(condition => condition.ToArray())];
         double?[] worst = [.. terms.Select(runs => Worst(runs.Select(term => term.Run), metric))];
         return worst.All(one => one is null) ? null : terms.Zip(worst, (runs, capped) => runs[0].Chance * (capped
@@ -90,8 +90,8 @@ internal static class HaltEstimator
     }
 
     private static MetricDefinition? ObservedAs(string estimate) =>
-        estimate.Equals(WindowMetrics.HaltRisk.Name, StringComparison.Ordinal) ? WindowMetrics.Halted
-        : estimate.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) ? DivergenceMetrics.SealingLost
+        estimate == WindowMetrics.HaltRisk.Name ? WindowMetrics.Halted
+        : estimate == WindowMetrics.Downtime.Name ? DivergenceMetrics.SealingLost
         : null;
 
     private static double Risk(RiskBasis.Counted run) =>

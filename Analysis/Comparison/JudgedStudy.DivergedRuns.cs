@@ -21,15 +21,14 @@ public sealed partial record JudgedStudy
         MetricComparison metric = new(share, [.. sets.Select(set => SetFigure.Of(set, share))]);
         Differences[][] differences = Between(sets, metric, Criteria, Math.Max(1, sets.Length - 1));
         Family all = Joined([differences], decisive: 1);
-        Dictionary<string, Family> within = strategies.Distinct(StringComparer.Ordinal)
-            .ToDictionary(strategy => strategy, FamilyWithin, StringComparer.Ordinal);
+        Dictionary<string, Family> within = strategies.Distinct().ToDictionary(strategy => strategy, FamilyWithin);
         return Reserved([Judge(metric, differences, FamilyOf, Criteria)], Study, Groups, Criteria)[0];
 
         Measurement Counted(Measurement run) => run.Values.Count > 0 && counts.TryGetValue(run.Key, out RateCount count)
             ? RatioOfSums.Only(run, share, count)
             : run with { Values = [] };
 
-        bool Has(int set, string strategy) => strategies[set].Equals(strategy, StringComparison.Ordinal);
+        bool Has(int set, string strategy) => strategies[set] == strategy;
 
         Family FamilyOf(int set, int other) => Has(other, strategies[set]) ? within[strategies[set]] : all;
 

@@ -33,7 +33,7 @@ public sealed partial record JudgedStudy
     internal static MetricDefinition[] DecidingIn(IReadOnlyList<JudgedStudy> studies)
     {
         JudgedStudy[] alike = [.. studies.Where(one => one.Criteria.Decides.SequenceEqual(
-            studies[0].Criteria.Decides, StringComparer.Ordinal))];
+            studies[0].Criteria.Decides))];
         MetricDefinition[] pooled =
             [.. alike.SelectMany(one => one.Metrics).Where(one => one.IsPooled).Select(one => one.Metric)];
         return [.. alike.SelectMany(one => one.Deciding, (_, one) => one.Metric)
@@ -92,8 +92,7 @@ public sealed partial record JudgedStudy
             FewestSeeds = ranking is [] ? FewestSeeds : SequentialTest.Fewest(main.LeastEvidence),
         };
 
-        bool IsPooled(string metric) =>
-            choice.Divided.Contains(metric, StringComparer.Ordinal) && !Criteria.AsksForWholeRun(metric);
+        bool IsPooled(string metric) => choice.Divided.Contains(metric) && !Criteria.AsksForWholeRun(metric);
 
         JudgedMetric After(JudgedMetric latency) =>
             judged.First(one => one.Metric == PeriodMetrics.In(latency.Metric.Name, Period.After));

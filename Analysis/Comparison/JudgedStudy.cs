@@ -181,7 +181,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees =>
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
-        [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one, StringComparer.Ordinal)];
+        [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one)];
 
     /// <summary>The condition under which this study's own runs were simulated.</summary>
     public string Condition { get; init; } = JudgedThere.Calm;
@@ -338,7 +338,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         bool CannotDiffer(MetricDefinition metric, int set, int other) =>
             AreTwins(set, other) || (sets[set].RulesOut(metric) && sets[other].RulesOut(metric));
 
-        bool AreTwins(int set, int other) => FirstOf(sets[set]).Equals(FirstOf(sets[other]), StringComparison.Ordinal);
+        bool AreTwins(int set, int other) => FirstOf(sets[set]) == FirstOf(sets[other]);
 
         static string FirstOf(SetOfRuns set) => set.Runs.First().Twin ?? set.Name;
     }

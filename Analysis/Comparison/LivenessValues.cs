@@ -30,8 +30,7 @@ internal static class LivenessValues
         {
             Values =
             [
-                .. run.Values.ExceptBy(WindowMetrics.OfLiveness.Select(metric => metric.Name), value => value.Name,
-                    StringComparer.Ordinal),
+                .. run.Values.ExceptBy(WindowMetrics.OfLiveness.Select(metric => metric.Name), value => value.Name),
                 .. sheet.Measured(WindowMetrics.OfLiveness),
             ],
         };

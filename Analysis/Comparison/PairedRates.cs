@@ -25,7 +25,7 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
             RatioOfSums.HasCase(pair.Own, metric) || RatioOfSums.HasCase(pair.Theirs, metric));
         var first = RateTerms.Of(runs.Select(pair => pair.Own), metric);
         var second = RateTerms.Of(runs.Select(pair => pair.Theirs), metric);
-        bool isSame = runs.All(pair => pair.Own.Digest?.Equals(pair.Theirs.Digest, StringComparison.Ordinal) is true);
+        bool isSame = runs.All(pair => pair.Own.Digest?.Equals(pair.Theirs.Digest) is true);
         Pair[] pairs = [.. first.Terms.Zip(second.Terms, (own, theirs) => isSame
             ? new Pair(own.Value.Value, own.Value.Value, true) { AtWorst = (own.Value.Value, own.Value.Value) }
             : new Pair(own.Value, theirs.Value, false) { AtWorst = (own.AtWorst, theirs.AtWorst) })];

@@ -23,8 +23,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
     /// <summary>The periods that rank the sets: after, a shared during, and those that the scenario names.</summary>
     public MetricDefinition[] Ranking()
     {
-        bool isShared = whole.Groups.Select(PlanOf).OfType<string>().CountBy(plan => plan, StringComparer.Ordinal)
-            .Any(same => same.Value > 1);
+        bool isShared = whole.Groups.Select(PlanOf).OfType<string>().CountBy(plan => plan).Any(same => same.Value > 1);
         return
         [
             .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
@@ -42,7 +41,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
     public IEnumerable<MetricDefinition> All()
     {
         string[] named = [.. criteria.Decides, .. criteria.Named];
-        HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain), StringComparer.Ordinal);
+        HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain));
         latencies.UnionWith(whole.IsOfUpgrade ? OfUpgrade
             : PeriodMetrics.Latencies.Where(one => one.IsHeadline).Select(one => one.Name));
         return PeriodMetrics.Quantiles.Where(one => latencies.Contains(one.Latency.Name)).Select(one => one.Metric)
@@ -53,7 +52,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
     /// <inheritdoc cref="Judged.IsCostOfChange"/>
     public static bool IsCostOfChange(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
         PeriodMetrics.Find(metric.Name) is { Period: Period.During }
-        && PlanOf(set)?.Equals(PlanOf(other), StringComparison.Ordinal) is not true;
+        && PlanOf(set)?.Equals(PlanOf(other)) is not true;
 
     /// <summary>The whole-run latency if the stalls of two sets may lie in a metric's period, so that
     /// <see cref="Standstill"/> applies; otherwise the metric itself.</summary>

@@ -37,14 +37,13 @@ internal static class RatioOfSums
     public static Measurement Only(Measurement run, MetricDefinition rate, RateCount count) => run with
     {
         Values = [new MetricValue(rate.Name, (double)count.Events / count.Total)],
-        Counts = new Dictionary<string, RateCount>(StringComparer.Ordinal) { [rate.Name] = count },
+        Counts = new Dictionary<string, RateCount>() { [rate.Name] = count },
     };
 
     public static bool HasCase(Measurement run, string metric) => run.Counts?.GetValueOrDefault(metric).Total > 0;
 
     /// <summary>Whether a run's rate is zero by construction.</summary>
-    public static bool IsZero(Measurement run, string metric) =>
-        run.RuledOut?.Contains(metric, StringComparer.Ordinal) is true;
+    public static bool IsZero(Measurement run, string metric) => run.RuledOut?.Contains(metric) is true;
 
     private static Estimate? Of(Frequency rate, int censored, bool isZero)
     {

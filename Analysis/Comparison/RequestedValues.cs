@@ -15,7 +15,7 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         Measurement run, RunSpec plan, DivergenceWindow window, IReadOnlyList<MetricDefinition> metrics)
     {
         if (metrics.Count == 0) return run;
-        var counts = metrics.ToDictionary(metric => metric.Name, _ => default(RateCount), StringComparer.Ordinal);
+        var counts = metrics.ToDictionary(metric => metric.Name, _ => default(RateCount));
         if (run is { Divergence: null } or { ForkedSince: not null }) return run with { Counts = counts };
         RequestedValues own = new(run, plan, window);
         foreach (MetricDefinition metric in metrics.Where(metric => RateMetrics.Has(metric.Name)))

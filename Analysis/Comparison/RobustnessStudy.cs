@@ -65,7 +65,7 @@ public sealed record SetThere(
                 && !world.Judged.IsUntested(set) && !world.Judged.IsUntested(figure.Set)
                 && figure.Estimate is not null && (broken.All > 0 || judged.Lead(other, at) > 0))
             .MinBy(figure => sign * metric.Criterion.Compared(new Bounded(figure.Estimate!.Value)).Value);
-        return new SetThere(world, figures[at], broken, better, world.Out.Contains(set, StringComparer.Ordinal));
+        return new SetThere(world, figures[at], broken, better, world.Out.Contains(set));
     }
 }
 
@@ -79,7 +79,7 @@ public sealed record RunsThere(string Condition, IReadOnlyList<Measurement> Runs
     internal IEnumerable<(RunKey Key, Measurement? Run)> Of(string set) =>
         Runs.Select(run => (run.Key, Run: (Measurement?)run))
             .Concat(Violations.Select(key => (Key: key, Run: (Measurement?)null)))
-            .Where(one => string.Equals(one.Key.Set, set, StringComparison.Ordinal));
+            .Where(one => one.Key.Set == set);
 }
 
 /// <summary>The impact of each condition on each set, in one metric.</summary>
@@ -102,7 +102,7 @@ public sealed record CostStudy(
             [.. there.Select(one => one.Condition)],
             [
                 .. sets.Select(set => new SetCosts(SetFigure.Of(set, metric), [.. others.Select(condition =>
-                    condition.FirstOrDefault(other => string.Equals(other.Name, set.Name, StringComparison.Ordinal))
+                    condition.FirstOrDefault(other => other.Name == set.Name)
                         is { } same ? CostThere.Of(same, set, metric) : null)])),
             ]);
     }

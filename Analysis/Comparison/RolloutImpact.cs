@@ -135,8 +135,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         }
     }
 
-    public MeasureImpact? Of(string name) =>
-        Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
+    public MeasureImpact? Of(string name) => Measures.FirstOrDefault(one => one.Name == name);
 
     internal static string NameOf(ChangeMeasure measure) => measure switch
     {

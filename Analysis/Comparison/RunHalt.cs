@@ -142,7 +142,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     }
 
     private static Outage[] Standstills(UpgradeCourse course, string layer, SimTime at) =>
-        [.. course.Layers.Where(one => one.Name.Equals(layer, StringComparison.Ordinal))
+        [.. course.Layers.Where(one => one.Name == layer)
             .SelectMany(one => one.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
 
     /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>

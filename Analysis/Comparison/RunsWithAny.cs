@@ -40,7 +40,7 @@ internal readonly record struct FollowUp(double ShortestSeconds, double LongestS
     /// </summary>
     public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !Censors(metric) ? null
         : Of(runs, start => metric == DivergenceMetrics.Undetected
-            || metric.Name.Equals($"{ClassMetrics.NameOf(start.Class)}-undetected", StringComparison.Ordinal));
+            || metric.Name == $"{ClassMetrics.NameOf(start.Class)}-undetected");
 
     /// <summary>
     /// How long the selected processes' undetected divergences were observed; null without any, or if a run's end is

@@ -172,7 +172,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
     private readonly ILookup<string, (Measurement Run, Bounded Value)> measured = Runs
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
-        .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number), StringComparer.Ordinal);
+        .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number));
 
     /// <summary>Groups the runs of one scenario by set, in order of first appearance.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
@@ -185,7 +185,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         foreach (Measurement run in runs)
         {
             if (!seen.Add(run.Key)) throw new ArgumentException(TwiceText(run.Key), nameof(runs));
-            if (!string.Equals(run.Key.Scenario, runs[0].Key.Scenario, StringComparison.Ordinal))
+            if (run.Key.Scenario != runs[0].Key.Scenario)
             {
                 throw new ArgumentException("The runs are of several scenarios.", nameof(runs));
             }
@@ -226,8 +226,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         : Values(metric.Name).Select(one => one.Value).Append(LeastCeiling(metric)).Max();
 
     /// <summary>Whether a metric is zero by construction in every run.</summary>
-    internal bool RulesOut(MetricDefinition metric) =>
-        Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true);
+    internal bool RulesOut(MetricDefinition metric) => Runs.All(run => run.RuledOut?.Contains(metric.Name) == true);
 
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
@@ -241,7 +240,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     {
         if (Exposable is not { } nodes) return null;
         if (ExposureMetrics.IsCount(metric)) return nodes;
-        return metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal)
+        return metric == WindowMetrics.Diverged.Name
             ? (double)nodes / ExecutionNodes
             : null;
     }
@@ -275,10 +274,10 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         {
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, Bounded Value) paired)) continue;
             bool isSame = run.Digest is { } digest
-                && string.Equals(digest, paired.Run.Digest, StringComparison.Ordinal)
-                && (!metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) || run.Terms
+                && digest == paired.Run.Digest
+                && (metric != WindowMetrics.Downtime.Name || run.Terms
                     .Select(one => one.Run.Digest)
-                    .SequenceEqual(paired.Run.Terms.Select(one => one.Run.Digest), StringComparer.Ordinal));
+                    .SequenceEqual(paired.Run.Terms.Select(one => one.Run.Digest)));
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             pairs.Add(new Pair(own, theirs, isSame)
             {

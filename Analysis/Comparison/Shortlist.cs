@@ -30,8 +30,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
-    public bool HoldsIn(string condition) => !NotIn.Contains(condition, StringComparer.Ordinal)
-        && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal)));
+    public bool HoldsIn(string condition) => !NotIn.Contains(condition)
+        && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text => TextOf(inPercent: false);
@@ -55,8 +55,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     internal bool AppliesTo(string set)
     {
         if (Pairs is not null) return Pairs.ContainsKey(set);
-        return Set?.Equals(set, StringComparison.Ordinal) is not false
-            && Than?.Equals(set, StringComparison.Ordinal) is not true;
+        return Set?.Equals(set) is not false && Than?.Equals(set) is not true;
     }
 
     /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>

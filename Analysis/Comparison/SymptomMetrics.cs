@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// symptoms in the answer, while the metrics keep their values.</summary>
 internal static class SymptomMetrics
 {
-    private static readonly Dictionary<string, SymptomKind[]> OfWindow = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, SymptomKind[]> OfWindow = new()
     {
         [WindowMetrics.Halted.Name] = [SymptomKind.Halt],
         [WindowMetrics.HaltRisk.Name] = [SymptomKind.Halt],
@@ -48,7 +48,7 @@ internal static class SymptomMetrics
         if (!limit.IsCap()) return false;
         string name = limit.Metric.Name;
         if (OfWindow.ContainsKey(name) || Counts.Contains(limit.Metric)) return true;
-        return Sizes.Any(size => size.Metrics.Contains(name, StringComparer.Ordinal)
+        return Sizes.Any(size => size.Metrics.Contains(name)
             && Symptoms.InSet(run).Any(one => one.Kind == size.Kind || one.Kind is SymptomKind.Halt));
     }
 
@@ -72,7 +72,7 @@ internal static class SymptomMetrics
         return run with
         {
             Values = [.. run.Values.Select(value =>
-                value.Name.Equals(name, StringComparison.Ordinal) ? value with { Value = count } : value)],
+                value.Name == name ? value with { Value = count } : value)],
         };
     }
 

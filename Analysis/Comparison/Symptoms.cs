@@ -81,9 +81,8 @@ internal static class Symptoms
         run = run with { Clock = clock };
         if (!AreStored(run)) return run;
         string name = HealthObserver.Symptoms.Name;
-        List<MetricValue> values = [.. run.Values.Where(value => !value.Name.Equals(name, StringComparison.Ordinal))];
-        int place = values.FindIndex(value =>
-            WindowMetrics.All.Any(metric => metric.Name.Equals(value.Name, StringComparison.Ordinal)));
+        List<MetricValue> values = [.. run.Values.Where(value => value.Name != name)];
+        int place = values.FindIndex(value => WindowMetrics.All.Any(metric => metric.Name == value.Name));
         values.Insert(place < 0 ? values.Count : place, new MetricValue(name, InSet(run).Count));
         return run with { Values = values };
     }
@@ -115,7 +114,7 @@ internal static class Symptoms
         SymptomKind.CrashLoop => "has a crash loop",
         SymptomKind.StuckNodes => "has stuck nodes",
         SymptomKind.NodesBehind => "leaves nodes behind",
-        { } kind => Harm.All.Single(harm => harm.Code.Equals(CodeOf(kind), StringComparison.Ordinal)).Verb,
+        { } kind => Harm.All.Single(harm => harm.Code == CodeOf(kind)).Verb,
     };
 
     private static RunSymptom[] BesideDivergence(Measurement run) => [.. Of(run).Where(one => !one.FollowsDivergence)];

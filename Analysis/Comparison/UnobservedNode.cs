@@ -100,7 +100,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         _ => false,
     };
 
-    private static bool IsOf(string node, string other) => node.Equals(other, StringComparison.Ordinal);
+    private static bool IsOf(string node, string other) => node == other;
 }
 
 /// <summary>Relates a node's start to the time offline that it ended.</summary>
@@ -109,7 +109,7 @@ internal static class Absences
     /// <summary>When and why a case's node last went offline before it; null if the node was never offline.</summary>
     public static (SimTime Since, StopCause Cause)? Before(Measurement run, DivergenceCase start)
     {
-        ProcessStart[] own = [.. run.Starts.Where(one => one.Node.Equals(start.Node, StringComparison.Ordinal))];
+        ProcessStart[] own = [.. run.Starts.Where(one => one.Node == start.Node)];
         double began = start.BeganAt.TotalSeconds;
         if (own.LastOrDefault(one => one.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
             return (new SimTime((long)Math.Round(previous.EndedAtSeconds * SimDuration.NanosecondsPerSecond)), cause);
@@ -135,5 +135,5 @@ internal static class Absences
     }
 
     public static int IndexOf(RunSpec plan, DivergenceCase one) =>
-        plan.Nodes.Index().First(node => node.Item.Name.Equals(one.Node, StringComparison.Ordinal)).Index;
+        plan.Nodes.Index().First(node => node.Item.Name == one.Node).Index;
 }

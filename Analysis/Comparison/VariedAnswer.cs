@@ -77,7 +77,7 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
             : own.ToDictionary(run => run.Key.Seed, run => CensoredValues.Find(run, Metric.Name)!.Value);
     }
 
-    private static bool IsCalled(string name, string wanted) => string.Equals(name, wanted, StringComparison.Ordinal);
+    private static bool IsCalled(string name, string wanted) => name == wanted;
 }
 
 /// <summary>The result under one model variant.</summary>
@@ -160,7 +160,7 @@ public sealed record VariedAnswer(
     /// <summary>Variants grouped by assumption, the most influential first and <see cref="Together"/> last.</summary>
     public IReadOnlyList<IGrouping<string, AnswerThere>> ByInfluence =>
     [
-        .. Others.GroupBy(other => other.Assumption, StringComparer.Ordinal)
+        .. Others.GroupBy(other => other.Assumption)
             .OrderBy(worlds => worlds.Key is Together ? 1 : 0).ThenByDescending(Influence),
     ];
 
@@ -178,7 +178,7 @@ public sealed record VariedAnswer(
            let worlds = (AnswerThere[])
            [
                .. from worlds in Others.Where(other => other.IsMoved)
-                      .GroupBy(other => other.Assumption, StringComparer.Ordinal)
+                      .GroupBy(other => other.Assumption)
                   let furthest = worlds.MaxBy(world => sign * world.Moved!.Value)!
                   where sign * furthest.Moved!.Value > 0
                   select furthest,

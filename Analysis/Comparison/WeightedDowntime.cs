@@ -44,6 +44,5 @@ public static class WeightedDowntime
     internal static bool Escapes(this SetOfRuns set, MetricDefinition metric) => set.Runs.Any(run =>
         run.EscapesVariant || (metric == WindowMetrics.Downtime && run.Terms.Any(term => term.Run.EscapesVariant)));
 
-    private static bool IsDowntime(MetricValue value) =>
-        value.Name.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
+    private static bool IsDowntime(MetricValue value) => value.Name == WindowMetrics.Downtime.Name;
 }

@@ -43,8 +43,7 @@ public static class WindowValues
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
             && start.StartedAtSeconds <= followedUntil(start.Node).TotalSeconds));
-        sheet.Put(WindowMetrics.Actions,
-            run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Sum(node => ActionsAt([.. node])));
+        sheet.Put(WindowMetrics.Actions, run.Starts.GroupBy(start => start.Node).Sum(node => ActionsAt([.. node])));
         if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)
         {
             sheet.Put(WindowMetrics.Paused, run.Upgrade!.Layers.Where(layer => layer.Name is "execution")
@@ -70,8 +69,7 @@ public static class WindowValues
         static double MedianSeconds(Quantiles time) =>
             (double)time.Body[Quantiles.Bins / 2] / SimDuration.NanosecondsPerSecond;
 
-        int Nodes(Func<WindowedCase, bool> isSo) =>
-            cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+        int Nodes(Func<WindowedCase, bool> isSo) => cases.Where(isSo).DistinctBy(one => one.Case.Node).Count();
     }
 
     /// <inheritdoc cref="Measurement.Unobserved"/>
@@ -83,8 +81,7 @@ public static class WindowValues
             (WindowMetrics.Diverged, ShareOf(Role.Execution)), (WindowMetrics.Verifiers, ShareOf(Role.Verification)),
             .. ExposureMetrics.Counts.Select(metric => (metric, (double)run.UnobservedOf(Role.Execution))),
         ];
-        return parts.Where(one => one.Part > 0)
-            .ToDictionary(one => one.Metric.Name, one => one.Part, StringComparer.Ordinal);
+        return parts.Where(one => one.Part > 0).ToDictionary(one => one.Metric.Name, one => one.Part);
 
         double ShareOf(Role role) => (double)run.UnobservedOf(role) / plan.Nodes.Count(node => node.Role == role);
     }
@@ -96,7 +93,7 @@ public static class WindowValues
     private static int ActionsAt(ProcessStart[] starts) =>
         starts.Count(start => start.EndedBy is StopCause.Plan or StopCause.Outdated)
         + starts.Zip(starts.Skip(1)).Count(pair => pair.First.EndedBy is not (StopCause.Plan or StopCause.Outdated)
-            && (!pair.First.Image.Equals(pair.Second.Image, StringComparison.Ordinal)
+            && (pair.First.Image != pair.Second.Image
                 || (pair is { First: { EndedBy: StopCause.Failure, IsManifest: true }, Second.IsManifest: false }
                     && pair.First.RepairedAtSeconds >= pair.Second.StartedAtSeconds)));
 
@@ -115,7 +112,7 @@ public static class WindowValues
     /// outcome). If the run halted, its execution pause is a lower bound; event counts stay as observed.
     /// </summary>
     public static Bounded? Find(Measurement run, string metric) =>
-        metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && CensoredValues.IsHalted(run)
+        metric == WindowMetrics.Paused.Name && CensoredValues.IsHalted(run)
             && run[metric] is { } pause
             ? new Bounded(pause, Bound.AtLeast)
             : run.Find(metric);

@@ -110,7 +110,7 @@ public sealed record WindowedCase(
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null
             : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
-        HashSet<string> stuck = new(StringComparer.Ordinal);
+        HashSet<string> stuck = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
         foreach (DivergenceCase one in run.Divergence!.Cases.Concat(unfinished.Where(one => one.BeganAt >= course.End)))
         {

@@ -43,7 +43,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
 
     public override void Compare(TextWriter text, JudgedStudy judged, IReadOnlyList<Measurement> runs)
     {
-        ILookup<string, Measurement> sets = runs.ToLookup(run => run.Key.Set, StringComparer.Ordinal);
+        ILookup<string, Measurement> sets = runs.ToLookup(run => run.Key.Set);
         Write(text,
             [
                 "scenario", "metric", "unit", "set", "baseline", "runs", "n", "mean", "low95", "high95", "pairs",
@@ -108,7 +108,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
         IEnumerable<Column<TRow>> columns, IReadOnlyList<Column<TRow>> others) =>
     [
         .. columns.Select(column => others.FirstOrDefault(other =>
-            string.Equals(other.Name, column.Name, StringComparison.Ordinal)) ?? column),
+            other.Name == column.Name) ?? column),
     ];
 
     /// <summary>The columns of a paired mean difference; empty for the baseline.</summary>
@@ -131,7 +131,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
         : null;
 
     private static string Then(Limit outcome) =>
-        outcome.Text.Replace(outcome.Metric.Name, FirstNames.MetricThen(outcome.Metric.Name), StringComparison.Ordinal);
+        outcome.Text.Replace(outcome.Metric.Name, FirstNames.MetricThen(outcome.Metric.Name));
 
     private static string[] KeyOf(Measurement run) =>
         [run.Key.Scenario, run.Key.Set, run.Key.Seed.ToString(CultureInfo.InvariantCulture)];
@@ -145,7 +145,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
     {
         for (int i = 0; i < names.Count; i++)
         {
-            if (string.Equals(names[i], name, StringComparison.Ordinal)) return Whole(i);
+            if (names[i] == name) return Whole(i);
         }
 
         return "";

@@ -21,14 +21,14 @@ public static partial class GridTables
     /// <summary>One row per strategy; criteria are numbered, as their names do not fit side by side.</summary>
     private static SummaryTable ScoresByNumber(GridStudy grid)
     {
-        string[] criteria = [.. grid.Scoreboard.Select(score => score.Criterion).Distinct(StringComparer.Ordinal)];
+        string[] criteria = [.. grid.Scoreboard.Select(score => score.Criterion).Distinct()];
         return new SummaryTable($"{grid.Scenario}: which criteria are met",
             ["strategy", .. criteria.Select((_, i) => (i + 1).ToString(CultureInfo.InvariantCulture))],
             [
                 .. grid.Strategies.Select(strategy => (IReadOnlyList<string>)
                     [strategy, .. criteria.Select(criterion => ShortText(grid.Scoreboard.First(score =>
-                        string.Equals(score.Criterion, criterion, StringComparison.Ordinal)
-                        && string.Equals(score.Strategy, strategy, StringComparison.Ordinal))))]),
+                        score.Criterion == criterion
+                        && score.Strategy == strategy)))]),
             ],
             [.. criteria.Select((criterion, i) => FormattableString.Invariant($"{i + 1}: {criterion}"))]);
     }
@@ -79,7 +79,7 @@ public static class GridAnswer
             .Select(strategy => (strategy, figure(strategy))).Where(one => one.Item2 is not null)
             .Select(one => (one.strategy, one.Item2!.Value)).OrderBy(one => one.Item2)];
         if (known.Length == 0) return null;
-        IEnumerable<string> groups = known.GroupBy(one => text(one.Name), StringComparer.Ordinal)
+        IEnumerable<string> groups = known.GroupBy(one => text(one.Name))
             .Select(same => $"{string.Join(" and ", same.Select(one => one.Name))} {same.Key}");
         string[] said = [.. groups];
         return said.Length == 1 && known.Length > 1
@@ -120,5 +120,5 @@ public static class GridAnswer
     private static IEnumerable<GridCell> Cells(GridStudy grid, string strategy) =>
         grid.Cells.Where(cell => IsOf(cell.Strategy, strategy) && cell.Sensitivity.Equals(grid.Sensitivities[0]));
 
-    private static bool IsOf(string one, string strategy) => string.Equals(one, strategy, StringComparison.Ordinal);
+    private static bool IsOf(string one, string strategy) => one == strategy;
 }

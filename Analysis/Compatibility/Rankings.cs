@@ -9,7 +9,7 @@ public sealed partial record JudgedStudy
     /// <summary>This study, evaluated with another set as the baseline.</summary>
     public JudgedStudy HeldAgainst(string set)
     {
-        bool IsIt(string name) => string.Equals(name, set, StringComparison.Ordinal);
+        bool IsIt(string name) => name == set;
         return IsIt(Study.Sets[0]) ? this : Of([.. Runs.OrderBy(run => IsIt(run.Key.Set) ? 0 : 1)], Criteria);
     }
 

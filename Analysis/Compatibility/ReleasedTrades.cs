@@ -9,7 +9,7 @@ public sealed partial record Trades
 {
     /// <summary>The plot for a tune search, with each set's parameter values.</summary>
     public static Trades? Of(JudgedStudy judged, TuneResult tune) => Of(judged, tune, set =>
-        set.Equals(tune.Today, StringComparison.Ordinal) ? "today's values" : TuneText.Changes(tune.Find(set)));
+        set == tune.Today ? "today's values" : TuneText.Changes(tune.Find(set)));
 
     private static Trades? Of(JudgedStudy judged, TuneResult tune, Func<string, string> told)
     {
@@ -23,7 +23,7 @@ public sealed partial record Trades
             [.. judged.Worlds.Select(world => Digits.Heading(world.Condition))],
             [
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
-                    set.Equals(taken, StringComparison.Ordinal) && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],
+                    set == taken && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],
                     tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
                     [.. judged.Worlds.Select(world => metrics.Select(metric =>
                         PlaceOf(world.Judged, world.Judged.Find(metric.Metric)!, set)).ToArray())])

@@ -55,7 +55,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
 
     private FoundSet? Advised(TuneAdvice advice) =>
         OfNames(Worlds[0].Judged).Tune!.Overall is var choice && choice.Advice == advice
-            ? Sets.FirstOrDefault(set => set.Set.Equals(choice.Set, StringComparison.Ordinal))
+            ? Sets.FirstOrDefault(set => set.Set == choice.Set)
             : null;
 
     /// <summary>A set's value, signed so that lower is better; null if not measured.</summary>

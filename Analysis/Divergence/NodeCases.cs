@@ -69,7 +69,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <param name="hadBugs">Whether the node's previous image had all bugs of this one.</param>
     public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight, bool hadBugs = false)
     {
-        bool hasNewImage = !HasBegun || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
+        bool hasNewImage = !HasBegun || image != all[latest].Image;
         bool hasNewRules = hasNewImage || kind == CaseKind.OldVersion;
         if (hasNewImage && !(HasBegun && hadBugs)) installed = (all.Count, null);
         if (hasNewRules) EndExposure(at);
@@ -188,7 +188,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed) =>
         height >= open.Height && (node.Role is not (Role.Verification or Role.Access)
             || (!isExposed && exposure is null && (open.WasExposed || height >= warmAt
-                || !string.Equals(imageAtDivergence, all[latest].Image, StringComparison.Ordinal))));
+                || imageAtDivergence != all[latest].Image)));
 
     private void Repair(int of, SimTime at)
     {

@@ -140,7 +140,7 @@ public sealed record DivergenceLog(
 
     /// <summary>Distinct nodes that diverged at any time.</summary>
     public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
-        .Distinct(StringComparer.Ordinal).Count();
+        .Distinct().Count();
 }
 
 /// <summary>When the first node saw an epoch enter a phase.</summary>

@@ -63,8 +63,7 @@ internal sealed record RunPeriods(
     public bool HasDuring => Disturbances.Any(one => one.IsTemporary);
 
     /// <summary>Whether a metric is one of those by period.</summary>
-    public static bool Has(string metric) =>
-        metric is RecoveryLength || metric.Contains(Separator, StringComparison.Ordinal);
+    public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);
 
     /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
     public Bounded? Find(string metric, Measurement run)
@@ -74,7 +73,7 @@ internal sealed record RunPeriods(
         if (!IsDisturbed) return undisturbed;
         foreach (MetricValue value in Values)
         {
-            if (value.Name.Equals(metric, StringComparison.Ordinal)) return value.Number;
+            if (value.Name == metric) return value.Number;
         }
 
         return null;

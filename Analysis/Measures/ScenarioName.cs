@@ -30,9 +30,9 @@ internal sealed record ScenarioName
     public static ScenarioName Decode(string text) =>
         text.Split(Mark, 2) is [var inFile, var variant] ? new(inFile, variant) : new(text, null);
 
-    public bool Equals(ScenarioName? other) => Text.Equals(other?.Text, StringComparison.Ordinal);
+    public bool Equals(ScenarioName? other) => Text == other?.Text;
 
-    public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Text);
+    public override int GetHashCode() => Text.GetHashCode();
 
     public override string ToString() => Text;
 }

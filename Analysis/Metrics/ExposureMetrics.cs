@@ -20,8 +20,7 @@ internal static class ExposureMetrics
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Counts, Risk.Metric];
 
-    public static bool IsCount(string metric) =>
-        Counts.Any(count => count.Name.Equals(metric, StringComparison.Ordinal));
+    public static bool IsCount(string metric) => Counts.Any(count => count.Name == metric);
 
     private static MetricDefinition Count(string name, string unit, string label, string meaning) =>
         WindowMetrics.Of(name, unit, label, meaning, Criterion.Absolute(Good.Lower, 0.05, "one in 20 upgrades")) with

@@ -133,7 +133,7 @@ internal sealed class HealthObserver : IMeter
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,
-                Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name, StringComparer.Ordinal)],
+                Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name)],
                 ScheduleError = lags.ScheduleError(end),
                 Awaited = result?.Awaited ?? [],
                 UnsealedActions = [.. governance.Unsealed(end)],

@@ -25,7 +25,7 @@ public static class MetricCatalogue
     internal static readonly IReadOnlyList<MetricDefinition> WithPeriods = [.. Known, .. PeriodMetrics.All];
 
     private static readonly Dictionary<string, MetricDefinition> ByName =
-        WithPeriods.ToDictionary(metric => metric.Name, StringComparer.Ordinal);
+        WithPeriods.ToDictionary(metric => metric.Name);
 
     /// <summary>Whether runs have a metric only if their scenario names it.</summary>
     internal static bool IsOnRequest(string metric) => RateMetrics.Has(metric) || ExposureMetrics.IsCount(metric);
@@ -171,7 +171,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
 /// </summary>
 public static class FirstNames
 {
-    private static readonly Dictionary<string, string> Metrics = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Metrics = new()
     {
         ["d1-exposures"] = "harmless-exposures",
         ["d2-lone-forks"] = "lone-execution-forks",
@@ -196,7 +196,7 @@ public static class FirstNames
     /// <summary>
     /// Legacy codes of process start classes. Each class has its own metrics, such as <c>rj2-exposed</c>.
     /// </summary>
-    private static readonly Dictionary<string, string> Classes = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Classes = new()
     {
         ["rj1"] = "restarted-unchanged",
         ["rj2"] = "upgraded-early",
@@ -226,11 +226,11 @@ public static class FirstNames
 
     /// <summary>A metric's legacy name, or its current one if never renamed.</summary>
     public static string MetricThen(string now) =>
-        Metrics.FirstOrDefault(name => name.Value.Equals(now, StringComparison.Ordinal)).Key
+        Metrics.FirstOrDefault(name => name.Value == now).Key
             ?? Classes.Where(name => now.StartsWith(name.Value + '-', StringComparison.Ordinal))
                 .Select(name => name.Key + now[name.Value.Length..]).FirstOrDefault(now);
 
     /// <summary>A start class's legacy name, or its current one if never renamed.</summary>
     public static string ClassThen(RejoinClass of) => Classes.FirstOrDefault(name =>
-        name.Value.Equals(ClassMetrics.NameOf(of), StringComparison.Ordinal)).Key ?? ClassMetrics.NameOf(of);
+        name.Value == ClassMetrics.NameOf(of)).Key ?? ClassMetrics.NameOf(of);
 }

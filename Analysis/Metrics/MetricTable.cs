@@ -55,7 +55,7 @@ internal static class MetricTable
     ];
 
     private static readonly Dictionary<string, Version> Releases =
-        Rows.ToDictionary(row => row.Metric.Name, row => row.Release, StringComparer.Ordinal);
+        Rows.ToDictionary(row => row.Metric.Name, row => row.Release);
 
     /// <summary>The release that added the periods, and the recovery from other disturbances than faults.</summary>
     public static readonly Version PeriodsRelease = ReleaseOf(PeriodMetrics.RecoveryLength);

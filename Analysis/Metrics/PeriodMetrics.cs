@@ -52,8 +52,7 @@ internal static class PeriodMetrics
     public static readonly IReadOnlyList<MetricDefinition> All =
         [.. Quantiles.Select(one => one.Metric), RecoveryLength];
 
-    private static readonly Dictionary<string, PeriodMetric> ByName =
-        Quantiles.ToDictionary(one => one.Metric.Name, StringComparer.Ordinal);
+    private static readonly Dictionary<string, PeriodMetric> ByName = Quantiles.ToDictionary(one => one.Metric.Name);
 
     private static readonly Dictionary<(string, Period), PeriodMetric> ByLatency =
         Quantiles.ToDictionary(one => (one.Latency.Name, one.Period));

@@ -109,10 +109,10 @@ internal static class RateMetrics
     public static readonly IReadOnlyList<MetricDefinition> All =
         [.. OfCases.Select(rate => rate.Metric).Union(Listed), ExposedStart.Metric];
 
-    private static readonly HashSet<string> Names = new(All.Select(metric => metric.Name), StringComparer.Ordinal);
+    private static readonly HashSet<string> Names = new(All.Select(metric => metric.Name));
 
     private static readonly Dictionary<string, RatePerCase> ByName =
-        OfCases.Append(ExposedStart).ToDictionary(rate => rate.Metric.Name, StringComparer.Ordinal);
+        OfCases.Append(ExposedStart).ToDictionary(rate => rate.Metric.Name);
 
     public static bool Has(string metric) => Names.Contains(metric);
 
@@ -121,7 +121,7 @@ internal static class RateMetrics
 
     /// <summary>The role whose diverged nodes one of these rates counts; null for any other metric.</summary>
     public static Role? RoleOfShare(string metric) => OfNodes
-        .Where(one => one.Metric.Name.Equals(metric, StringComparison.Ordinal)).Select(one => (Role?)one.Role)
+        .Where(one => one.Metric.Name == metric).Select(one => (Role?)one.Role)
         .FirstOrDefault();
 
     public static string NameOf(Enum value) =>

@@ -41,7 +41,7 @@ internal static class RecordedHealth
             (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
         Fallback = FallbackOf(run),
         Stuck = [.. (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).Select(one => one.Node)
-            .Distinct(StringComparer.Ordinal)],
+            .Distinct()],
         Drift = ScheduleDrift.In(run),
     };
 
@@ -107,7 +107,7 @@ internal static class RecordedHealth
         return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);
 
         double Longest(string layer) => run.Upgrade.Layers
-            .Where(one => one.Name.Equals(layer, StringComparison.Ordinal)).SelectMany(one => one.Standstills)
+            .Where(one => one.Name == layer).SelectMany(one => one.Standstills)
             .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0;
     }
 }

@@ -41,7 +41,7 @@ public sealed class RuleAnswers : IMeter, IProbe
 
         string? Named(string kind, Func<ConsensusRules, UserRule?> of) =>
             string.Join(" or ", spec.AllRules.Select(of).OfType<UserRule>().Select(rule => $"'{rule.Name}'")
-                .Distinct(StringComparer.Ordinal)) is { Length: > 0 } names ? $"the {kind} rule {names}" : null;
+                .Distinct()) is { Length: > 0 } names ? $"the {kind} rule {names}" : null;
     }
 
     internal RuleClamps Clamps => new(viewTimes, viewTimeouts);

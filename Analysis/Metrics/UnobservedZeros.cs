@@ -27,5 +27,5 @@ internal static class UnobservedZeros
         return value with { Bound = MetricCatalogue.Named(value.Name).Criterion.OrWorse };
     }
 
-    private static bool Is(string name, MetricDefinition metric) => name.Equals(metric.Name, StringComparison.Ordinal);
+    private static bool Is(string name, MetricDefinition metric) => name == metric.Name;
 }

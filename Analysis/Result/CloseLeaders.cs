@@ -22,8 +22,7 @@ internal sealed record CloseLeaders(string First, IReadOnlyList<string> Others, 
     {
         if (result.Decision is not { Unmeasured: [], Ranking: [{ Set: var first, Place: <= SetPlace.Unbeaten }, ..] }
             decision || !result.MayBeBest(first)) return null;
-        ILookup<string, Contrast> gaps = result.Verdicts.Where(one => one.Set.Equals(first, StringComparison.Ordinal))
-            .ToLookup(one => one.Reference, StringComparer.Ordinal);
+        ILookup<string, Contrast> gaps = result.Verdicts.Where(one => one.Set == first).ToLookup(one => one.Reference);
         string[] others = [.. decision.Best.Concat(decision.NotRuledOut).Where(gaps.Contains).Where(result.MayBeBest)
             .Where(set => gaps[set].All(gap => IsSmall(result, gap)))];
         return others is [] ? null : new CloseLeaders(first, others, [.. others.SelectMany(set => gaps[set])]);

@@ -18,8 +18,8 @@ internal static class CruiseMetrics
 
     /// <summary>Whether a scenario asks about the schedule or recovery, and ranks by none but these metrics.</summary>
     public static bool AreAsked(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
-        !primary.Select(PeriodMetrics.Plain).Except(All, StringComparer.Ordinal).Any()
-        && primary.Concat(limited).Intersect(OfController, StringComparer.Ordinal).Any();
+        !primary.Select(PeriodMetrics.Plain).Except(All).Any()
+        && primary.Concat(limited).Intersect(OfController).Any();
 
     /// <summary>Whether to cite a gain before larger ones. The base case is the usual state.</summary>
     public static bool Leads(Contrast gain) => gain.Condition is JudgedThere.Calm;

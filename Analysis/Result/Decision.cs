@@ -139,8 +139,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> At(SetPlace place) =>
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
-    public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set.Equals(set, StringComparison.Ordinal));
+    public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set == set);
 
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
-    public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other, StringComparer.Ordinal);
+    public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other);
 }

@@ -39,7 +39,7 @@ internal sealed class DecisionRule
             .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
-                [.. sets.Where(other => !Same(other, set) && !IsUntested(other))]))];
+                [.. sets.Where(other => other != set && !IsUntested(other))]))];
         foreach (string set in sets.Where(set => !disqualified.Contains(set)))
         {
             foreach (string other in sets)
@@ -57,7 +57,7 @@ internal sealed class DecisionRule
 
     public Decision Decide()
     {
-        var excluded = sets.ToDictionary(set => set, Exclusion, StringComparer.Ordinal);
+        var excluded = sets.ToDictionary(set => set, Exclusion);
         string[] eligible = [.. sets.Where(set => excluded[set] is null)];
         string[] front = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
         // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
@@ -67,7 +67,7 @@ internal sealed class DecisionRule
             .. from at in Enumerable.Range(0, front.Length)
                from other in front.Skip(at + 1)
                let set = front[at]
-               select Same(set, Baseline) ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
+               select set == Baseline ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
         ];
         DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(one => one.Aims)]);
         (string? leader, string? reference) =
@@ -83,11 +83,11 @@ internal sealed class DecisionRule
                 .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
         ];
         string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
-            : [.. ranking.Select(set => set.Set).Intersect(front, StringComparer.Ordinal)];
+            : [.. ranking.Select(set => set.Set).Intersect(front)];
         string[] rivals = [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
         return new Decision(outcome, ranking)
         {
-            Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals, StringComparer.Ordinal)] : [],
+            Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals)] : [],
             NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
             SeedsNeeded = rivals.Max(set => SeedsToSeparate(set, unbeaten[0])),
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
@@ -109,7 +109,7 @@ internal sealed class DecisionRule
             Leads = new(() => [.. Leads(ranking)]),
         };
 
-        SetPlace PlaceOf(string set) => !front.Contains(set, StringComparer.Ordinal) ? SetPlace.Beaten
+        SetPlace PlaceOf(string set) => !front.Contains(set) ? SetPlace.Beaten
             : outcome is DecisionOutcome.Winner ? SetPlace.Winner
             : SetPlace.Unbeaten;
     }
@@ -120,7 +120,7 @@ internal sealed class DecisionRule
         string[] able = [.. ranking.Where(one => one.IsEligible).Select(one => one.Set)
             .Where(set => !sets.Any(other => FailsMore(set, other)))];
         if (able is []) able = [.. ranking.Where(one => one.Place < SetPlace.Halts).Select(one => one.Set)];
-        string[] ruledOut = [.. sets.Except(able, StringComparer.Ordinal)];
+        string[] ruledOut = [.. sets.Except(able)];
         return from there in worlds
                from metric in there.Judged.Deciding
                let ordered = able.OrderBy(set => (Lacks(there, metric, set), Behind(there, metric, set)))
@@ -162,7 +162,7 @@ internal sealed class DecisionRule
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner or >= SetPlace.BreaksLimit ? set.Place
-        : limits?.Sets.Any(one => Same(one.Set, set.Set) && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
+        : limits?.Sets.Any(one => one.Set == set.Set && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
             ? SetPlace.BreaksLimit
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
@@ -198,7 +198,7 @@ internal sealed class DecisionRule
     /// </summary>
     private int? SeedsToSeparate(string set, string first) => Aims(set, first)
         .Where(aim => aim is { Verdict: Claim.Undecided, CannotDiffer: false }
-            && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
+            && !(aim.Metric == WindowMetrics.Halted.Name && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
         .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
@@ -207,7 +207,7 @@ internal sealed class DecisionRule
          from metric in there.Judged.Deciding
          let name = metric.Metric.Name
          select (Asked: there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
-        .GroupBy(one => one.Asked, one => one.Metric, StringComparer.Ordinal)
+        .GroupBy(one => one.Asked, one => one.Metric)
         .Where(same => same.All(one =>
             one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null)))
         .Select(same => same.First().Metric.Name);
@@ -226,7 +226,7 @@ internal sealed class DecisionRule
     {
         (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
             .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
-            .ThenByDescending(pair => Same(pair.Other, Baseline)).First();
+            .ThenByDescending(pair => pair.Other == Baseline).First();
         return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
     }
 
@@ -235,7 +235,7 @@ internal sealed class DecisionRule
     /// </summary>
     private string? ReferenceOf(string set, string[] eligible) =>
         eligible.Concat(sets).Prepend(Baseline).FirstOrDefault(other => beats.Contains((set, other)))
-        ?? sets.Prepend(Baseline).FirstOrDefault(other => !Same(other, set));
+        ?? sets.Prepend(Baseline).FirstOrDefault(other => other != set);
 
     private Contrast[] Aims(string set, string other) =>
         IsUntested(set) || IsUntested(other) ? [] :
@@ -245,11 +245,11 @@ internal sealed class DecisionRule
     public SetPlace? Exclusion(string set)
     {
         if (IsUntested(set)) return SetPlace.MissingRuns;
-        SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
+        SetStanding? standing = limits?.Sets.FirstOrDefault(one => one.Set == set);
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
         if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
-        if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
+        if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set)))
             return SetPlace.BreaksLimit;
         if (worlds.Any(there =>
             (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
@@ -260,7 +260,7 @@ internal sealed class DecisionRule
     /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
     /// paired metric instead, and eliminates no set.</summary>
     private static bool Halts(JudgedThere there, string set) =>
-        there.Judged.Violated.Contains(set, StringComparer.Ordinal)
+        there.Judged.Violated.Contains(set)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
             && (there.Judged.IsOfUpgrade ? broken.Forked > 0
                 : broken.All > 0 || there.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
@@ -294,6 +294,4 @@ internal sealed class DecisionRule
     /// <summary>Whether no primary metric ranks a set.</summary>
     private bool IsUnranked(string set) => worlds.All(there =>
         there.Judged.Metrics.Take(there.Judged.Decisive).All(metric => there.Judged.IsUnranked(set, metric)));
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

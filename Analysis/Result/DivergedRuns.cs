@@ -33,7 +33,7 @@ internal sealed class DivergedRuns
         if (result is not { Divergence: { } rates, Sets.Count: > 1 }) return None;
         var counts = rates.Arms.SelectMany(arm => arm.Counted).DistinctBy(run => run.Key)
             .ToDictionary(run => run.Key, run => run.Divergence);
-        var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy, StringComparer.Ordinal);
+        var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy);
         IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
             .Select(line => (line[^1].Set, line[0].Set));
         return new DivergedRuns([.. judged.Worlds.Select(there => (there, ShareIn(there.Judged)))],
@@ -47,7 +47,7 @@ internal sealed class DivergedRuns
     /// <param name="condition">Null for the base case.</param>
     public Contrast? Between(string set, string reference, string? condition = null)
     {
-        int at = Array.FindIndex(worlds, one => condition?.Equals(one.There.Name, StringComparison.Ordinal) ?? true);
+        int at = Array.FindIndex(worlds, one => condition?.Equals(one.There.Name) ?? true);
         if (at < 0) return null;
         (JudgedThere there, JudgedMetric share) = worlds[at];
         var contrast = Contrast.Of(there, share, there.Judged.IndexOf(SetOf(set)),

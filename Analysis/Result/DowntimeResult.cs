@@ -46,8 +46,8 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
     private IEnumerable<Contest> ContestsOf(ScenarioResult result)
     {
         if (result.Decision is not { } all
-            || !result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal)) yield break;
-        foreach (var point in Enumerable.Range(0, Arms.Count).GroupBy(PointOf, StringComparer.Ordinal))
+            || !result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name)) yield break;
+        foreach (var point in Enumerable.Range(0, Arms.Count).GroupBy(PointOf))
         {
             int[] present = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
             if (present.Length < point.Count() && Competing(present, result.BestInFlowGo ?? all) is [_, ..] own)
@@ -57,11 +57,11 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
 
         string PointOf(int i) => string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));
 
-        StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set.Equals(Arms[i].Set, StringComparison.Ordinal));
+        StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set == Arms[i].Set);
 
         int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
             Arms[i].Censoring is Bound.None && decision.PlaceOf(Arms[i].Set).IsEligible
-            && !decision.FailsMore.Any(one => one.Set.Equals(Arms[i].Set, StringComparison.Ordinal)))];
+            && !decision.FailsMore.Any(one => one.Set == Arms[i].Set))];
     }
 }
 

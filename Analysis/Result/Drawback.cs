@@ -45,7 +45,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
             // More blocks follow from the set and not from a condition, so the base case tells them.
             .ThenByDescending(one => one.Kind is DrawbackKind.MoreBlocks ? 0 : one.Contrast.Size)
-            .DistinctBy(one => one.Contrast.Metric, StringComparer.Ordinal),
+            .DistinctBy(one => one.Contrast.Metric),
     ];
 
     /// <summary>Whether timeouts or failures are significantly more frequent, or epochs miss their schedule.</summary>

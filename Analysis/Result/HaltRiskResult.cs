@@ -28,7 +28,7 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
                select ArmHaltRisk.Of(set, there),
         ];
         ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is JudgedThere.Calm).Select(arm =>
-            arm.Weighted(judged.Groups.First(set => set.Name.Equals(arm.Set, StringComparison.Ordinal))))];
+            arm.Weighted(judged.Groups.First(set => set.Name == arm.Set)))];
         if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];
         return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Of(result, arms)]);
     }

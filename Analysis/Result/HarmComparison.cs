@@ -19,7 +19,7 @@ internal sealed class HarmComparison
     public HarmComparison(IReadOnlyList<JudgedThere> worlds)
     {
         this.worlds = worlds;
-        runs = worlds.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set, StringComparer.Ordinal);
+        runs = worlds.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set);
         if (!IsPrimary(WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {

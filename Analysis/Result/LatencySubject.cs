@@ -24,7 +24,7 @@ internal static class LatencySubject
 
     /// <summary>The primary latencies, without their periods.</summary>
     public static string[] Deciding(ScenarioResult result) => [.. result.Decides.Select(PeriodMetrics.Plain)
-        .Where(PeriodMetrics.IsLatency).Distinct(StringComparer.Ordinal)];
+        .Where(PeriodMetrics.IsLatency).Distinct()];
 
     /// <summary>The primary latencies, or else the medians to finality and to the seal: those of clients, unless there
     /// are none or a release changes only processing times.</summary>
@@ -44,7 +44,7 @@ internal static class LatencySubject
     {
         string[] latencies = Latencies(result);
         if (latencies is [] || !ChangesOnlyProcessing(result)) return latencies;
-        return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies, StringComparer.Ordinal)];
+        return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies)];
     }
 
     private static bool ChangesOnlyProcessing(ScenarioResult result) =>

@@ -66,7 +66,7 @@ public sealed record MechanismResult
 public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms, IReadOnlyList<string> Assumptions)
 {
     /// <summary>The name of each set's mechanism.</summary>
-    internal Dictionary<string, string> MechanismOf { get; init; } = new(StringComparer.Ordinal);
+    internal Dictionary<string, string> MechanismOf { get; init; } = [];
 
     /// <summary>
     /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
@@ -85,6 +85,6 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
 
     internal MechanismResult? Repair => Current.With(OrderingOutcome.Diverges).Length == 0 ? null : Mechanisms
         .Where(one => one.Orderings.Count(of => of.Outcome < OrderingOutcome.Stuck) == Ordering.All.Count)
-        .OrderBy(one => (!one.Strategy.Equals(Current.Strategy, StringComparison.Ordinal), one.Assumes.Count))
+        .OrderBy(one => (one.Strategy != Current.Strategy, one.Assumes.Count))
         .FirstOrDefault();
 }

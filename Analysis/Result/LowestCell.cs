@@ -30,14 +30,14 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
             .GroupBy(one => one.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 
-        MetricEstimate? own = cells.FirstOrDefault(one => one.Set.Equals(ownCell?.Value, StringComparison.Ordinal));
+        MetricEstimate? own = cells.FirstOrDefault(one => one.Set == ownCell?.Value);
         MetricEstimate cell = lowest.FirstOrDefault(one => one == own, lowest[0]);
         Contrast? change = own is null ? null : Contrast
             .Between(judged.Worlds, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
             .FirstOrDefault(one => (one.Metric, one.Condition) == (metric, cell.Condition));
         LowestCell found = new(cell, isHighest, lowest.Length - 1, own, change);
         bool isFromCorner = result.Decision is not null && (result.Sets[0], swept[0]) == (first, first);
-        if (!isFromCorner || own is null || own.Set.Equals(first, StringComparison.Ordinal)) return found;
+        if (!isFromCorner || own is null || own.Set == first) return found;
         return found with { VersusOwn = SetEvaluation.Versus(result, judged, own.Set) };
 
         MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))

@@ -43,7 +43,7 @@ internal sealed record MetricLead(
         bool IsUnbeaten(string set) => !Versus(set, eligible).Any(one => IsWin(one.Reversed));
 
         IEnumerable<Contrast> Versus(string set, string[] some) =>
-            some.Where(other => !other.Equals(set, StringComparison.Ordinal)).Select(other => between(set, other))
+            some.Where(other => other != set).Select(other => between(set, other))
                 .OfType<Contrast>();
     }
 

@@ -14,7 +14,7 @@ internal static class PrintedRates
     /// <param name="condition">Null for the base case.</param>
     public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
     {
-        string scenario = condition is null || condition.Equals(result.Conditions[0], StringComparison.Ordinal)
+        string scenario = condition is null || condition == result.Conditions[0]
             ? result.Scenario
             : $"{result.Scenario}@{condition}";
         return result.Divergence is { Arms: var arms } ? ByName.Find(arms, (scenario, set)).FirstOrDefault() : null;
@@ -43,7 +43,7 @@ internal static class PrintedRates
             (WindowMetrics.IncorrectSeal, arm.RunsWithWrongSeal), (RateMetrics.DivergedRun, arm.RunsWithDivergence),
             (RateMetrics.FallbackRun, arm.RunsInFallback),
         ];
-        return Array.Find(shares, one => one.Metric.Name.Equals(metric, StringComparison.Ordinal)).Count;
+        return Array.Find(shares, one => one.Metric.Name == metric).Count;
     }
 
     private static Estimate? EstimateOf(DivergenceArm arm, MetricDefinition metric)

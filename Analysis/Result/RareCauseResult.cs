@@ -110,7 +110,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         };
 
         StratumCount? Ordinary(string set, RiskOutcome outcome) =>
-            ordinary?.Arms.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } arm
+            ordinary?.Arms.FirstOrDefault(one => one.Set == set) is { } arm
                 ? new StratumCount(screening.Schedules, result.EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns)
                 { Unknown = arm.ForkedRuns + UnfinishedRuns(arm, outcome) }
                 : null;

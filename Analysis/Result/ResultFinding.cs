@@ -102,7 +102,7 @@ public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> R
     /// <summary>Groups runs by set. Drops their view series, because a result outlives the run records.</summary>
     /// <param name="condition">Their condition; null for the base case.</param>
     public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition) =>
-        runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal).Select(set => new ScopedRuns(
+        runs.GroupBy(run => run.Key.Set).Select(set => new ScopedRuns(
             new FindingScope(set.Key, condition),
             [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })]));
 }

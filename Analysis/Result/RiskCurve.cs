@@ -76,7 +76,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     private static IEnumerable<RiskBin> BinsOf(ExposedStart[] starts)
     {
-        bool isSwept = starts.DistinctBy(one => one.Cell, StringComparer.Ordinal).Skip(1).Any();
+        bool isSwept = starts.DistinctBy(one => one.Cell).Skip(1).Any();
         bool hasOnlyOutages = starts.All(one => one.Offline is not null);
         return starts.OrderBy(one => one.SecondsBehind).GroupBy(MarkOf).Select(mark => BinOf(Distinct(mark)));
 

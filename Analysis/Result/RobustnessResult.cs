@@ -45,7 +45,7 @@ public sealed record RobustnessResult(
     public IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
         from one in Cases
         from loss in one.Losses
-        where loss.Set.Equals(set, StringComparison.Ordinal)
+        where loss.Set == set
         orderby (one.Condition is JudgedThere.Calm ? 0 : 1) + (one.Variant is null ? 0 : 1)
         select (one, loss);
 
@@ -70,7 +70,7 @@ public sealed record RobustnessResult(
             .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
                from set in RobustnessStudy.Of(metric, worlds).Sets
-               where among.Contains(set.Set, StringComparer.Ordinal) && set.There.Count > 0
+               where among.Contains(set.Set) && set.There.Count > 0
                select WorstCase.Of(set, metric),
         ]);
     }
@@ -101,8 +101,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among, MetricDefinition[] ranking)
     {
         JudgedStudy judged = world.Judged;
-        Decision decision =
-            new DecisionRule([world], null, set => among.Contains(set, StringComparer.Ordinal)).Decide();
+        Decision decision = new DecisionRule([world], null, set => among.Contains(set)).Decide();
         return new RobustnessCase(world.Name, world.Condition, world.Instead.Length == 0 ? null : world.Instead,
             decision.Outcome, decision.Winners,
             [
@@ -111,7 +110,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
                 // A set whose runs all violated an invariant is missing from the ranking.
                 .. from set in among
-                   where judged.IndexOf(set) < 0 && judged.Violated.Contains(set, StringComparer.Ordinal)
+                   where judged.IndexOf(set) < 0 && judged.Violated.Contains(set)
                    select new SetLoss(set, SetPlace.Halts, null),
             ],
             [

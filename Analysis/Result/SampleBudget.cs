@@ -19,7 +19,7 @@ internal sealed record SampleBudget(string Set, string? Condition, bool IsStored
     /// <summary>The mean time to seal; null without runs.</summary>
     public double? MeanSeconds => Runs == 0 ? null : Means.Sum();
 
-    public IReadOnlyDictionary<string, double> Stages => Names.Zip(Means).ToDictionary(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, double> Stages => Names.Zip(Means).ToDictionary();
 
     /// <summary>The mean seconds of each <see cref="LatencyStage"/>; empty without runs.</summary>
     internal IReadOnlyList<double> Means { get; private init; } = [];

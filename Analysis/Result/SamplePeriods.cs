@@ -59,13 +59,13 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
     [
         .. result.Samples.Select(sample => Of(result, sample))
-            .Where(one => one.IsDisturbed && result.Conditions.Contains(one.Condition, StringComparer.Ordinal)),
+            .Where(one => one.IsDisturbed && result.Conditions.Contains(one.Condition)),
     ];
 
     /// <summary>Null if the set has no runs under the condition.</summary>
     public static SamplePeriods? Of(ScenarioResult result, string set, string condition) => result.SamplesOf(set)
         .Select(sample => Of(result, sample))
-        .FirstOrDefault(one => one.Condition.Equals(condition, StringComparison.Ordinal));
+        .FirstOrDefault(one => one.Condition == condition);
 
     /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
     internal IntervalEstimate? In(string latency, Period period)

@@ -90,7 +90,7 @@ public sealed record ScenarioResult
     /// <summary>The <see cref="RankingMetrics"/> in the order in which the scenario names them.</summary>
     internal IReadOnlyList<string> Decides
     {
-        get => [.. field.Select(RankedAs).Concat(RankingMetrics).Intersect(RankingMetrics, StringComparer.Ordinal)];
+        get => [.. field.Select(RankedAs).Concat(RankingMetrics).Intersect(RankingMetrics)];
         init;
     } = [];
 
@@ -100,7 +100,7 @@ public sealed record ScenarioResult
     /// </summary>
     public IReadOnlyList<string> KeyMetrics
     {
-        get => [.. field.Union(PrimaryMetrics, StringComparer.Ordinal)];
+        get => [.. field.Union(PrimaryMetrics)];
         init;
     } = [];
 
@@ -319,7 +319,7 @@ public sealed record ScenarioResult
     /// <summary>The metrics in which a set differs significantly from the baseline, the largest effect first.</summary>
     internal string[] DifferingMetrics() => [.. Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
         .Where(one => !RunPeriods.Has(one.Metric))
-        .OrderByDescending(one => one.VersusBaseline!.Size).Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+        .OrderByDescending(one => one.VersusBaseline!.Size).Select(one => one.Metric).Distinct()];
 
     /// <summary>Whether some run has a disturbance, under any condition.</summary>
     internal bool IsDisturbed => Estimates.Count > 0 && RunPeriods.Has(Estimates[^1].Metric)
@@ -328,20 +328,20 @@ public sealed record ScenarioResult
     /// <summary>The metric that stands for another: in disturbed runs, a latency's value after the recovery, unless
     /// the whole run decides.</summary>
     internal string RankedAs(string metric) =>
-        PeriodMetrics.IsLatency(metric) && !RankingMetrics.Contains(metric, StringComparer.Ordinal) && IsDisturbed
+        PeriodMetrics.IsLatency(metric) && !RankingMetrics.Contains(metric) && IsDisturbed
             ? PeriodMetrics.In(metric, Period.After).Name
             : metric;
 
     /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
     internal bool IsInFlowGo(string set) => ByName.IndexOf(SetsWithRules, set) < 0
-        && (Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo
+        && (Arms.FirstOrDefault(arm => arm.Set == set)?.IsInFlowGo
             ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
-                .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null);
+                .FirstOrDefault(arm => arm.Set == set)?.Drawback is null);
 
     /// <summary>A finding's scope as <see cref="Samples"/> have it: a variant that runs alone is their base case.
     /// </summary>
     internal FindingScope AsSampled(FindingScope scope) =>
-        StringComparer.Ordinal.Equals(scope.Condition, Origin.Variant) ? scope with { Condition = null } : scope;
+        scope.Condition == Origin.Variant ? scope with { Condition = null } : scope;
 
     /// <summary>Whether a condition that counts for the ranking does not reach some set, so that none can win.
     /// </summary>

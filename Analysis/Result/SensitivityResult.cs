@@ -31,7 +31,7 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// <summary>The same without the variants that changed no run, and so tested nothing.</summary>
     internal SensitivityResult Without(UnchangedRuns unchanged)
     {
-        HashSet<string> idle = new(unchanged.Variants, StringComparer.Ordinal);
+        HashSet<string> idle = new(unchanged.Variants);
         return this with { Answers = [.. Answers.Select(Tested)] };
 
         SensitivityAnswer Tested(SensitivityAnswer answer) =>

@@ -28,9 +28,9 @@ public static class SetEvaluation
             : [.. worlds.SelectMany(there => there.Judged.Runs).Where(run => run.Health?.Load is not null)];
         IEnumerable<string> load = LoadObserver.Shown.Where(metric => stepped.Any(run => run[metric] is not null));
         if (stepped.Any(run => run.Health!.Drops is not null)) load = load.Append(LossObserver.Dropped.Name);
-        string[] key = [.. cruise.Union([.. primary, .. limited, .. load], StringComparer.Ordinal)];
+        string[] key = [.. cruise.Union([.. primary, .. limited, .. load])];
         HashSet<string> wanted = new([.. named ?? [], .. key,
-            .. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []], StringComparer.Ordinal);
+            .. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []]);
         wanted.UnionWith([.. wanted.Select(PeriodMetrics.Plain)]);
         IEnumerable<MetricDefinition> estimated = InOrder(judged, wanted).Select(one => one.Metric)
             .Where(metric => !RunPeriods.Has(metric.Name)).Concat(PeriodMetrics.All.Intersect(
@@ -72,7 +72,7 @@ public static class SetEvaluation
             Contrasts = decision is null ? [] : [.. ContrastsOf(judged, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
             Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others)
-                .GroupBy(other => other.Name, StringComparer.Ordinal)
+                .GroupBy(other => other.Name)
                 .Where(variant => !variant.Any(other => other.IsUntested)).Select(variant => variant.Key)],
         };
     }
@@ -80,8 +80,7 @@ public static class SetEvaluation
     /// <summary>Adds an upgrade study's arms to a result, with the best arm that flow-go supports.</summary>
     public static ScenarioResult WithArms(ScenarioResult result, JudgedStudy judged, IReadOnlyList<StudyArm> arms)
     {
-        string[] present = [.. arms.Where(arm => arm.IsInFlowGo).Select(arm => arm.Set)
-            .Intersect(result.Sets, StringComparer.Ordinal)];
+        string[] present = [.. arms.Where(arm => arm.IsInFlowGo).Select(arm => arm.Set).Intersect(result.Sets)];
         Decision? best = BestAmong(present, result.Decision, judged);
         string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
             .Select(decision => decision.Ranking[0].Set)];
@@ -106,7 +105,7 @@ public static class SetEvaluation
     internal static Decision? BestAmong(string[] sets, Decision? overall, JudgedStudy judged)
     {
         if (sets is [] || overall is not { Ranking: [{ Set: var first }, ..] }) return null;
-        if (sets.Contains(first, StringComparer.Ordinal)) return null;
+        if (sets.Contains(first)) return null;
         return new DecisionRule(judged.Worlds, judged.Shortlist, sets.Contains).Decide();
     }
 
@@ -117,11 +116,11 @@ public static class SetEvaluation
         Decision decision = new DecisionRule(worlds, judged.Shortlist) { Baseline = baseline }.Decide();
         if (result.IsOfCruiseControl)
             decision = decision with { Gains = [.. decision.Gains.OrderByDescending(CruiseMetrics.Leads)] };
-        string[] sets = [.. result.Sets.Prepend(baseline).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. result.Sets.Prepend(baseline).Distinct()];
 
         // Secondary metrics are tested only against the first set, so judge the leaders again.
         string[] leaders = [.. ((string?[])[baseline, decision.Leader, decision.Reference]).OfType<string>()
-            .Union([.. decision.Winners, .. decision.Contenders], StringComparer.Ordinal)];
+            .Union([.. decision.Winners, .. decision.Contenders])];
         JudgedThere[] few = [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
             .Select(there => there with { Judged = there.Judged.Among(leaders) })];
         return result with
@@ -213,8 +212,7 @@ public static class SetEvaluation
         IReadOnlyList<string> sets = decision.Winners.Count > 0 ? decision.Winners
             : worlds[0].Judged.IsOfUpgrade ? [.. decision.At(SetPlace.Unbeaten).Take(1)]
             : decision.Leader is { } leader
-                ? [.. ((string[])[leader]).Union(decision.Contenders.Where(set => !IsBaseline(set)),
-                    StringComparer.Ordinal)]
+                ? [.. ((string[])[leader]).Union(decision.Contenders.Where(set => !IsBaseline(set)))]
             : [];
         // Secondary metrics are tested only against the baseline, so compare tied winners again, with the runner-up as
         // the baseline.
@@ -230,7 +228,7 @@ public static class SetEvaluation
             .. Drawback.Of(worlds, set, baseline),
         ]);
 
-        bool IsBaseline(string set) => set.Equals(baseline, StringComparison.Ordinal);
+        bool IsBaseline(string set) => set == baseline;
     }
 
     private static IEnumerable<ResultProblem> Overloads(JudgedThere there, bool isBase) =>

@@ -22,10 +22,10 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
 
     /// <summary>The break-even shares among the eligible sets of each sweep point.</summary>
     internal static IEnumerable<ShareBreakEven> Of(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
-        .Where(arm => arm.OutageSeconds is not null && Same(arm.Condition, ConditionOf(result, arms))
+        .Where(arm => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
             && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
-        .GroupBy(arm => string.Join(',', result.Arms.Where(one => Same(one.Set, arm.Set))
-            .SelectMany(one => one.Factors, (_, level) => level.Text)), arm => arm.Runs, StringComparer.Ordinal)
+        .GroupBy(arm => string.Join(',', result.Arms.Where(one => one.Set == arm.Set)
+            .SelectMany(one => one.Factors, (_, level) => level.Text)), arm => arm.Runs)
         .SelectMany(point => Among([.. point], isAmongFlowGo: false)
             .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
         .DistinctBy(one => (one.Share, one.Below, one.Above));
@@ -33,8 +33,6 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     /// <summary>The condition that break-even shares are for.</summary>
     internal static string ConditionOf(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) =>
         arms.Any(arm => arm.Condition is ArmHaltRisk.ByChance) ? ArmHaltRisk.ByChance : result.Conditions[0];
-
-    private static bool Same(string name, string other) => name.Equals(other, StringComparison.Ordinal);
 
     /// <summary>Follows the leader as the share rises. A lead counts once it exceeds the equivalence margin, as sets
     /// that surely halt differ only by noise.</summary>

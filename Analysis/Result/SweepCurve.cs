@@ -39,25 +39,25 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
     /// <summary>The first factor of the environment that has several levels; null for none.</summary>
     public static string? AxisOf(IEnumerable<FactorLevel> levels) => levels
         .Where(level => level.Kind is FactorKind.Environment).Distinct()
-        .GroupBy(level => level.Factor, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any())?.Key;
+        .GroupBy(level => level.Factor).FirstOrDefault(same => same.Skip(1).Any())?.Key;
 
     /// <summary>The metrics of a sweep: the primary ones, or else the usual latencies.</summary>
     public static IReadOnlyList<string> MetricsOf(ScenarioResult result) => result.Decides.Count > 0 ? result.Decides
-        : [.. UsualMetrics.Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
+        : [.. UsualMetrics.Intersect(result.Estimates.Select(one => one.Metric))
             .DefaultIfEmpty(UsualMetrics[0])];
 
     /// <summary>The metrics that a curve shows for some. A disturbed latency has one for during and one for after,
     /// unless the scenario names its period.</summary>
     public static string[] ByPeriod(ScenarioResult result, IEnumerable<string> metrics)
     {
-        return [.. metrics.Select(result.RankedAs).SelectMany(WithDuring).Distinct(StringComparer.Ordinal)];
+        return [.. metrics.Select(result.RankedAs).SelectMany(WithDuring).Distinct()];
 
         string[] WithDuring(string metric)
         {
             if (PeriodMetrics.Find(metric) is not { } part
-                || result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)) return [metric];
+                || result.PrimaryMetrics.Contains(metric)) return [metric];
             string during = PeriodMetrics.In(part.Latency.Name, Period.During).Name;
-            bool occurs = result.Estimates.Any(one => one.Metric.Equals(during, StringComparison.Ordinal));
+            bool occurs = result.Estimates.Any(one => one.Metric == during);
             return occurs ? [during, metric] : [metric];
         }
     }
@@ -71,13 +71,13 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
     {
         if (AxisOf(result.Levels.Select(one => one.Level)) is not { } axis
             || !result.Sets.SelectMany(result.LevelsOf).Any()) return null;
-        string[] metrics = [.. result.Estimates.Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+        string[] metrics = [.. result.Estimates.Select(one => one.Metric).Distinct()];
         IEnumerable<CurveLevel> levels =
-            from same in result.Sets.GroupBy(set => PlaceOf(result.LevelsOf(set)), StringComparer.Ordinal)
+            from same in result.Sets.GroupBy(set => PlaceOf(result.LevelsOf(set)))
             where same.Skip(1).Any()
             let among = Among(judged, [.. same]).WithDefaultMetric()
             let compared = SetEvaluation.Of(among, metrics)
-            let cancelled = result.Cancelled.Where(one => same.Contains(one.Set, StringComparer.Ordinal))
+            let cancelled = result.Cancelled.Where(one => same.Contains(one.Set))
             where compared.Decision is not null
             select new CurveLevel([.. Given(result.LevelsOf(same.First()))])
             {
@@ -92,7 +92,7 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
     public ScenarioResult Unranked(ScenarioResult result)
     {
         Dictionary<string, ScenarioResult> rivals = Levels.SelectMany(level => level.Sets, (level, set) => (set, level))
-            .ToDictionary(one => one.set, one => one.level.Result, StringComparer.Ordinal);
+            .ToDictionary(one => one.set, one => one.level.Result);
         return result with
         {
             Curve = this with { IsRanked = false },
@@ -102,15 +102,14 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
             HaltRisk = result.HaltRisk is { } risk ? new HaltRiskResult([.. risk.Arms.Select(AmongRivals)], []) : null,
             Drawbacks = [],
             Contrasts = [.. Levels.SelectMany(level => level.Result.Contrasts)],
-            KeyMetrics = [.. result.KeyMetrics.Union(result.Decides is [] ? MetricsOf(result) : [],
-                StringComparer.Ordinal)],
+            KeyMetrics = [.. result.KeyMetrics.Union(result.Decides is [] ? MetricsOf(result) : [])],
             Estimates = [.. result.Estimates.Select(one => one with { VersusBaseline = Change(one) })],
         };
 
         ArmHaltRisk AmongRivals(ArmHaltRisk arm) => arm with
         {
             SaferThan =
-                [.. arm.SaferThan.Intersect(rivals.GetValueOrDefault(arm.Set)?.Sets ?? [], StringComparer.Ordinal)],
+                [.. arm.SaferThan.Intersect(rivals.GetValueOrDefault(arm.Set)?.Sets ?? [])],
         };
 
         Contrast? Change(MetricEstimate one)

@@ -18,7 +18,7 @@ public static class TuneEvaluation
         // If the best proposal needs a flow-go release, the flags-only proposal is a stopgap. It must not worsen
         // timeouts, failures or the epoch schedule.
         if (flagsOnly is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner } && Harms(judged, flagsOnly.Set!)
-            && !flags.Any(one => Same(one.Set, overall.Set)))
+            && !flags.Any(one => one.Set == overall.Set))
         {
             TuneChoice harmless = Choose(judged, [.. flags.Where(one => !Harms(judged, one.Set))]);
             flagsOnly = harmless.Advice is TuneAdvice.Change ? harmless
@@ -26,7 +26,7 @@ public static class TuneEvaluation
         }
 
         return new TuneResult(judged.Study.Sets[0], proposals, overall,
-            overall.Advice is TuneAdvice.Change && flags.Any(one => Same(one.Set, overall.Set))
+            overall.Advice is TuneAdvice.Change && flags.Any(one => one.Set == overall.Set)
                 ? flagsOnly! with { Advice = overall.Advice, Set = overall.Set, VersusToday = overall.VersusToday }
                 : flagsOnly);
     }
@@ -50,7 +50,7 @@ public static class TuneEvaluation
     {
         string today = judged.Study.Sets[0];
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
-            set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
+            set => set == today || proposals.Any(one => one.Set == set)).Decide();
         bool isOut = decision.PlaceOf(today).Place >= SetPlace.BreaksLimit;
         // Among tied proposals, prefer in this order: no run that breaks a limit, flag changes only, enough timeout
         // headroom, fewest changes.
@@ -73,9 +73,9 @@ public static class TuneEvaluation
 
         IEnumerable<TuneChoice> ChoicesAt(params SetPlace[] places) =>
             from placed in decision.Ranking
-            where places.Contains(placed.Place) && !Same(placed.Set, today)
-            let set = proposals.First(one => Same(one.Set, placed.Set))
-            orderby judged.Shortlist?.Sets.Any(one => Same(one.Set, set.Set) && one.Rare.Count > 0) is true,
+            where places.Contains(placed.Place) && placed.Set != today
+            let set = proposals.First(one => one.Set == placed.Set)
+            orderby judged.Shortlist?.Sets.Any(one => one.Set == set.Set && one.Rare.Count > 0) is true,
                 set.Flags is null, set.LowHeadroom is not null, set.Changes.Count
             select new TuneChoice(TuneAdvice.Inconclusive, set.Set, decision)
             {
@@ -87,6 +87,4 @@ public static class TuneEvaluation
     /// <summary>Whether a set is significantly better, or ahead by more than the margin without a verdict.</summary>
     internal static bool MayGain(Contrast aim) => aim.IsGain
         || (aim.Verdict is not Claim.Worse && !aim.IsEqual && aim.MedianGain > (aim.Margin ?? 0));
-
-    private static bool Same(string name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
 }

@@ -19,9 +19,9 @@ public sealed record TuneResult(
     /// <summary>The sets chosen in <see cref="Overall"/> and <see cref="FlagsOnly"/>, in that order.</summary>
     [JsonIgnore]
     public IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
-        .Distinct(StringComparer.Ordinal).Select(Find)];
+        .Distinct().Select(Find)];
 
-    public ProposedSet Find(string set) => Proposals.First(one => one.Set.Equals(set, StringComparison.Ordinal));
+    public ProposedSet Find(string set) => Proposals.First(one => one.Set == set);
 }
 
 /// <summary>What a <c>tune</c> search advises.</summary>

@@ -169,7 +169,7 @@ public static class ProposalText
             $"{knew.Count} of {facts.Committee.Size} nodes incorporate the block")
             + (knew.Count == 0 ? "." : $": {Explanation.Spread(facts, node => node.Incorporated, start)}.");
         foreach (var group in facts.Members.Where(node => facts[node].Incorporated is null)
-            .GroupBy(node => Reason(facts[node].Proposal), StringComparer.Ordinal))
+            .GroupBy(node => Reason(facts[node].Proposal)))
             yield return $"Block missing at {facts.Directory.Names([.. group])}: {group.Key}.";
         if (Slowest(facts) is { Length: > 0 } slow) yield return $"Slowest proposal deliveries: {slow}.";
         foreach (string sentence in HopText.Of(facts)) yield return sentence;
@@ -296,7 +296,7 @@ public static class VoteText
             .. facts.Members.Where(node => node != facts.Leader
                 && !(facts[node].Vote.Taken is { } taken && taken <= by)),
         ];
-        foreach (var group in missing.GroupBy(node => Reason(facts, node, by), StringComparer.Ordinal))
+        foreach (var group in missing.GroupBy(node => Reason(facts, node, by)))
             yield return (facts.Qc is null ? "No vote from " : "The QC has no vote from ")
                 + $"{facts.Directory.Names([.. group])}: {group.Key}.";
     }

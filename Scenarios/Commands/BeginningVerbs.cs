@@ -52,7 +52,7 @@ public static class NewVerb
 
     private static void Write(string kind, string path, TextWriter output)
     {
-        if (!Templates.Contains(kind, StringComparer.Ordinal))
+        if (!Templates.Contains(kind))
             throw new ScenarioException($"new: there is no template '{kind}'; {Nearest.Allowed(kind, Templates)}");
         if (HasProgram(kind))
         {
@@ -90,7 +90,7 @@ public static class NewVerb
     private static ScenarioException Taken(string kind, string path) =>
         new($"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
 
-    private static bool HasProgram(string kind) => ProgramTemplate.Kinds.Contains(kind, StringComparer.Ordinal);
+    private static bool HasProgram(string kind) => ProgramTemplate.Kinds.Contains(kind);
 
     private static InputFile TemplateOf(string kind) =>
         HasProgram(kind) ? ProgramTemplate.Scenario(kind) : InputFile.BuiltIn("Templates", $"{kind}.yaml");
@@ -141,9 +141,9 @@ internal static class SchemaVerb
         string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);
         NewFile.Replace(schema, stream => stream.Write(Encoding.UTF8.GetBytes(JsonSchema.Text())));
         string text = Encoding.UTF8.GetString(bytes);
-        if (!text.Contains(Mark, StringComparison.Ordinal))
+        if (!text.Contains(Mark))
         {
-            string end = text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+            string end = text.Contains("\r\n") ? "\r\n" : "\n";
             int begin = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
             NewFile.Replace(scenario, stream => stream.Write(
                 [.. bytes[..begin], .. Encoding.UTF8.GetBytes($"{Mark}{Name}{end}"), .. bytes[begin..]]));
@@ -159,7 +159,7 @@ internal static partial class CompletionVerb
 {
     private const string Ask = "ask";
 
-    private static readonly Dictionary<string, string> Scripts = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Scripts = new()
     {
         ["bash"] = """
             # Add this line to your .bashrc:  eval "$(flowsim completion bash)"
@@ -210,7 +210,7 @@ internal static partial class CompletionVerb
             {
                 int position = (int)CommandLine.Number("completion ask", point, 0, line.Length, 0);
                 // Skip the program name, which may be any path.
-                int name = line.IndexOf(' ', StringComparison.Ordinal) + 1;
+                int name = line.IndexOf(' ') + 1;
                 foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");
                 return ExitCode.Ok;
             }
@@ -234,7 +234,7 @@ internal static partial class CompletionVerb
 
     private static IEnumerable<string> WordsFor(RootCommand root, string line, int position) =>
         position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(one => one.Label)
-            .Distinct(StringComparer.Ordinal);
+            .Distinct();
 
     /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>
     [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]

@@ -203,7 +203,7 @@ internal static class BriefVerb
     };
 
     private static Playbook PlaybookOf(string name) =>
-        Playbook.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal))
+        Playbook.All.FirstOrDefault(one => one.Name == name)
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
                 + Nearest.Allowed(name, [.. Playbook.All.Select(one => one.Name)]));
 
@@ -231,7 +231,7 @@ internal static class BriefVerb
     {
         string[] worlds = [.. Profile.BuiltIn.Where(profile =>
             Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml")).World.Find("pipeline") is not null)];
-        return worlds.Contains(name, StringComparer.Ordinal)
+        return worlds.Contains(name)
             ? name
             : throw new ScenarioException(
                 $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, worlds)}");

@@ -62,7 +62,7 @@ internal static class ExportVerb
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(format);
-            if (!Formats.Contains(wanted, StringComparer.Ordinal))
+            if (!Formats.Contains(wanted))
                 throw new ScenarioException(
                     $"export: unknown format '{wanted}'; {Nearest.Allowed(wanted, Formats)}");
             string scenarios = parsed.GetRequiredValue(file);

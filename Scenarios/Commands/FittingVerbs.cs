@@ -115,7 +115,7 @@ internal static class FittingVerbs
 
     private static InputFile ProfileOf(string name) => ProfileName.IsPath(name)
         ? InputFile.Read(name, name, problem => new ScenarioException($"--profile: {problem}"))
-        : Profile.BuiltIn.Contains(name, StringComparer.Ordinal)
+        : Profile.BuiltIn.Contains(name)
             ? InputFile.BuiltIn("Profiles", $"{name}.yaml")
             : throw new ScenarioException(
                 $"--profile: '{name}' is not a profile; {Nearest.Allowed(name, Profile.BuiltIn)}");

@@ -54,8 +54,7 @@ public sealed record MakingOptions
     private static QueueKind EngineOf(string? word)
     {
         if (word is null) return QueueKind.Wheel;
-        var engines = Enum.GetValues<QueueKind>()
-            .ToDictionary(engine => engine.ToString().ToLowerInvariant(), StringComparer.Ordinal);
+        var engines = Enum.GetValues<QueueKind>().ToDictionary(engine => engine.ToString().ToLowerInvariant());
         return engines.TryGetValue(word, out QueueKind engine)
             ? engine
             : throw new ScenarioException(

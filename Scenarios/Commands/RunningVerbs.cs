@@ -189,7 +189,7 @@ public static class WorkerVerb
         try
         {
             var order = WorkOrder.OfLine(inbox.Next());
-            IWork? work = string.Equals(order.Build, Build.ProgramHash, StringComparison.Ordinal)
+            IWork? work = order.Build == Build.ProgramHash
                 ? WorkOf(order)
                 : null;
             while (true)

@@ -41,7 +41,7 @@ internal static class ShardsVerb
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(what);
-            if (!Words.Contains(wanted, StringComparer.Ordinal))
+            if (!Words.Contains(wanted))
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Nearest.Allowed(wanted, Words)}");
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
@@ -58,8 +58,7 @@ internal static class ShardsVerb
             PlanNotes.Tell(study.Sample, error);
             foreach (var scenario in study.Sample.Select(run => run.Scenario).DistinctBy(one => one.IdleKeys))
                 error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
-            output.Write(ShardScript.All.First(script => script.Name.Equals(wanted, StringComparison.Ordinal))
-                .Text(study));
+            output.Write(ShardScript.All.First(script => script.Name == wanted).Text(study));
             return ExitCode.Ok;
         });
         return verb;

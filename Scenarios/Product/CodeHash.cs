@@ -31,7 +31,7 @@ internal static class CodeHash
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(type.ToString()));
-        Add(hash, FileOf(type.Assembly), new HashSet<string>(StringComparer.Ordinal));
+        Add(hash, FileOf(type.Assembly), new HashSet<string>());
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 

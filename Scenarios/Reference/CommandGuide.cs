@@ -77,7 +77,7 @@ internal static class CommandGuide
     public static IReadOnlyList<string> ExamplesOf(Command verb) =>
     [
         .. Groups.SelectMany(group => group.Commands)
-            .Where(entry => string.Equals(entry.Name, verb.Name, StringComparison.Ordinal))
+            .Where(entry => entry.Name == verb.Name)
             .SelectMany(entry => entry.Examples).Select(example => $"flowsim {verb.Name} {example}".TrimEnd()),
     ];
 
@@ -101,5 +101,5 @@ internal sealed record CommandGroup(
 {
     /// <summary>This group's commands in a command tree.</summary>
     public IEnumerable<Command> In(Command root) => Commands.SelectMany(entry =>
-        root.Subcommands.Where(verb => string.Equals(verb.Name, entry.Name, StringComparison.Ordinal)));
+        root.Subcommands.Where(verb => verb.Name == entry.Name));
 }

@@ -21,7 +21,7 @@ internal static partial class MetricFamilies
     /// <summary>One row per family, and per other metric. Metrics share a row only if all its cells hold for each.
     /// </summary>
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) => metrics
-        .GroupBy(metric => string.Join('|', Row(PatternOf(metric).Name, PatternOf(metric))), StringComparer.Ordinal)
+        .GroupBy(metric => string.Join('|', Row(PatternOf(metric).Name, PatternOf(metric))))
         .Select(family => RowOf([.. family]));
 
     private static string[] RowOf(MetricDefinition[] family)
@@ -49,7 +49,7 @@ internal static partial class MetricFamilies
         if (IsOfMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
         foreach (RejoinClass of in Enum.GetValues<RejoinClass>())
         {
-            if (!Starts[of].Name.Equals((metric.Among ?? metric).Name, StringComparison.Ordinal)) continue;
+            if (Starts[of].Name != (metric.Among ?? metric).Name) continue;
             return Replaced(metric, ClassMetrics.NameOf(of), "CLASS", Starts[of].Meaning,
                 "Process starts of a [class](#classes-of-starts).");
         }
@@ -60,8 +60,8 @@ internal static partial class MetricFamilies
     private static MetricDefinition Replaced(
         MetricDefinition metric, string ownName, string placeholder, string ownWords, string commonWords) => metric with
         {
-            Name = metric.Name.Replace(ownName, placeholder, StringComparison.Ordinal),
-            Meaning = metric.Meaning.Replace(ownWords, commonWords, StringComparison.Ordinal),
+            Name = metric.Name.Replace(ownName, placeholder),
+            Meaning = metric.Meaning.Replace(ownWords, commonWords),
         };
 
     private static bool IsPercentile(MetricDefinition metric) => PercentileName().IsMatch(metric.Name);

@@ -168,7 +168,7 @@ internal sealed class KeysPage
         Field[] fresh = [.. section.Fields.Except(known)];
         if (fresh.Length > 0)
             page.Table(["key", "value", "default", "meaning"], fresh.Select(field => Row(field, profile)));
-        foreach (IGrouping<string, Field> same in known.GroupBy(field => told[field], StringComparer.Ordinal))
+        foreach (IGrouping<string, Field> same in known.GroupBy(field => told[field]))
             page.Line($"Also, as in {Link(same.Key)}: {string.Join(", ", same.Select(field => $"`{field.Key}`"))}.");
         foreach (Field field in fresh) told[field] = heading;
         foreach (Field field in fresh.Where(field => IsHome(section, field)))
@@ -223,7 +223,7 @@ internal sealed class KeysPage
         if (sections.Length == 0)
             return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
         string links = string.Join(", ", sections.Select(section => Link(headings[section])));
-        bool isOnly = sections is [{ } only] && only.Expected.Equals(shape.Expected, StringComparison.Ordinal);
+        bool isOnly = sections is [{ } only] && only.Expected == shape.Expected;
         return isOnly ? links : $"{shape.Allowed}: {links}";
     }
 
@@ -329,7 +329,7 @@ internal static class ChecksPage
             node and the view. See also [Exit codes](commands.md#exit-codes).
             """);
         RunSpec all = Plan.Of(ScenarioFile.Of("checks", World))[0].Spec;
-        HashSet<string> told = new(StringComparer.Ordinal);
+        HashSet<string> told = [];
         Write("Consensus", all with { Protocol = null, Pipeline = null });
         Write("Epochs and the protocol state", all with { Pipeline = null });
         Write("Transactions, execution and seals", all);

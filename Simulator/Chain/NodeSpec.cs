@@ -42,7 +42,7 @@ public sealed record NodeSpec(
     /// <exception cref="ArgumentException">A twin's original is unknown, or is itself a twin.</exception>
     public static NodeId[] Identities(IReadOnlyList<NodeSpec> nodes)
     {
-        var index = new Dictionary<string, int>(StringComparer.Ordinal);
+        var index = new Dictionary<string, int>();
         for (int i = 0; i < nodes.Count; i++) index.Add(nodes[i].Name, i);
         var identities = new NodeId[nodes.Count];
         for (int i = 0; i < nodes.Count; i++)

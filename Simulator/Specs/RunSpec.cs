@@ -226,7 +226,7 @@ public sealed record PipelineSpec
     {
         foreach (NodeSwitches own in OfNodes.Items())
         {
-            if (own.Nodes.Contains(node) && string.Equals(own.Image, image, StringComparison.Ordinal)) return own.Spec;
+            if (own.Nodes.Contains(node) && own.Image == image) return own.Spec;
         }
 
         return this;

@@ -178,7 +178,7 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
 
     private static (string Before, string After) Cut(string text, char sign)
     {
-        int at = text.IndexOf(sign, StringComparison.Ordinal);
+        int at = text.IndexOf(sign);
         return at < 0 ? (text, "") : (text[..at], text[(at + 1)..]);
     }
 

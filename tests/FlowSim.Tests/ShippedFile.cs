@@ -6,7 +6,7 @@ namespace FlowSim.Tests;
 /// <summary>The repository's scenario files, each loaded once for all tests.</summary>
 internal static class ShippedFile
 {
-    private static readonly ConcurrentDictionary<string, Lazy<ScenarioFile>> Loaded = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Lazy<ScenarioFile>> Loaded = new();
 
     /// <summary>Loads a file without screening the seeds of a rare cause, which takes seconds.</summary>
     /// <param name="path">A full path, or one from the repository's root.</param>
@@ -14,7 +14,7 @@ internal static class ShippedFile
         Loaded.GetOrAdd(Path.GetFullPath(path, Repository.Root), full => new(() => Read(full))).Value;
 
     private static ScenarioFile Read(string path) =>
-        File.ReadAllText(path).Contains("rare-cause:", StringComparison.Ordinal)
+        File.ReadAllText(path).Contains("rare-cause:")
             ? ScenarioFile.Unscreened(new Closure(path), [])
             : ScenarioFile.Load(path);
 }

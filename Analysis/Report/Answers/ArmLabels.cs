@@ -19,11 +19,11 @@ internal sealed class ArmLabels
     public ArmLabels(ScenarioResult result, bool marks = false)
     {
         (this.result, this.marks) = (result, marks);
-        labels = result.Sets.Union(result.Arms.Select(arm => arm.Set), StringComparer.Ordinal)
+        labels = result.Sets.Union(result.Arms.Select(arm => arm.Set))
             .Select(set => (Set: set, Label: Mark(set,
-                result.Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Label ?? set)))
-            .Where(one => !one.Set.Equals(one.Label, StringComparison.Ordinal))
-            .ToDictionary(one => one.Set, one => one.Label, StringComparer.Ordinal);
+                result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)))
+            .Where(one => one.Set != one.Label)
+            .ToDictionary(one => one.Set, one => one.Label);
     }
 
     /// <summary>
@@ -37,8 +37,7 @@ internal sealed class ArmLabels
             : null;
 
     /// <summary>The set that a label stands for.</summary>
-    public string? SetOf(string? label) =>
-        labels.FirstOrDefault(one => one.Value.Equals(label, StringComparison.Ordinal)).Key ?? label;
+    public string? SetOf(string? label) => labels.FirstOrDefault(one => one.Value == label).Key ?? label;
 
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {

@@ -8,7 +8,7 @@ internal static class BoundLines
     /// <param name="result">The result, with the labels of its arms.</param>
     public static IEnumerable<LabelledLine> Of(ScenarioResult result) =>
         from bound in result.Bounds.GroupBy(one => (one.Key, one.Entry))
-        from alike in bound.GroupBy(one => one.Set, StringComparer.Ordinal).Select(Worst)
+        from alike in bound.GroupBy(one => one.Set).Select(Worst)
             .GroupBy(one => (one.Verdict, one.Cause)).OrderByDescending(same => same.Key.Verdict)
         select new LabelledLine(Strings.NameOf(alike.Key.Verdict), Line(result, [.. alike]));
 
@@ -31,7 +31,7 @@ internal static class BoundLines
     private static string Sets(ScenarioResult result, BoundResult[] alike)
     {
         // The result's sets omit one whose runs all violated an invariant.
-        int sets = result.Sets.Union(result.Bounds.Select(one => one.Set), StringComparer.Ordinal).Count();
+        int sets = result.Sets.Union(result.Bounds.Select(one => one.Set)).Count();
         if (sets == 1) return "";
         if (alike.Length == sets) return " with every set";
         return $" with {OverrideText.Named(alike.Select(one => SweepLabels.InFull(result, one.Set)))}";

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -32,13 +31,13 @@ internal static class Composer
         };
 
         AnswerClaim Unrepeated(Claims topic, AnswerClaim claim) => claim.Place is ClaimPlace.Answer
-            && problems.Any(one => one.Place is not ClaimPlace.Details && Same(one.Code!, topic.Finding))
+            && problems.Any(one => one.Place is not ClaimPlace.Details && one.Code! == topic.Finding)
                 ? claim with { Place = ClaimPlace.Details }
                 : claim;
 
         // Two conditions may have the same meaning, and each keeps its row.
         string? ConditionOf(AnswerClaim claim) =>
-            result.Conditions.FirstOrDefault(condition => Same(condition, claim.Label));
+            result.Conditions.FirstOrDefault(condition => condition == claim.Label);
     }
 
     public static AnswerParts PartsOf(Statement statement)
@@ -52,7 +51,7 @@ internal static class Composer
             .. claims[ClaimPlace.Answer].Select(claim => claim.Sentence),
         ];
         IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
-            .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!, StringComparer.Ordinal)
+            .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
         (ScenarioResult counted, Diagnostic[] findings) = ProblemScopes.Of(result, statement.Diagnostics);
         return new AnswerParts(statement.Title,
@@ -73,7 +72,7 @@ internal static class Composer
         return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
             [.. statement.Tables.Select(table => table with { Notes = [] })],
             [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
-            [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true], StringComparer.Ordinal)]);
+            [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true])]);
     }
 
     private static bool IsProblem(AnswerClaim claim) => claim.Code is not null;
@@ -100,6 +99,6 @@ internal static class Composer
         {
             Rank = isDemoted ? ClaimRank.Detail : claim.Rank,
             Place = isDemoted ? DemotedPlace(claim, lead) : claim.Place,
-            Sets = claim.Rank is ClaimRank.Conclusion ? [.. topic.Favoured.Distinct(StringComparer.Ordinal)] : [],
+            Sets = claim.Rank is ClaimRank.Conclusion ? [.. topic.Favoured.Distinct()] : [],
         };
 }

@@ -18,8 +18,7 @@ internal static class DrawbackSummary
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
     ];
 
-    public static bool IsMechanism(string metric) =>
-        Mechanisms.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+    public static bool IsMechanism(string metric) => Mechanisms.Contains(PeriodMetrics.Plain(metric));
 
     /// <summary>The sentences, and their place. The Answer has the costs, and the details all other drawbacks.
     /// </summary>
@@ -37,7 +36,7 @@ internal static class DrawbackSummary
         result = result.Lowest?.VersusOwn ?? result;
         return Valued(result, Costs(result)).Concat(InConclusion(result))
             .Select(one => PeriodMetrics.Plain(one.Contrast.Metric))
-            .Distinct(StringComparer.Ordinal);
+            .Distinct();
     }
 
     /// <summary>Some drawbacks, each with its values.</summary>
@@ -59,7 +58,7 @@ internal static class DrawbackSummary
             leaders = [.. leaders, .. decision.Leads.Value.Where(one => one.IsBest).Select(one => one.Set)];
         return [.. result.Drawbacks.Distinct().Where(IsShown)
             .Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one))
-            .Where(one => leaders is [] || leaders.Contains(one.Contrast.Set, StringComparer.Ordinal))];
+            .Where(one => leaders is [] || leaders.Contains(one.Contrast.Set))];
     }
 
     /// <summary>The significant drawbacks that no other sentence tells, and rare harms, which a median hides.</summary>
@@ -73,7 +72,7 @@ internal static class DrawbackSummary
         {
             (string metric, string set, string condition) =
                 (one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition);
-            if (!result.Decides.Contains(result.RankedAs(metric), StringComparer.Ordinal))
+            if (!result.Decides.Contains(result.RankedAs(metric)))
                 return !IsMechanism(metric);
             if (one.Kind is DrawbackKind.RareHarm) return !one.Contrast.IsMixed;
             return Tally.Of(metric) is null && !quoted.Contains((metric, set, condition));
@@ -103,8 +102,7 @@ internal static class DrawbackSummary
     private static Prose Sentences(
         ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase, string over) => Prose.Join(" ",
         all.OrderBy(Gravity).GroupBy(phrase, one => SweepLabels.InFull(result, one.Contrast.Set))
-            .GroupBy(same => Strings.Capped(same.Distinct(StringComparer.Ordinal), "and"), same => same.Key,
-                StringComparer.Ordinal)
+            .GroupBy(same => Strings.Capped(same.Distinct(), "and"), same => same.Key)
             .Select(sets =>
                 Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}{over}: {Prose.Join("; ", sets)}.")));
 
@@ -121,7 +119,7 @@ internal static class DrawbackSummary
         Prose own = cells.Words(contrast.Metric, contrast.Set, contrast.Condition);
         Prose values = Say($"{own}, vs {cells.Words(contrast.Metric, contrast.Reference, contrast.Condition)}")
             + $" with {SweepLabels.InFull(result, contrast.Reference)}";
-        string? change = !Strings.Same(contrast.Reference, result.Estimates[0].Set) ? null
+        string? change = contrast.Reference != result.Estimates[0].Set ? null
             : cells.Compared(contrast.Metric, contrast.Set, contrast.Condition)?.Change;
         return drawback switch
         {

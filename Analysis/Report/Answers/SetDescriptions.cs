@@ -14,26 +14,26 @@ internal sealed class SetDescriptions(ScenarioResult result)
     private const int MostColumns = 4;
 
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
-        .SelectMany(one => result.Arms.Where(arm => arm.Set.Equals(one.Key, StringComparison.Ordinal))
+        .SelectMany(one => result.Arms.Where(arm => arm.Set == one.Key)
             .SelectMany(arm => new[] { arm.Label, arm.Series })
             .Concat(from sample in result.RareCause?.Samples ?? []
                     from arm in sample.Result.Arms
-                    where arm.Set.Equals(one.Key, StringComparison.Ordinal)
+                    where arm.Set == one.Key
                     select arm.Name)
             .Concat(SeriesOf(result, one.Key)).Prepend(one.Key), (one, name) => (name, one.Value))
-        .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        .DistinctBy(one => one.name).ToDictionary();
 
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
     /// set's label has them already, and so has a set that is named after its only value.</summary>
     public IReadOnlyDictionary<string, string>? Values => field ??= result.SetValues?
         .Where(set => Swept(set.Key) is null)
-        .Where(set => !set.Value.Values.All(value => Strings.Same(value.Trim('[', ']'), set.Key)))
-        .ToDictionary(set => set.Key, set => Changes(set.Value), StringComparer.Ordinal);
+        .Where(set => !set.Value.Values.All(value => value.Trim('[', ']') == set.Key))
+        .ToDictionary(set => set.Key, set => Changes(set.Value));
 
     /// <summary>The descriptions, also by the names that charts give an arm under a condition.</summary>
     public Dictionary<string, string> WithConditions()
     {
-        Dictionary<string, string> all = new(ByName, StringComparer.Ordinal);
+        Dictionary<string, string> all = new(ByName);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
             if (ByName.TryGetValue(arm.OwnName, out string? text)) all[arm.Name] = text;
         return all;
@@ -78,7 +78,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// series stands for all its arms.</summary>
     public IEnumerable<string> Caption(string labels) =>
         from same in ByName.Concat(Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [])
-            .Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key, StringComparer.Ordinal)
+            .Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key)
         let names = same.Where(name =>
             !HasName(labels, $"{name}: {same.Key}") && same.Count(other => HasName(name, other)) == 1)
         where names.Any()
@@ -91,22 +91,22 @@ internal sealed class SetDescriptions(ScenarioResult result)
     private IEnumerable<KeyValuePair<string, string>> OfSeries()
     {
         var lines = result.SetValues!.SelectMany(set => SeriesOf(result, set.Key), (set, name) => (name, set.Value))
-            .DistinctBy(line => line.name, StringComparer.Ordinal).ToArray();
+            .DistinctBy(line => line.name).ToArray();
         return from line in lines
-               let own = line.Value.Where(key => lines.Any(other => !Strings.Same(other.Value[key.Key], key.Value)))
+               let own = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
                where own.Any()
-               select KeyValuePair.Create(line.name, Changes(own.ToDictionary(StringComparer.Ordinal)));
+               select KeyValuePair.Create(line.name, Changes(own.ToDictionary()));
     }
 
     private string Changes(IReadOnlyDictionary<string, string> own)
     {
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
             result.Sets.FirstOrDefault(""), own);
-        string[] changed = [.. own.Keys.Where(key => !Strings.Same(own[key], baseline.GetValueOrDefault(key)))];
+        string[] changed = [.. own.Keys.Where(key => own[key] != baseline.GetValueOrDefault(key))];
         return string.Join(", ", (changed is [] ? own.Keys : changed).Select(key => $"{NameOf(key)} {own[key]}"));
 
         // A key's last part names it, unless another key ends alike.
-        string NameOf(string key) => own.Keys.Count(other => Strings.Same(End(other), End(key))) > 1 ? key : End(key);
+        string NameOf(string key) => own.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
 
         static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
     }
@@ -120,7 +120,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
             [
                 .. tables.SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
                     .SelectMany(label => label.Split(PlainTable.GroupMark)).Select(NameIn)
-                    .Intersect(ByName.Keys, StringComparer.Ordinal).Select(name => $"{name}: {ByName[name]}"),
+                    .Intersect(ByName.Keys).Select(name => $"{name}: {ByName[name]}"),
                 .. tables[0].Notes,
             ],
         },

@@ -16,8 +16,7 @@ internal static class SweepLabels
     public static SweepLabel? Of(ScenarioResult result, string set)
     {
         if (result.LevelsOf(set).ToArray() is not [_, ..] levels) return null;
-        string[] series = [.. result.Arms.Where(arm => arm.Set.Equals(set, StringComparison.Ordinal))
-            .Select(arm => arm.Series)];
+        string[] series = [.. result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series)];
         return new SweepLabel(
             string.Join(", ", [.. series, .. levels.Select(level => level.Kind is FactorKind.Series ? level.Text
                 : $"{NameOf(level)} {level.Text}")]),
@@ -43,7 +42,7 @@ internal static class SweepLabels
            let levels = result.LevelsOf(set).ToArray()
            where levels.Length > 0
            let axis = levels.First(level =>
-               result.Curve is { } curve ? Strings.Same(level.Factor, curve.Axis) : level.Kind is not FactorKind.Series)
+               result.Curve is { } curve ? level.Factor == curve.Axis : level.Kind is not FactorKind.Series)
            let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
            select new StudyArm(set, Named(others.Take(1)), "")
            {
@@ -61,15 +60,14 @@ internal static class SweepLabels
     {
         FactorKind.Series => level.Text,
         FactorKind.Size => $"{level.Text} {Digits.InLowerCase(level.Label)}",
-        _ => $"{Digits.InLowerCase(level.Label).Replace(":", "", StringComparison.Ordinal)} {level.Text}",
+        _ => $"{Digits.InLowerCase(level.Label).Replace(":", "")} {level.Text}",
     };
 
     /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
     {
         if (result.Levels.Count == 0) return null;
-        var all = result.Levels.Select(one => one.Set).Distinct(StringComparer.Ordinal)
-            .ToDictionary(set => set, set => Of(result, set)!, StringComparer.Ordinal);
+        var all = result.Levels.Select(one => one.Set).Distinct().ToDictionary(set => set, set => Of(result, set)!);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
         {
             if (!all.TryGetValue(arm.OwnName, out SweepLabel? own)) continue;
@@ -86,9 +84,9 @@ internal static class SweepLabels
     public static string[] Ends(ScenarioResult result, IEnumerable<string> sets, Range? factors = null)
     {
         var all = sets.SelectMany(set => result.LevelsOf(set).Take(factors ?? Range.All), (set, level) => (set, level))
-            .Where(one => one.level.Value is not null).GroupBy(one => one.level.Factor, StringComparer.Ordinal);
+            .Where(one => one.level.Value is not null).GroupBy(one => one.level.Factor);
         return [.. all.SelectMany(factor => (string[])
             [factor.MinBy(one => one.level.Value).set, factor.MaxBy(one => one.level.Value).set])
-            .Distinct(StringComparer.Ordinal)];
+            .Distinct()];
     }
 }

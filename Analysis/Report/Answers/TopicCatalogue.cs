@@ -93,14 +93,14 @@ internal static class TopicCatalogue
     {
         if (scores.Count == 0) return new Claims(Topic.Study);
         SummaryTable table = new("Seeds that meet each criterion",
-            ["", .. scores.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
+            ["", .. scores.Select(score => score.Strategy).Distinct()],
             [
-                .. scores.GroupBy(score => score.Criterion, StringComparer.Ordinal).Select(criterion => (string[])
+                .. scores.GroupBy(score => score.Criterion).Select(criterion => (string[])
                     [criterion.Key, .. criterion.Select(score =>
                         Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
             ], []);
-        IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy, StringComparer.Ordinal)
-            .GroupBy(own => Met([.. own]), own => own.Key, StringComparer.Ordinal)
+        IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy)
+            .GroupBy(own => Met([.. own]), own => own.Key)
             .Select(same => $"{same.Key} with {Strings.Joined(same, "and")}");
         string met = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
         return new Claims(Topic.Study) { Details = [met], Tables = [table], Key = table };

@@ -161,7 +161,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 
     /// <summary>For instance <c>46 to 716 s</c>, or one value if both print alike.</summary>
     public Prose Range(double from, double until, string between = " to ") =>
-        Number(from).Equals(Number(until), StringComparison.Ordinal) ? Text(until)
+        Number(from) == Number(until) ? Text(until)
             : new Figure(from, this).Number + between + Text(until);
 
     private static Notation InTenthsOf(double seconds, string unit) =>

@@ -55,11 +55,11 @@ internal sealed class Prose : IEquatable<Prose>
         _ => [new Piece(value?.ToString() ?? "")],
     });
 
-    public bool Equals(Prose? other) => Text.Equals(other?.Text, StringComparison.Ordinal);
+    public bool Equals(Prose? other) => Text == other?.Text;
 
     public override bool Equals(object? obj) => Equals(obj as Prose);
 
-    public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Text);
+    public override int GetHashCode() => Text.GetHashCode();
 
     public override string ToString() => Text;
 

@@ -11,8 +11,6 @@ internal static class Strings
     public static string NameOf<T>(T value)
         where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    public static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
-
     public static string NodesOf(Role role) => $"{NameOf(role)} nodes";
 
     public static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");

@@ -134,7 +134,7 @@ internal static class AllRunsCsv
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept))
                 .Concat(SymptomsOf(rows, Enum.GetValues<SymptomKind>().Except(SymptomsAfter060)))
-                .Concat(isNewer[false]).Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
+                .Concat(isNewer[false]).Concat(Last).DistinctBy(column => column.Name),
         ];
         Column<RunRow>[] released =
         [
@@ -144,7 +144,7 @@ internal static class AllRunsCsv
         Column<RunRow>[] added =
         [
             .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
-            .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name, StringComparer.Ordinal),
+            .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name),
             .. isNewest[true], .. PeriodColumns.Of(rows), .. Metrics(measured, MetricTable.Newest),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
@@ -156,7 +156,7 @@ internal static class AllRunsCsv
     private static HashSet<string> MetricsAfter070(IReadOnlyList<RunRow> rows)
     {
         RunSpec[] specs = [.. rows.Select(row => row.Spec).OfType<RunSpec>()];
-        return [.. specs.SelectMany(MetricCatalogue.After070).CountBy(metric => metric.Name, StringComparer.Ordinal)
+        return [.. specs.SelectMany(MetricCatalogue.After070).CountBy(metric => metric.Name)
             .Where(same => same.Value == specs.Length).Select(same => same.Key)];
     }
 
@@ -254,7 +254,7 @@ internal static class AllRunsCsv
         {
             if (run is null) return null;
             if (!ReferenceEquals(run, current.Run))
-                current = (run, ValuesOf(run).ToDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal));
+                current = (run, ValuesOf(run).ToDictionary(one => one.Name, one => one.Value));
             return current.Values.TryGetValue(metric, out double value) ? value : null;
         }
     }

@@ -44,7 +44,7 @@ public static class ArmsCsv
         { IsAfter040 = true },
         new("condition-downtime [s]", "In the rows of a weighted `expected-downtime`, the mean under this condition "
             + "alone.", row => Digits.IsWeighted(row.Study, row.Of.Metric) && TermOf(row.Study, row.Of) is { } term
-                && row.Study.Downtime!.Arms.FirstOrDefault(arm => arm.Set.Equals(row.Of.Set, StringComparison.Ordinal))
+                && row.Study.Downtime!.Arms.FirstOrDefault(arm => arm.Set == row.Of.Set)
                     is { } own ? new Bounded(own.MeanSeconds[term], own.CensoringOf(term)) : (Bounded?)null)
         { IsAfter040 = true },
     ];
@@ -62,5 +62,5 @@ public static class ArmsCsv
         { OmitsFactors = true }, row => row.Of.VersusBaseline?.Difference?.Censoring);
 
     private static int? TermOf(ScenarioResult study, MetricEstimate of) => study.Downtime?.Chances.ToList()
-        .FindIndex(one => one.Condition.Equals(of.Condition, StringComparison.Ordinal)) is >= 0 and var at ? at : null;
+        .FindIndex(one => one.Condition == of.Condition) is >= 0 and var at ? at : null;
 }

@@ -97,7 +97,7 @@ public static class CsvFormat
             : null;
 
         ScenarioResult? ResultOf(Estimated one) => report?.Results.FirstOrDefault(result =>
-            result.Scenario.Equals(one.Scenario ?? result.Scenario, StringComparison.Ordinal));
+            result.Scenario == (one.Scenario ?? result.Scenario));
 
         Qualifier[] Of(Estimated one)
         {

@@ -41,8 +41,7 @@ internal static class EstimatesCsv
     /// <param name="runs">The runs behind the result, which have the sets' factors.</param>
     public static void Write(TextWriter text, ScenarioResult result, IEnumerable<RunRow> runs)
     {
-        var factors = runs.DistinctBy(run => run.Key.Set, StringComparer.Ordinal)
-            .ToDictionary(run => run.Key.Set, run => run.Factors, StringComparer.Ordinal);
+        var factors = runs.DistinctBy(run => run.Key.Set).ToDictionary(run => run.Key.Set, run => run.Factors);
         Row[] rows = [.. RowsOf(result).OrderBy(row => IsNew(result, row)).Select(row => new Row(result, row))];
         CsvFormat.WriteQualified(text,
             [.. First, .. FactorColumns.Of(rows, row => factors.GetValueOrDefault(row.Of.Set, []),
@@ -93,7 +92,7 @@ internal static class EstimatesCsv
 
     private static EstimateRow[] OfMetrics(ScenarioResult result)
     {
-        ILookup<string, MetricEstimate> named = result.Estimates.ToLookup(one => one.Metric, StringComparer.Ordinal);
+        ILookup<string, MetricEstimate> named = result.Estimates.ToLookup(one => one.Metric);
         IEnumerable<MetricEstimate?> rates =
             Unnamed(RateMetrics.All.Except(ExposureMetrics.All).Where(metric => IsWorthRows(result, metric)));
         return
@@ -103,7 +102,7 @@ internal static class EstimatesCsv
                from sample in result.Samples
                let condition = sample.Scope.Condition ?? result.Conditions[0]
                let affected = sample.Symptoms.FirstOrDefault(one => one.Kind == kind)?.Each.Count ?? 0
-               where result.Conditions.Contains(condition, StringComparer.Ordinal)
+               where result.Conditions.Contains(condition)
                    && (affected > 0 || sample.Runs.All(Symptoms.AreStored))
                select EstimateRow.OfShare(sample.Scope.Set!, condition, $"symptom-{Strings.NameOf(kind)}",
                    ShareWith(kind, affected, sample.Runs)),

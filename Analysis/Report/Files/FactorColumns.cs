@@ -12,8 +12,8 @@ internal static class FactorColumns
     public static IEnumerable<Column<TRow>> Of<TRow>(
         IEnumerable<TRow> rows, Func<TRow, IEnumerable<FactorLevel>> levels, IEnumerable<string> taken)
     {
-        HashSet<string> names = new([.. taken, "file", "program"], StringComparer.Ordinal);
-        foreach (var factor in rows.SelectMany(levels).GroupBy(level => level.Factor, StringComparer.Ordinal))
+        HashSet<string> names = new([.. taken, "file", "program"]);
+        foreach (var factor in rows.SelectMany(levels).GroupBy(level => level.Factor))
         {
             string name = factor.Key;
             while (!names.Add(name)) name = $"factor-{name}";
@@ -22,8 +22,7 @@ internal static class FactorColumns
             if (factor.Any(level => level.Value is null))
                 yield return new(hasNumbers ? $"{name}-text" : name, "", row => LevelOf(row)?.Text);
 
-            FactorLevel? LevelOf(TRow row) =>
-                levels(row).FirstOrDefault(level => level.Factor.Equals(factor.Key, StringComparison.Ordinal));
+            FactorLevel? LevelOf(TRow row) => levels(row).FirstOrDefault(level => level.Factor == factor.Key);
         }
     }
 }

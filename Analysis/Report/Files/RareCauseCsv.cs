@@ -68,7 +68,7 @@ public static class RareCauseCsv
     internal static IEnumerable<WeightedRun> Weighted(RareCauseResult result) =>
         from sample in result.Samples
         let diverged = CasesOf(sample).Where(one => one.DivergedInWindow).ToLookup(one => one.Run)
-        from set in sample.Runs.GroupBy(run => run.Set, StringComparer.Ordinal)
+        from set in sample.Runs.GroupBy(run => run.Set)
         let weight = result.WeightOf(sample) / set.Count()
         from run in set
         select new WeightedRun(

@@ -48,7 +48,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
             yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
         yield return row.Share("runs-with-any", one.RunsWithAny);
         if (result.KeyMetrics.Select(PeriodMetrics.Plain)
-            .Contains(PeriodMetrics.Plain(one.Metric), StringComparer.Ordinal))
+            .Contains(PeriodMetrics.Plain(one.Metric)))
             yield return row.Part(VsBaseline, one.VersusBaseline?.Difference);
         if (row.Source != ScheduleDrift.Drift) yield break;
 
@@ -71,7 +71,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
 
     private IEnumerable<EstimateRow> WorstCases(RobustnessResult robustness, WorstCase worst)
     {
-        string condition = robustness.Cases.First(one => Strings.Same(one.Name, worst.Case)).Condition;
+        string condition = robustness.Cases.First(one => one.Name == worst.Case).Condition;
         EstimateRow row = RowOf(worst.Set, worst.Metric) with { Condition = condition };
         yield return row.Part("worst-case", worst.Estimate);
         yield return row.Share("worst-case:halted", AmongRuns(worst.HaltedRuns, worst.Runs));

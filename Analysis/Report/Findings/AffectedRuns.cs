@@ -26,7 +26,7 @@ internal static class AffectedRuns
             : Obstacles(code, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
                 found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
                 [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
-        return each.GroupBy(found => found.Cause, StringComparer.Ordinal)
+        return each.GroupBy(found => found.Cause)
             .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)
             .ToArray() is [_, ..] causes ? causes : null;
     }
@@ -53,7 +53,7 @@ internal static class AffectedRuns
     [
         .. all.SelectMany(one => Obstacles(code, one))
             .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
-                found => found.Run, StringComparer.Ordinal)
+                found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
             .OrderBy(cause => (-cause.Runs.Length, cause.Name is Unknown)),
     ];
@@ -80,7 +80,7 @@ internal static class AffectedRuns
         }
     }
 
-    private static bool Is(string code, Harm harm) => code.Equals(harm.Code, StringComparison.Ordinal);
+    private static bool Is(string code, Harm harm) => code == harm.Code;
 
     /// <summary>Whether a run has a finding whose detector does not say so itself.</summary>
     private static Func<Measurement, bool>? TestOf(string code, FindingEvidence evidence) => code switch

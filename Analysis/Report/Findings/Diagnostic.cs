@@ -133,7 +133,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     private static bool IsNote(Occurrence[] found) =>
         found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);
 
-    public FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code.Equals(Code, StringComparison.Ordinal));
+    public FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code == Code);
 
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>

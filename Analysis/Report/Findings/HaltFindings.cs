@@ -75,7 +75,7 @@ internal static class HaltFindings
     /// <summary>One sentence on the halts of all sets and causes.</summary>
     public static Prose SayHalts(FindingText text)
     {
-        string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal)];
+        string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct()];
         return text.Of(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
         {
             Evidence = same.First().Evidence with
@@ -112,8 +112,8 @@ internal static class HaltFindings
     }
 
     public static Prose SayOutages(FindingText text) => Digits.Capitalized(Prose.Join("; ",
-        from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
-        let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text, StringComparer.Ordinal).Count() > 1
+        from layer in text.All.GroupBy(one => one.Evidence.Cause)
+        let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text).Count() > 1
         let longest = Figure.Largest(layer.Select(one => one.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
         select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.Of(layer.Select(one =>
@@ -193,7 +193,7 @@ internal static class HaltFindings
     }
 
     private static string LeadOf(string cause) =>
-        Enum.GetValues<HaltKind>().First(kind => NameOf(kind).Equals(cause, StringComparison.Ordinal)) switch
+        Enum.GetValues<HaltKind>().First(kind => NameOf(kind) == cause) switch
         {
             HaltKind.FinalizationMayResume => "Finalization stalled until the end",
             HaltKind.Sealing => "Sealing stopped",

@@ -42,5 +42,5 @@ internal static class HaltRiskFindings
         };
 
     private static FindingScope ScopeOf(ScenarioResult result, ArmHaltRisk arm) =>
-        new(arm.Set, arm.Condition.Equals(result.Conditions[0], StringComparison.Ordinal) ? null : arm.Condition);
+        new(arm.Set, arm.Condition == result.Conditions[0] ? null : arm.Condition);
 }

@@ -21,7 +21,7 @@ internal static class IdleKeyFindings
     private static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
         keys.GroupBy(key => (key.Reason, key.Remedy, key.IsOfSchedule), (_, same) => same.ToArray());
 
-    private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct(StringComparer.Ordinal)];
+    private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct()];
 
     private static string Named(IdleKey key) => $"'{key.Path}'" + (key.Value is null ? "" : $" ({key.Value})")
         + (key.Where is null ? "" : $" in {key.Where}");

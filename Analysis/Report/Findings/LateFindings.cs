@@ -33,7 +33,7 @@ internal static class LateFindings
             "epoch-fallback" => "fallback-run",
             _ => null,
         };
-        if (result.KeyMetrics.Contains(metric, StringComparer.Ordinal)) return metric;
+        if (result.KeyMetrics.Contains(metric)) return metric;
         // The table on new consensus rules has the halts of whole runs.
         if (code is not "halt" || result.Subject is AnswerSubject.Rules) return null;
         return result.Subject.IsOfUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;

@@ -17,7 +17,7 @@ internal static class LiveChangeFindings
         };
 
     public static Prose Say(FindingText text) => Prose.Join(" ",
-        text.All.GroupBy(one => one.Label!, StringComparer.Ordinal).Select(same => text.Of(same).InRuns(same.Key)));
+        text.All.GroupBy(one => one.Label!).Select(same => text.Of(same).InRuns(same.Key)));
 
     private static string? LabelOf(ProblemKind kind) => kind switch
     {

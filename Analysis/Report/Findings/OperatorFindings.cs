@@ -9,7 +9,7 @@ internal static class OperatorFindings
 {
     public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
         from one in result.LargeOperators
-        let set = result.Arms.FirstOrDefault(arm => Same(arm.Set, one.Set))?.Label ?? one.Set
+        let set = result.Arms.FirstOrDefault(arm => arm.Set == one.Set)?.Label ?? one.Set
         select new Occurrence(new FindingScope(set, one.Condition),
             new FindingEvidence(one.Runs, one.OfRuns) { Value = one.Chance, Cause = one.All[0].Name })
         {
@@ -22,8 +22,7 @@ internal static class OperatorFindings
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>
     public static string Sentences(IReadOnlyList<LargeOperators> sets)
     {
-        (string Name, double Share)[] all =
-            [.. sets.SelectMany(set => set.All).DistinctBy(one => one.Name, StringComparer.Ordinal)];
+        (string Name, double Share)[] all = [.. sets.SelectMany(set => set.All).DistinctBy(one => one.Name)];
         string names = Joined(all.Select(one => $"'{one.Name}' ({Percent(one.Share)} of the consensus weight)"), "and");
         string first = all[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
             ? all[0].Name

@@ -19,7 +19,7 @@ internal static class OverloadFindings
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
                 Occurrence? trend = trends.Find(one => result.AsSampled(one.Scope) == sample.Scope
-                    && one.Evidence.Metric?.Equals(found.Evidence.Metric, StringComparison.Ordinal) != false);
+                    && one.Evidence.Metric?.Equals(found.Evidence.Metric) != false);
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -33,7 +33,7 @@ internal static class OverloadFindings
         List<Prose> sentences =
         [
             .. from stage in text.All.Where(one => !one.IsTrendOnly)
-                   .GroupBy(one => OverloadText.Clause([one.Overload!]), StringComparer.Ordinal)
+                   .GroupBy(one => OverloadText.Clause([one.Overload!]))
                select text.Of(stage).InRuns(Digits.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null),

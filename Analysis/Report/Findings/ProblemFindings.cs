@@ -75,7 +75,7 @@ internal static class ProblemFindings
         from problem in Where(result, ProblemKind.Overload)
         let one = Of(problem)
         let hasDiverged = result.Divergence?.Arms.Any(arm =>
-            arm.Set.Equals(problem.Set, StringComparison.Ordinal) && arm.Impact?.DivergedRuns > 0) is true
+            arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true
         select one with
         {
             Detail = problem.Metric is null

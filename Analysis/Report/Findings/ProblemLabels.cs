@@ -41,7 +41,7 @@ internal static class ProblemLabels
             "early-end" => UnfinishedFindings.LeadOf(one),
             "plan-deviation" => UpgradeFindings.Deviation(one).What,
             _ => one.Label,
-        }, StringComparer.Ordinal)];
+        })];
 
     /// <summary>What follows from a finding, or what to do about it.</summary>
     public static IEnumerable<string> Remarks(Diagnostic finding) => finding.Code switch
@@ -61,13 +61,13 @@ internal static class ProblemLabels
     private static IEnumerable<string> HaltRemarks(IReadOnlyList<Occurrence> all)
     {
         if (all.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
-        if (all.Select(one => one.Proviso).Distinct(StringComparer.Ordinal).ToArray() is [{ } shared])
+        if (all.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
             yield return $"{Digits.Capitalized(shared)}.";
     }
 
     private static IEnumerable<string> Remedies(IGrouping<string?, Occurrence> same) =>
         UnfinishedFindings.Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
-        : same.DistinctBy(one => one.Evidence.Cause, StringComparer.Ordinal)
+        : same.DistinctBy(one => one.Evidence.Cause)
             .Select(one => $"{same.Key}: {one.Detail}.");
 
     private static string? HaltEnding(Occurrence one) => one.Evidence.Cause switch
@@ -100,8 +100,8 @@ internal static class ProblemLabels
     };
 
     private static string Stages(Occurrence[] some, Func<string, string> ofCause) => Joined(
-        some.Select(one => ofCause(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),
-        some.GroupBy(one => ofCause(one.Evidence.Cause!), StringComparer.Ordinal).All(same => Runs(same) == Runs(some))
+        some.Select(one => ofCause(one.Evidence.Cause!)).Distinct().Order(StringComparer.Ordinal),
+        some.GroupBy(one => ofCause(one.Evidence.Cause!)).All(same => Runs(same) == Runs(some))
             ? "and" : "or");
 
     private static int Runs(IEnumerable<Occurrence> some) => some.SelectMany(one => one.Affected).Distinct().Count();

@@ -63,12 +63,12 @@ internal static class ProblemRows
         var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same),
                 (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
-        var byName = causes.ToLookup(one => one.Name, StringComparer.Ordinal);
+        var byName = causes.ToLookup(one => one.Name);
         return ProblemLabels.ByKind(whole.Finding.Code, whole.Finding.Occurrences)
             .SelectMany(kind => kind.GroupBy(one => one.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same).Take(1))
             .OrderByDescending(one => one.Runs.Length)
-            .DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .DistinctBy(one => one.Name)
             .Select(main => new ProblemRow(whole.Finding, $"cause: {main.Name}", byName[main.Name].ToDictionary(
                 one => one.Scope, one => new RunCount(one.Runs.Length, whole.Counts[one.Scope].OfRuns, one.Runs[0]))));
     }

@@ -16,7 +16,7 @@ internal static class ProblemScopes
         if (result is not { Kind: StudyKind.Grid, Arms: [], Divergence: { } rates }) return (result, all);
 
         // A grid's cells that share their runs have one arm.
-        var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name, StringComparer.Ordinal);
+        var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);
         return Regrouped(result, all, set => result.SamplesOf(set).Any() ? names[set].FirstOrDefault() : set);
     }
 
@@ -33,9 +33,8 @@ internal static class ProblemScopes
     {
         if (whole.Scope.Set is not null || whole.Affected.Length != whole.Evidence.Runs || whole.Affected is [])
             return [whole];
-        var labels = result.Samples
-            .ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set, StringComparer.Ordinal);
-        var sets = whole.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set, StringComparer.Ordinal);
+        var labels = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
+        var sets = whole.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
         return
             from own in sets
             let scope = whole.Scope with { Set = own.Key }
@@ -65,7 +64,7 @@ internal static class ProblemScopes
             .ToLookup(one => one.Scope, one => one.run);
         ScenarioResult merged = result with
         {
-            Sets = [.. result.Sets.Select(nameOf).OfType<string>().Distinct(StringComparer.Ordinal)],
+            Sets = [.. result.Sets.Select(nameOf).OfType<string>().Distinct()],
             Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
         };
         return (merged, [.. findings.Select(finding => !finding.CountsRuns ? finding : finding with

@@ -31,7 +31,7 @@ internal static class StudyFindings
         result.Limits.Where(limit => limit.Runs > 0).Select(limit => Of(result, limit));
 
     private static Occurrence Of(ScenarioResult result, LimitResult limit) => new(
-        new FindingScope(limit.Set, Same(limit.Condition, result.Conditions[0]) ? null : limit.Condition),
+        new FindingScope(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition),
         (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
         {
             Metric = limit.Metric,
@@ -109,8 +109,7 @@ internal static class StudyFindings
         { Sets.Count: 1 } => result.Sets,
         { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
         { Decision: { } decision } when DecisionText.Recommended(result, decision) is [_, ..] best =>
-            best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set),
-                StringComparer.Ordinal),
+            best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
         _ => result.Sets.Where(set => LimitText.Of(result, set).All(limit => limit.State is not LimitState.Broken)),
     };
 

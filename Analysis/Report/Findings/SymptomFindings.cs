@@ -52,7 +52,7 @@ internal static class SymptomFindings
         };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
-        string[] names = [.. symptom.Each.SelectMany(one => one.Nodes).Distinct(StringComparer.Ordinal)];
+        string[] names = [.. symptom.Each.SelectMany(one => one.Nodes).Distinct()];
         string who = names.Length is 1 or 2 ? Joined(names, "and")
             : upTo + Count(symptom.Each.Max(one => one.Nodes.Count), "node");
         return symptom.Kind switch

@@ -24,7 +24,7 @@ internal static class UnfinishedFindings
             },
         };
 
-    public static Prose Say(FindingText text) => Prose.Join(" ", text.All.GroupBy(LeadOf, StringComparer.Ordinal)
+    public static Prose Say(FindingText text) => Prose.Join(" ", text.All.GroupBy(LeadOf)
         .Select(same => text.Of(same).InRuns(same.Key, Advice([.. same]))));
 
     /// <summary>The key and value of a duration, in quotes.</summary>
@@ -48,5 +48,5 @@ internal static class UnfinishedFindings
         : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
             + $"write {Duration(all.Max(one => one.Evidence.Value ?? 0))} to observe their return";
 
-    private static bool Is(Occurrence one, ProblemKind kind) => Same(one.Evidence.Cause, NameOf(kind));
+    private static bool Is(Occurrence one, ProblemKind kind) => one.Evidence.Cause == NameOf(kind);
 }

@@ -89,7 +89,7 @@ internal static class UpgradeFindings
 
     /// <summary>The sentences on plan deviations. A gate that stops a rollout has done its job.</summary>
     public static Prose PlanDeviationText(FindingText text) => Prose.Join(" ", text.All.Select(Deviation)
-        .GroupBy(one => one.What, one => one.Where, StringComparer.Ordinal)
+        .GroupBy(one => one.What, one => one.Where)
         .Select(same => text.Of(same).InRuns(same.Key)));
 
     public static IEnumerable<Occurrence> CompressionBias(ScenarioResult result) =>

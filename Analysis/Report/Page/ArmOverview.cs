@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -20,13 +19,13 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
     private IEnumerable<string> Charted => result.Subject is AnswerSubject.Liveness
-        ? SweepText.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name], StringComparer.Ordinal)
+        ? SweepText.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
         : SweepText.Metrics(result);
 
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmText.ArmOf(result, set))];
 
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
-    private bool IsOfDivergence => Same(metric, WindowMetrics.Diverged.Name);
+    private bool IsOfDivergence => metric == WindowMetrics.Diverged.Name;
 
     public static bool Applies(ScenarioResult result) =>
         result is { Arms.Count: > 0 } and not { Decision: null, Curve: null };
@@ -74,14 +73,14 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// </summary>
     public IEnumerable<KeyNumber> Cards(string set, JudgedStudy judged)
     {
-        StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
+        StudyArm[] own = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
         // The arms of a study's only set do not carry its name.
         if (own.Length == 0) own = Arms;
         if (own is [{ Factors: [] } only])
         {
             Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
             string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Actions.Name;
-            return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct(StringComparer.Ordinal)
+            return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct()
                 .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
         }
 
@@ -96,9 +95,8 @@ internal sealed class ArmOverview(ScenarioResult result)
 
         Contrast? Change(StudyArm arm)
         {
-            StudyArm first =
-                Arms.First(one => Same(one.Strategy, arm.Strategy) && one.Factors.SequenceEqual(arm.Factors));
-            return Same(first.Set, arm.Set) ? null
+            StudyArm first = Arms.First(one => one.Strategy == arm.Strategy && one.Factors.SequenceEqual(arm.Factors));
+            return first.Set == arm.Set ? null
                 : Contrast.Between(judged.Worlds.Take(1), arm.Set, first.Set, study => study.Metrics.Take(1))
                     .FirstOrDefault();
         }
@@ -113,7 +111,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
-        string? zero = Same(shown, WindowMetrics.Diverged.Name)
+        string? zero = shown == WindowMetrics.Diverged.Name
             && ArmTable.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
                 ? DivergenceRows.ByConstruction
                 : null;
@@ -140,8 +138,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals? Differences() =>
-        DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices, StringComparer.Ordinal));
+    private Intervals? Differences() => DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices));
 
     private Intervals? Price() => DifferenceChart.Of(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);

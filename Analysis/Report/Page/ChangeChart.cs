@@ -20,7 +20,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         ChangeCondition[] conditions =
         [
             .. from sets in result.Samples.GroupBy(
-                   sample => sample.Scope.Condition ?? result.Conditions[0], StringComparer.Ordinal)
+                   sample => sample.Scope.Condition ?? result.Conditions[0])
                let steps = StepsOf(sets)
                where steps.Length > 0
                let facets = FacetsOf(result, sets)
@@ -74,7 +74,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
             : Enum.GetValues<ChangeMeasure>().Select(LatencyCourse.Of);
         return
         [
-            .. from course in courses.DistinctBy(one => one.Axis, StringComparer.Ordinal)
+            .. from course in courses.DistinctBy(one => one.Axis)
                let curves = sets.Select(set => CurveOf(course, set)).OfType<ChangeCurve>().ToArray()
                where curves.Length > 0
                select new ChangeFacet(course.Axis, curves),

@@ -122,7 +122,7 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
 /// <summary>A string table that stores each distinct text once.</summary>
 internal sealed class TextTable
 {
-    private readonly OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, int> places = new();
 
     public IReadOnlyList<string> All => [.. places.Keys];
 

@@ -12,7 +12,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
 {
     public IReadOnlyList<KeyNumber> All =>
     [
-        .. result.KeyMetrics.Intersect(CruiseMetrics.All, StringComparer.Ordinal).Select(metric =>
+        .. result.KeyMetrics.Intersect(CruiseMetrics.All).Select(metric =>
             Is(metric, ScheduleDrift.Drift) ? Schedule()
             : Is(metric, Recovery.Time) ? Recovering()
             : Is(metric, Recovery.Overshoot) ? null
@@ -60,7 +60,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         Measurement[] runs = RunsOf(time);
         int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
         string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
-            + (lead.Condition.Equals(time.Condition, StringComparison.Ordinal) ? "" : $" {Where(lead)}");
+            + (lead.Condition == time.Condition ? "" : $" {Where(lead)}");
         return Compared(time, Versus(time), overshoot, Where(time),
             open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
             Limit(time.Metric) ?? Limit(Recovery.Overshoot.Name));
@@ -118,5 +118,5 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
 
     private Measurement[] RunsOf(MetricEstimate one) => KeyMetricText.RunsOf(result, set, one.Condition);
 
-    private static bool Is(string name, MetricDefinition metric) => name.Equals(metric.Name, StringComparison.Ordinal);
+    private static bool Is(string name, MetricDefinition metric) => name == metric.Name;
 }

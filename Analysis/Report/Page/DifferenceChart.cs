@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -20,7 +19,7 @@ internal static class DifferenceChart
 
     private static IEnumerable<Facet> FacetsOf(ScenarioResult result, string metric)
     {
-        Contrast[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))
+        Contrast[] all = [.. result.Estimates.Where(one => one.Metric == metric)
             .Select(one => one.VersusBaseline).OfType<Contrast>()
             .Select(one => result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, one) : one)];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
@@ -32,8 +31,7 @@ internal static class DifferenceChart
             + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
         foreach (string condition in values.Conditions)
         {
-            var there = all.Where(one => Same(one.Condition, condition))
-                .ToLookup(one => one.Set, StringComparer.Ordinal);
+            var there = all.Where(one => one.Condition == condition).ToLookup(one => one.Set);
             double? margin = there.SelectMany(set => set).Min(one => one.Margin) * names.Scale;
             yield return new Facet(values.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
             {

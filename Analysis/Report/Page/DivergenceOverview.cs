@@ -92,7 +92,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
     private Intervals BySet()
     {
-        var conditions = result.Arms.Index().GroupBy(one => ConditionOf(one.Item), StringComparer.Ordinal).ToArray();
+        var conditions = result.Arms.Index().GroupBy(one => ConditionOf(one.Item)).ToArray();
         IEnumerable<Facet> facets = NamedRates is []
             ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
             : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
@@ -115,7 +115,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private string ConditionOf(DivergenceArm arm) =>
-        Same(arm.Scenario, whole.Scenario) ? whole.Conditions[0] : arm.Condition ?? whole.Conditions[0];
+        arm.Scenario == whole.Scenario ? whole.Conditions[0] : arm.Condition ?? whole.Conditions[0];
 
     private bool IsTested(DivergenceArm arm) => !whole.IsCancelled(arm.Set, ConditionOf(arm));
 
@@ -162,7 +162,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         [
             .. ImpactText.ArmsOf(whole).SelectMany(arm => arm.Impact!.Measures, (arm, one) => (Row: ImpactRow(arm, one),
                     Axis: $"change in {ImpactText.Label(one)} ({one.Change.Unit})"))
-                .GroupBy(one => one.Axis, one => one.Row, StringComparer.Ordinal)
+                .GroupBy(one => one.Axis, one => one.Row)
                 .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
         ];
         return facets.Length == 0 ? null : new Intervals("Impact",

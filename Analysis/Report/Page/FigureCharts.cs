@@ -39,7 +39,7 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     {
         AnswerSubject.Price => PriceText.Metrics(result),
         AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
-            .Except([WindowMetrics.Diverged.Name], StringComparer.Ordinal),
+            .Except([WindowMetrics.Diverged.Name]),
         _ => result.Decides,
     };
 
@@ -47,7 +47,7 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     {
         if (!HasSets) return null;
         if (result.Arms is []) return Sets.Values;
-        bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary, StringComparer.Ordinal) || !OfStudy.Any();
+        bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary) || !OfStudy.Any();
         return isUsual ? null : new ValueCharts(result, judged).Values(OfStudy);
     }
 
@@ -67,7 +67,6 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
         // The sweep's tables have halts only if there are any.
         IEnumerable<string> tabled = result.Decides is [] ? [] : SweepText.Metrics(result);
         IEnumerable<string> asked = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
-        return asked.Take(1).Concat(tabled)
-            .Concat(asked.Concat(limited).Except([WindowMetrics.Halted.Name], StringComparer.Ordinal));
+        return asked.Take(1).Concat(tabled).Concat(asked.Concat(limited).Except([WindowMetrics.Halted.Name]));
     }
 }

@@ -36,11 +36,11 @@ internal static class HaltRiskOverview
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
         (string called, Digits amounts) = (isRisk ? "halt risk" : "downtime", new Digits(points[0].Metric.Name, []));
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
-        string[] sets = [.. points.Select(point => point.Arm.Set).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
         return new Curves($"{Digits.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
-                .. points.GroupBy(point => point.Arm.Condition, StringComparer.Ordinal).Select(there =>
+                .. points.GroupBy(point => point.Arm.Condition).Select(there =>
                     new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,
                         [.. there.GroupBy(point => point.Share)
                             .Select(level =>

@@ -123,7 +123,7 @@ internal sealed record LaneHalt(double From, string Text)
         (double Seconds, string What)[] halts =
             [.. set.Runs.Select(ControllerRun.SinceOf).OfType<(double, string)>()];
         return halts.Length == 0 ? null : new LaneHalt(halts.Min(halt => halt.Seconds),
-            string.Join(", ", halts.CountBy(halt => halt.What, StringComparer.Ordinal).Select(kind =>
+            string.Join(", ", halts.CountBy(halt => halt.What).Select(kind =>
                 FormattableString.Invariant($"{kind.Key} in {kind.Value} of ")
                 + Strings.Count(set.Runs.Count, "run"))));
     }

@@ -54,14 +54,14 @@ internal static class LimitChart
     public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
     {
         if (judged?.Shortlist?.Limits.FirstOrDefault(one => one.AppliesTo(set)
-            && one.Limit.Metric.Name.Equals(metric, StringComparison.Ordinal)) is not { } limit) return null;
-        Breach? breach = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
+            && one.Limit.Metric.Name == metric) is not { } limit) return null;
+        Breach? breach = judged.Shortlist.Sets.Where(one => one.Set == set)
             .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsShown);
         LimitedValue? worst = ValuesOf(result, judged, limit, set).MaxBy(one => (
-            string.Equals(one.Condition, breach?.Condition, StringComparison.Ordinal),
+            one.Condition == breach?.Condition,
             limit.Limit.Excess(one.Estimate.Value)));
         if (worst is null) return null;
-        RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
+        RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set == set)
             .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
         Digits amounts = new(limit.Quantity, [worst.Estimate.Value]);
         return new KeyNumber(

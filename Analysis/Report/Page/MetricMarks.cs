@@ -16,8 +16,8 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     private readonly string metric = result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, asked) : asked;
 
-    private readonly double? step = !Same(asked, result.RankingMetrics.FirstOrDefault()) ? null
-        : ResultTables.SmallestGap(result.Estimates.Where(one => Same(one.Metric, asked)));
+    private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
+        : ResultTables.SmallestGap(result.Estimates.Where(one => one.Metric == asked));
 
     private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
 
@@ -52,13 +52,13 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         [.. Conditions.SelectMany(_ => result.Sets, (one, set) => EstimateOf(set, one)).OfType<IntervalEstimate>()];
 
     /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
-    private string? StallUnit => !Same(metric, WindowMetrics.FinalizationStall.Name) ? null
+    private string? StallUnit => metric != WindowMetrics.FinalizationStall.Name ? null
         : Notation.ForDuration(All.Select(one => one.Value).DefaultIfEmpty().Max()).Unit.Trim();
 
     private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
 
     private int? Nodes =>
-        Same(metric, ExposureMetrics.Diverged.Name) ? ExposureFigures.CommonNodes(result.Divergence) : null;
+        metric == ExposureMetrics.Diverged.Name ? ExposureFigures.CommonNodes(result.Divergence) : null;
 
     private string Quantity
     {
@@ -78,7 +78,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         {
             if (Names.IsOfWindow || All is []) return [0];
             (double least, double most) = (All.Min(one => one.Value), All.Max(one => one.Value));
-            double margin = judged?.Metrics.FirstOrDefault(one => Same(one.Metric.Name, metric))?.Margin ?? 0;
+            double margin = judged?.Metrics.FirstOrDefault(one => one.Metric.Name == metric)?.Margin ?? 0;
             double middle = (least + most) / 2, from = least < 0 ? middle - margin : Math.Max(0, middle - margin);
             return [Scale * from, Scale * (middle + margin)];
         }
@@ -87,7 +87,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
     public static string SummaryOf(IEnumerable<MetricMarks> metrics)
     {
-        var kinds = metrics.GroupBy(one => one.Summary, one => one.Called, StringComparer.Ordinal).ToArray();
+        var kinds = metrics.GroupBy(one => one.Summary, one => one.Called).ToArray();
         return kinds is [var only] ? only.Key
             : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
     }
@@ -120,7 +120,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         Mark mark = Mark.Of(series, estimate with { Low = figure.Low, High = figure.High }, Scale, story) with
         {
             Set = set,
-            Scenario = Same(condition, result.Conditions[0]) ? null : $"{result.Scenario}@{condition}",
+            Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
             Symptoms = problems,
         };
         bool lacksRuns = !Names.IsOfWindow && estimate.Runs != result.Seeds;
@@ -146,13 +146,13 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     {
         if (disturbed is [] || IsDisturbed(condition)) return true;
         if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
-            return !result.Decides.Any(one => Same(one, PeriodMetrics.In(part.Latency.Name, Period.After).Name));
+            return !result.Decides.Any(one => one == PeriodMetrics.In(part.Latency.Name, Period.After).Name);
         bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.Has(metric);
         return !isOfRecovery || result.Decides.Count < 2
             || result.Sets.Any(set => EstimateOf(set, condition) is { Value: not 0 });
     }
 
-    private bool IsDisturbed(string condition) => Array.Exists(disturbed, one => Same(one.Condition, condition));
+    private bool IsDisturbed(string condition) => Array.Exists(disturbed, one => one.Condition == condition);
 
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
@@ -171,13 +171,13 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         from limit in LimitsIn(condition)
         where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsOfWindow: false } }
         from world in judged!.Worlds
-        where Same(world.Name, condition)
+        where world.Name == condition
         select IntervalEstimate.OfLimited(
             limit.EstimateOf(set, new RunsThere(condition, world.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
     private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
         one.Than is null && (one.Set is null || result.Sets.Count == 1) && one.HoldsIn(condition)
-        && (Same(one.Limit.Metric.Name, metric) || IsOnShare(one.Limit)));
+        && (one.Limit.Metric.Name == metric || IsOnShare(one.Limit)));
 
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
     private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
@@ -186,7 +186,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     private Zone? Expected(string condition) => ZoneOf("expected",
         from one in result.Expectations
-        where Same(one.Metric, metric) && Same(condition, result.Conditions[0])
+        where one.Metric == metric && condition == result.Conditions[0]
         where one.IsPlain && (one.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), one.Min, one.Max));
 

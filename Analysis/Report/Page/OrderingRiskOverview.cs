@@ -52,7 +52,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
             : risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
         string runs = Invariant($"{risk.Events}/{risk.Runs}");
         int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
-            .ToList().FindIndex(one => one.Set.Equals(risk.Set, StringComparison.Ordinal));
+            .ToList().FindIndex(one => one.Set == risk.Set);
         return new ChartRow(label, size,
         [
             Mark.Of(0, risk.Risk, 100, $"{label}: 95% CI {Ends(risk)}.") with

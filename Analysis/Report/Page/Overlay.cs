@@ -17,7 +17,7 @@ internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, stri
 
         OverlaidCondition Remarked(OverlaidCondition there)
         {
-            string name = result.Conditions.FirstOrDefault(one => Strings.Same(one, there.Name), result.Conditions[0]);
+            string name = result.Conditions.FirstOrDefault(one => one == there.Name, result.Conditions[0]);
             return there with
             {
                 Sets = [.. there.Sets.Select(one => one with { Halts = SymptomLabel.Remark(result, one.Set, name) })],

@@ -66,9 +66,9 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Probl
     /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
     private static (string, Tone) RankOf(ScenarioResult result, string set)
     {
-        if (result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size)
+        if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size)
             return (CommitteeText.Standing(size), CommitteeText.ToneOf(size));
-        return result.Decision?.Ranking.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) switch
+        return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
         {
             null => ("", Tone.Plain),
             var own when result.AvoidableSymptomsOf(set).Any()
@@ -150,7 +150,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             Numbers = [.. all.Select(one =>
                 one is ({ Tone: Tone.Good }, not "") ? one.Card with { Tone = Tone.Plain } : one.Card)],
             Symptoms = [.. all.Where(one => one.Symptoms.Length > 0)
-                .Select(one => $"{NameOf(one.Card.Set!)}: {one.Symptoms}").Distinct(StringComparer.Ordinal)],
+                .Select(one => $"{NameOf(one.Card.Set!)}: {one.Symptoms}").Distinct()],
         };
 
         string NameOf(string set) => result.Arms.Count > 0 ? ArmText.ArmOf(result, set).Label : set;
@@ -207,7 +207,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
         if (settings is not null && text.Recommended is { } taken)
         {
-            int column = taken.Equals(tune.Today, StringComparison.Ordinal) ? 1 : 2;
+            int column = taken == tune.Today ? 1 : 2;
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
         }
 
@@ -216,8 +216,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
 
     private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
         "Criteria", "Seeds that meet each criterion", "strategy", "criterion",
-        [.. result.Scoreboard.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
-        [.. result.Scoreboard.Select(score => score.Criterion).Distinct(StringComparer.Ordinal)],
+        [.. result.Scoreboard.Select(score => score.Strategy).Distinct()],
+        [.. result.Scoreboard.Select(score => score.Criterion).Distinct()],
         [
             .. from score in result.Scoreboard
                let met = Invariant($"{score.Met}/{score.Seeds}")

@@ -48,7 +48,7 @@ public sealed record PageNews(string Answer, bool IsBad)
         .. Pictures.Count == 0 ? (Panel[])[] :
         [
             new Intervals("Changes", "Metrics that changed most: each run, and the "
-                + string.Join(" or ", Pictures.Select(one => one.Centre).Distinct(StringComparer.Ordinal)),
+                + string.Join(" or ", Pictures.Select(one => one.Centre).Distinct()),
                 [new Series("before", -2), Series.OfBaseCase("now")], [.. Pictures.Select(one => one.Facet)]),
         ],
         .. Sets.Count == 0 ? (Panel[])[] : [ChangedRuns],

@@ -84,7 +84,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         Statement statement = ResultText.Of(result, context);
         string[] favoured = [.. statement.Favoured.Select(new ArmLabels(result).SetOf).OfType<string>()];
         IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;
-        string? rival = result.Sets.Take(1).Contains(Subject, StringComparer.Ordinal) ? null : Subject;
+        string? rival = result.Sets.Take(1).Contains(Subject) ? null : Subject;
         Overview overview = Budget.AddedTo(Overview.Of(result, judged, Pictures), result, rival);
         if (Subject is not null && judged is not null) overview = overview.About(Subject, result, judged);
         SubjectText? own = Subject is null || judged is null ? null

@@ -257,8 +257,8 @@ public sealed record CostsBy(string Metric, string Unit, IReadOnlyList<CostsOfSe
             if (robustness is null || robustness.Metric != metric) return null;
             double[] figures =
             [
-                .. robustness.Sets.Single(one => string.Equals(one.Set, set, StringComparison.Ordinal)).There
-                    .Where(there => string.Equals(there.World.Condition, condition, StringComparison.Ordinal))
+                .. robustness.Sets.Single(one => one.Set == set).There
+                    .Where(there => there.World.Condition == condition)
                     .Select(there => there.Figure.Estimate?.Value).OfType<double>(),
             ];
             return figures.Length < 2 ? null : [figures.Min(), figures.Max()];
@@ -301,8 +301,7 @@ public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<Journey
     /// <summary>Builds the chart; null if the study has no transactions.</summary>
     public static Journey? Of(Study study)
     {
-        var figures = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets,
-            StringComparer.Ordinal);
+        var figures = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets);
         JourneyOfSet[] sets = [.. study.Sets.Select((set, i) => new JourneyOfSet(set,
         [
             .. All.Select(stage => stage.Times.Select(time => figures[time.Name][i].Estimate?.Value).ToArray()),

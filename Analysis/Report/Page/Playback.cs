@@ -19,7 +19,7 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
         Chapter key = story.KeyChapter;
         Chapter[] kept = [.. story.Chapters.Index().OrderBy(one => (one.Item != key, one.Item.Kind)).Take(MostChapters)
             .OrderBy(one => one.Index).Select(one => one.Item)];
-        var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index, StringComparer.Ordinal);
+        var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return new Playback(story.Headline,
             [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
                 one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],

@@ -10,9 +10,9 @@ internal sealed record Series(string Name, int Colour)
     /// <summary>A set. The arms along one line of a study's sweep share their marker.</summary>
     public static Series OfSet(ScenarioResult result, string set, string name)
     {
-        StudyArm? arm = result.Arms.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
+        StudyArm? arm = result.Arms.FirstOrDefault(one => one.Set == set);
         if (arm is not { Factors.Count: > 0 }) return new Series(name, SetOverview.IndexIn(result.Sets, set));
-        IEnumerable<string> lines = result.Arms.Select(one => one.Series).Distinct(StringComparer.Ordinal);
+        IEnumerable<string> lines = result.Arms.Select(one => one.Series).Distinct();
         return new Series(name, 1 + SetOverview.IndexIn(lines, arm.Series));
     }
 
@@ -28,6 +28,6 @@ internal sealed record Series(string Name, int Colour)
 
     /// <summary>A set's name in a chart, marked if it needs a change to flow-go.</summary>
     public static string LabelOf(ScenarioResult result, string set) =>
-        (result.Arms.FirstOrDefault(arm => Strings.Same(arm.Set, set))?.Label ?? set)
+        (result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)
         + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 }

@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -38,8 +37,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
             .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
-            .Where(one => !DecisionText.WinsByExclusion(decision) || Same(one.Condition, BaseCase))
-            .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
+            .Where(one => !DecisionText.WinsByExclusion(decision) || one.Condition == BaseCase)
+            .Select(one => result.Sets.Count == 2 && one.Set == Baseline ? one.Reversed : one),
     ];
 
     /// <summary>
@@ -56,12 +55,12 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : SingleSetText.MainOf(result)?.Metric,
             .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
             .. result.Expectations.Select(one => one.Metric),
-            .. result.KeyMetrics.Intersect(LoadObserver.Shown, StringComparer.Ordinal),
+            .. result.KeyMetrics.Intersect(LoadObserver.Shown),
             result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null,
             result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
             ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
-        ]).OfType<string>().Distinct(StringComparer.Ordinal)
-            .Where(metric => result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate is not null)),
+        ]).OfType<string>().Distinct()
+            .Where(metric => result.Estimates.Any(one => one.Metric == metric && one.Estimate is not null)),
     ];
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
@@ -76,7 +75,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     public Overview Whole(Lanes? lanes, Curves[] sweep)
     {
         bool isAboutFinality = Metrics is [var first, ..]
-            && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
+            && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
         (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Of(result, judged, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
         Panel?[] charts = result switch
@@ -107,7 +106,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     {
         foreach (string metric in Metrics)
         {
-            if (!result.RankingMetrics.Contains(metric, StringComparer.Ordinal)
+            if (!result.RankingMetrics.Contains(metric)
                 && LimitChart.Number(result, judged, metric, set) is { } limited)
             {
                 yield return limited with { Set = set };
@@ -141,7 +140,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
-            && !Same(amounts.Number(paired.Value), amounts.Number(set.Value - reference.Value))
+            && amounts.Number(paired.Value) != amounts.Number(set.Value - reference.Value)
                 ? ", paired by seed"
                 : "");
 
@@ -164,7 +163,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select(one => CurveOf(Series.OfCondition(result, one), Baseline, one))]
-            : [.. (only is null ? Drawn() : [Baseline, only]).Distinct(StringComparer.Ordinal)
+            : [.. (only is null ? Drawn() : [Baseline, only]).Distinct()
                 .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             "Finality latency"
@@ -177,8 +176,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         {
             if (result.Sets.Count <= MostSetsWithCurves) return result.Sets;
             string[] order = [Baseline, Subject, .. Ranked];
-            string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order), StringComparer.Ordinal)];
-            return needed.Union(order, StringComparer.Ordinal).Take(Math.Max(MostCurves, needed.Length));
+            string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order))];
+            return needed.Union(order).Take(Math.Max(MostCurves, needed.Length));
         }
     }
 
@@ -227,7 +226,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         {
             int rows = result.Sets.Count * result.Conditions.Count;
             int fitting = Math.Clamp(MostRows / rows - 1, 1, Overview.MostNumbers);
-            return result.Decides.Union(Metrics.Take(fitting), StringComparer.Ordinal);
+            return result.Decides.Union(Metrics.Take(fitting));
         }
     }
 
@@ -238,7 +237,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
     private SetOfRuns? RunsOf(string set, string condition) => judged?.Worlds
-        .FirstOrDefault(world => Same(world.Name, condition))?.Judged is { } there
+        .FirstOrDefault(world => world.Name == condition)?.Judged is { } there
         && there.IndexOf(set) is >= 0 and var at
         ? there.Groups[at]
         : null;
@@ -254,6 +253,5 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         amounts.Cell(estimate, isSigned).Text
             + (amounts.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 
-    internal static int IndexIn(IEnumerable<string> names, string name) =>
-        names.TakeWhile(one => !Same(one, name)).Count();
+    internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(one => one != name).Count();
 }

@@ -45,7 +45,7 @@ public sealed record Sliders : Panel
     internal Sliders With(ScenarioResult result, JudgedStudy judged)
     {
         SetOverview sets = new(result, judged);
-        HashSet<string> measured = new(result.Sets, StringComparer.Ordinal);
+        HashSet<string> measured = new(result.Sets);
         string? subject = result is { Arms: [], Sets: [_, ..] } ? sets.Subject : null;
         return this with
         {
@@ -54,7 +54,7 @@ public sealed record Sliders : Panel
                 Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] own ? At(own) : null,
             })],
             Start = Math.Max(0, Points.ToList().FindIndex(point =>
-                point.Sets.Contains(subject, StringComparer.Ordinal))),
+                point.Sets.Contains(subject))),
         };
 
         Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
@@ -71,7 +71,7 @@ internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
     {
         bool isNumeric = levels.All(level => level.Value is not null);
         return new Slider(levels[0].Label, [.. levels.OrderBy(level => isNumeric ? level.Value : 0)
-            .Select(level => level.Text).Distinct(StringComparer.Ordinal)]);
+            .Select(level => level.Text).Distinct()]);
     }
 }
 

@@ -50,7 +50,7 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
         RunKey[] keys = [.. shown.Select(one => one.Run.Key)];
         string own = keys[0].Scenario;
         bool hasConditions = !keys.All(IsOwn);
-        string[] present = [.. sets.Intersect(keys.Select(key => key.Set), StringComparer.Ordinal)];
+        string[] present = [.. sets.Intersect(keys.Select(key => key.Set))];
         Choice[] choices =
         [
             .. by.Select((name, i) => Choose(name, present.Select(set => valuesOf(set)[i]))),
@@ -62,7 +62,7 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
             Scenario = IsOwn(one.Run.Key) ? null : one.Run.Key.Scenario,
         })]);
 
-        bool IsOwn(RunKey key) => key.Scenario.Equals(own, StringComparison.Ordinal);
+        bool IsOwn(RunKey key) => key.Scenario == own;
 
         string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
 
@@ -70,12 +70,11 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
         [
             .. valuesOf(key.Set).Concat(hasConditions ? [ConditionOf(key)] : []).Append(SeedOf(key))
                 .Select((value, i) =>
-                    choices[i].Values.TakeWhile(one => !string.Equals(one, value, StringComparison.Ordinal)).Count()),
+                    choices[i].Values.TakeWhile(one => one != value).Count()),
         ];
     }
 
-    private static Choice Choose(string name, IEnumerable<string> values) =>
-        new(name, [.. values.Distinct(StringComparer.Ordinal)]);
+    private static Choice Choose(string name, IEnumerable<string> values) => new(name, [.. values.Distinct()]);
 
     private static string SeedOf(RunKey key) => key.Seed.ToString(CultureInfo.InvariantCulture);
 }
@@ -125,7 +124,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     {
         Measurement run = played.Run;
         ILookup<string, DrawnProcess> processes = run.Starts.ToLookup(start => start.Node,
-            start => DrawnProcess.Of(start, Array.IndexOf(played.Images, start.Image)), StringComparer.Ordinal);
+            start => DrawnProcess.Of(start, Array.IndexOf(played.Images, start.Image)));
         return new SoftwareOfRun(place, run.Key.Set, run.Key.Seed, Short(played.End)!.Value, played.Images,
             [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)], [.. played.Layers.Select(DrawnLayer.Of)],
             [

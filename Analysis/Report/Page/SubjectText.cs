@@ -14,9 +14,9 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
     public static SubjectText? Of(ScenarioResult result, JudgedStudy judged, Overview overview, string? leader)
     {
         Contrast[] shown = [.. overview.Numbers.Select(one => one.Contrast).OfType<Contrast>()
-            .OrderByDescending(one => result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal))];
+            .OrderByDescending(one => result.RankingMetrics.Contains(one.Metric))];
         if (result.Sets.Count <= 2 || shown is not [var first, ..]
-            || first.Set.Equals(leader, StringComparison.Ordinal)) return null;
+            || first.Set == leader) return null;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Contrast[] own = [.. shown.Where(one => (one.Set, one.Reference) == (first.Set, first.Reference))

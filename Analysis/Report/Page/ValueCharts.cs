@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -24,7 +23,7 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
 
         Facet FacetOf(MetricMarks metric, string condition)
         {
-            bool isRanked = Same(condition, result.Conditions[0]);
+            bool isRanked = condition == result.Conditions[0];
             Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked).Select(row => row with
             {
                 Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
@@ -48,15 +47,15 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
         TradeView ViewOf(MetricMarks other, string condition)
         {
             MetricMarks[] there = [.. all.Where(metric => Covers(metric, condition))];
-            return ViewsOf(there, condition, isRanked: Same(condition, drawn[0]))[Array.IndexOf(there, other) - 1];
+            return ViewsOf(there, condition, isRanked: condition == drawn[0])[Array.IndexOf(there, other) - 1];
         }
     }
 
     private static bool Covers(MetricMarks metric, string condition) =>
-        metric.IsWeighted || metric.Conditions.Contains(condition, StringComparer.Ordinal);
+        metric.IsWeighted || metric.Conditions.Contains(condition);
 
     private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
-        .Select(metric => new MetricMarks(result, judged, metric)).DistinctBy(one => one.Axis, StringComparer.Ordinal)];
+        .Select(metric => new MetricMarks(result, judged, metric)).DistinctBy(one => one.Axis)];
 
     private TradeView[] ViewsOf(MetricMarks[] metrics, string condition, bool isRanked)
     {

@@ -51,10 +51,10 @@ internal static class VariantOverview
             [new Facet("", amounts.Axis, rows)]));
 
         IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>
-            one.Estimates.Where(estimate => estimate.Metric.Equals(first.Metric, StringComparison.Ordinal));
+            one.Estimates.Where(estimate => estimate.Metric == first.Metric);
 
         IEnumerable<string> Lost(RobustnessCase one) =>
-            one.Losses.Select(loss => loss.Set).Intersect(robustness.Tested, StringComparer.Ordinal);
+            one.Losses.Select(loss => loss.Set).Intersect(robustness.Tested);
 
         ChartRow Row(RobustnessCase one) => new(Digits.Heading(one.Name), "",
         [

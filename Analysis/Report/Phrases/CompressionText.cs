@@ -36,7 +36,7 @@ public static class CompressionText
 
     /// <summary>Why a metric's values are lower bounds although no run halted; null if that is not so.</summary>
     internal static string? Hidden(ScenarioResult result, string metric) =>
-        metric.Equals(WindowMetrics.FinalizationStall.Name, StringComparison.Ordinal)
+        metric == WindowMetrics.FinalizationStall.Name
         && result.Samples.Any(sample => sample.Runs.Any(LivenessValues.MayHideStalls))
             ? "time compression may hide stalls"
             : null;

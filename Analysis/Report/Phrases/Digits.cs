@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class Digits
 {
     private static readonly HashSet<string> Prepositions =
-        new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"], StringComparer.Ordinal);
+        new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"]);
 
     private readonly MetricDefinition metric;
     private readonly int decimals;
@@ -72,7 +72,7 @@ internal sealed class Digits
 
     private bool IsShare => metric.Unit is "share";
 
-    private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);
+    private bool IsInName => Called.Split(' ').Contains(metric.Unit);
 
     /// <summary>The displayed unit. Downtime is in minutes, as operators count it.</summary>
     private string ShownUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
@@ -139,9 +139,9 @@ internal sealed class Digits
 
     /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
     public static string Under(string? condition, ScenarioResult result) =>
-        condition is null || (result.Conditions is [var only] && only.Equals(condition, StringComparison.Ordinal)) ? ""
+        condition is null || (result.Conditions is [var only] && only == condition) ? ""
         : condition is JudgedThere.Calm ? " in the base case"
-        : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
+        : result.Conditions.Contains(condition) ? $" under condition '{condition}'"
         : $" under {condition}";
 
     /// <summary>
@@ -152,14 +152,14 @@ internal sealed class Digits
     public static string Under(string? condition, ScenarioResult result, string metric) =>
         IsWeighted(result, metric) && condition is JudgedThere.Calm ? ""
         : result.Conditions is [not JudgedThere.Calm and var only] && Under(condition, result).Length == 0
-            && metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) ? $" under condition '{only}'"
+            && metric == WindowMetrics.Downtime.Name ? $" under condition '{only}'"
         : PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
 
     public static string Under(Contrast contrast, ScenarioResult result) =>
         Under(contrast.Condition, result, contrast.Metric);
 
     public static bool IsWeighted(ScenarioResult result, string metric) =>
-        result.Downtime is not null && metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
+        result.Downtime is not null && metric == WindowMetrics.Downtime.Name;
 
     /// <summary>The metric's name, followed by "is" or "are".</summary>
     public static string SubjectOf(MetricDefinition metric) => $"{metric.Called} {(IsPlural(metric) ? "are" : "is")}";

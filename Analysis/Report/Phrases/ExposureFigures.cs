@@ -41,5 +41,5 @@ internal static class ExposureFigures
             + (hasTwin ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "");
     }
 
-    private static bool IsShare(string metric) => metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal);
+    private static bool IsShare(string metric) => metric == WindowMetrics.Diverged.Name;
 }

@@ -21,7 +21,7 @@ internal static partial class PeriodText
     /// <param name="condition">Null for all conditions.</param>
     public static FaultPeriod[] Of(ScenarioResult result, string metric, string? condition = null) =>
         result.FaultPeriods is { } all && Latency().IsMatch(metric) && !RunPeriods.Has(metric)
-            ? [.. all.Where(one => one.Condition.Equals(condition ?? one.Condition, StringComparison.Ordinal))]
+            ? [.. all.Where(one => one.Condition == (condition ?? one.Condition))]
             : [];
 
     /// <summary>For instance <c> over 380 s</c>; empty without a period.</summary>
@@ -41,7 +41,7 @@ internal static partial class PeriodText
     public static string OverWholeRun(ScenarioResult result, string metric, string? condition)
     {
         bool isPooled = PeriodMetrics.IsLatency(metric) && result.IsDisturbed && result.Samples.Any(sample =>
-            (condition is null || Strings.Same(condition, sample.Scope.Condition ?? result.Conditions[0]))
+            (condition is null || condition == (sample.Scope.Condition ?? result.Conditions[0]))
             && sample.Runs.Any(run => run.IsDisturbed));
         return isPooled ? " over the whole run" : "";
     }
@@ -81,7 +81,7 @@ internal static partial class PeriodText
             + $"{Notation.Seconds.Range(one.FromSeconds, one.UntilSeconds)}; longer runs would dilute it."));
 
     private static bool CountsDivergedNodes(string metric) => ExposureMetrics.IsCount(metric)
-        || RateMetrics.RoleOfShare(metric) is not null || Growing.Contains(metric, StringComparer.Ordinal);
+        || RateMetrics.RoleOfShare(metric) is not null || Growing.Contains(metric);
 
     [GeneratedRegex(@"^(wait-to-.*|(first-)?finality-p\d+|first-finality|(tx|client-told|seal-after)-.*-p\d+)$")]
     private static partial Regex Latency();

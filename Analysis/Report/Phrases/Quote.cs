@@ -31,7 +31,7 @@ public static class Quote
     /// <summary>A quoted YAML scalar on one line, valid as a key or a value, in block or flow style.</summary>
     public static string Yaml(string text)
     {
-        if (!text.Any(NeedsYamlEscape)) return $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+        if (!text.Any(NeedsYamlEscape)) return $"'{text.Replace("'", "''")}'";
         StringBuilder quoted = new("\"");
         foreach (char letter in text)
         {
@@ -62,11 +62,11 @@ public static class Quote
     public static string Markdown(string text, MarkdownPlace place = MarkdownPlace.Text)
     {
         text = text.ReplaceLineEndings(" ");
-        if (place == MarkdownPlace.Cell) return text.Replace("|", "\\|", StringComparison.Ordinal);
+        if (place == MarkdownPlace.Cell) return text.Replace("|", "\\|");
         if (place == MarkdownPlace.Code)
         {
             string fence = "`";
-            while (text.Contains(fence, StringComparison.Ordinal)) fence += "`";
+            while (text.Contains(fence)) fence += "`";
             return fence.Length == 1 ? $"`{text}`" : $"{fence} {text} {fence}";
         }
 

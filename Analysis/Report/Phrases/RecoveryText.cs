@@ -48,8 +48,7 @@ internal static class RecoveryText
         return arm.Recovery!.Outages.Count == 0 ? " No outage needed a recovery." : "";
     }
 
-    private static bool Decides(ScenarioResult result) =>
-        result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);
+    private static bool Decides(ScenarioResult result) => result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name);
 
     /// <summary>The table note that defines outage and downtime; empty without a recovery runbook.</summary>
     public static string[] Legend(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.Recovery is not null)

@@ -38,7 +38,7 @@ internal static class SymptomLabel
         !one.Symptom.IsImplied || one.Symptom.Kind is SymptomKind.CrashLoop;
 
     private static bool IsIn(ScenarioResult result, ScopedSymptom symptom, string condition) =>
-        Strings.Same(symptom.Scope.Condition ?? result.Conditions[0], condition);
+        (symptom.Scope.Condition ?? result.Conditions[0]) == condition;
 
     private static string NounOf(SharedSymptom symptom) =>
         symptom.Kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(symptom);

@@ -31,7 +31,7 @@ internal sealed record Tally(string Metric, string Event, string Noun, string Ve
     /// <summary>Null if the metric is no such share.</summary>
     public static Tally? Of(string metric)
     {
-        if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, one => Same(one.Metric, metric));
+        if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, one => one.Metric == metric);
         string nodes = rate.Role is Role.Execution ? "nodes" : NodesOf(rate.Role);
         string among = rate.Group is { } some ? $" ({some.Label})" : "";
         return new Tally(metric, $"{nodes}{among} diverged", rate.Noun, DivergedRuns.Verb);

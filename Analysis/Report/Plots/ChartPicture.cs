@@ -25,9 +25,9 @@ internal abstract record ChartPicture : Picture
     private protected static IEnumerable<string> KeysOf(IEnumerable<Facet> facets)
     {
         Facet[] all = [.. facets];
-        string[] bands = [.. all.Select(facet => facet.Band?.Label).OfType<string>().Distinct(StringComparer.Ordinal)];
+        string[] bands = [.. all.Select(facet => facet.Band?.Label).OfType<string>().Distinct()];
         if (bands.Length > 0) yield return $"Shaded: {string.Join(", or ", bands)}.";
-        if (all.SelectMany(facet => facet.Rows).Any(row => row.Problems.Contains('/', StringComparison.Ordinal)))
+        if (all.SelectMany(facet => facet.Rows).Any(row => row.Problems.Contains('/')))
             yield return "A problem's count is affected runs/all runs.";
         Mark[] marks = [.. all.SelectMany(facet => facet.Marks)];
         if (marks.Any(mark => mark.Runs.Count > 0)) yield return "Small dots: single runs.";

@@ -103,7 +103,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
             }
 
             if (i == 0) DrawMarks(canvas, set, x, y, axes[0].High);
-            string named = axes[i].IsLog ? title.Replace("(s)", "(s, symlog)", StringComparison.Ordinal) : title;
+            string named = axes[i].IsLog ? title.Replace("(s)", "(s, symlog)") : title;
             if (set % Across == 0) DrawTitle(canvas, i, named, upper - 20);
         }
 

@@ -10,7 +10,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
 {
     /// <summary>The problems that the marks refer to by their numbers.</summary>
     private readonly string[] problems = [.. Charts.SelectMany(chart => chart.Facets).SelectMany(facet => facet.Marks)
-        .Select(mark => mark.Symptoms).Except([""], StringComparer.Ordinal)];
+        .Select(mark => mark.Symptoms).Except([""])];
 
     private IEnumerable<Facet> Facets => Charts.SelectMany(chart => chart.Facets);
 

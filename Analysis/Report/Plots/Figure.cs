@@ -195,8 +195,7 @@ internal static class SetLabel
     /// <param name="runs">May include other sets' runs.</param>
     public static string Of(string set, IEnumerable<Measurement> runs)
     {
-        ScopedRuns own = new(new FindingScope(set),
-            [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))]);
+        ScopedRuns own = new(new FindingScope(set), [.. runs.Where(run => run.Key.Set == set)]);
         return set + (own.Symptoms.Count == 0 ? "" : $" ({SymptomText.Cell(own)})");
     }
 }
@@ -223,7 +222,7 @@ public static class SvgDashes
             SetStyle style = SetStyle.Of(i);
             string lengths = string.Join(',', Array.ConvertAll(style.Pattern.Intervals, Text));
             string dashes = lengths.Length == 0 ? "" : $" stroke-dasharray=\"{lengths}\"";
-            svg = svg.Replace(Width(StyleOf(i)), Width(style) + dashes, StringComparison.Ordinal);
+            svg = svg.Replace(Width(StyleOf(i)), Width(style) + dashes);
         }
 
         return svg;

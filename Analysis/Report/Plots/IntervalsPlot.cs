@@ -15,8 +15,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
     private protected override double Paint(PlotCanvas canvas)
     {
         double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 12;
-        var axes = Chart.Facets.GroupBy(facet => facet.Axis, StringComparer.Ordinal).Select(axis => axis.ToArray());
-        foreach (var alike in axes.GroupBy(LabelsOf, StringComparer.Ordinal))
+        var axes = Chart.Facets.GroupBy(facet => facet.Axis).Select(axis => axis.ToArray());
+        foreach (var alike in axes.GroupBy(LabelsOf))
         {
             foreach (Facet[][] columns in alike.Chunk(alike.Count() == MostColumns ? MostColumns : 2))
                 y = DrawBlock(canvas, columns, y) + 16;

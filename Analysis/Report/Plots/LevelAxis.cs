@@ -14,8 +14,7 @@ internal sealed class LevelAxis
 
     public LevelAxis(IEnumerable<FactorLevel> levels, int columns)
     {
-        Stops = [.. levels.DistinctBy(level => level.Text, StringComparer.Ordinal)
-            .OrderBy(level => level.Value ?? double.PositiveInfinity)];
+        Stops = [.. levels.DistinctBy(level => level.Text).OrderBy(level => level.Value ?? double.PositiveInfinity)];
         double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
         (string Name, double Size)? unit = UnitOf(values);
         Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? Scale.TextOf(value) : stop.Text)];
@@ -35,7 +34,7 @@ internal sealed class LevelAxis
 
     public string Title { get; }
 
-    public int IndexOf(string level) => Array.FindIndex(Stops, stop => Strings.Same(stop.Text, level));
+    public int IndexOf(string level) => Array.FindIndex(Stops, stop => stop.Text == level);
 
     /// <summary>Percent, or the largest unit of time in which all levels are whole; null for plain numbers.</summary>
     private (string Name, double Size)? UnitOf(double[] values)

@@ -54,7 +54,7 @@ public abstract record Picture
             .Concat(plot.Legend.ManualItems.Select(item => item.LabelText));
         // A long name is wrapped after a hyphen.
         string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
-        string notes = string.Join(' ', Footnotes.Union(Notes, StringComparer.Ordinal));
+        string notes = string.Join(' ', Footnotes.Union(Notes));
         return new CaptionedPlot(plot, Height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
     }
 }
@@ -66,7 +66,7 @@ public static class SvgIds
     /// <summary>Numbers ids and their references in order of appearance.</summary>
     public static string Renumber(string svg)
     {
-        var names = new Dictionary<string, string>(StringComparer.Ordinal);
+        var names = new Dictionary<string, string>();
         foreach (Match id in Regex.Matches(svg, "(?<= id=\")[a-z]+_[0-9a-f]+(?=\")"))
         {
             string name = string.Create(CultureInfo.InvariantCulture, $"id_{names.Count + 1}");
@@ -127,8 +127,7 @@ public sealed class EmbeddedFont : IFontResolver
 
     internal static SKFont At(float size) => new(Measured, size);
 
-    private static SKTypeface? Resolve(string name) =>
-        string.Equals(name, Family, StringComparison.Ordinal) ? SKTypeface.FromData(File) : null;
+    private static SKTypeface? Resolve(string name) => name == Family ? SKTypeface.FromData(File) : null;
 
     private static SKData Load()
     {

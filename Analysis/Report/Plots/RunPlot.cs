@@ -134,7 +134,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         foreach ((int node, double x, double y) in cells.OrderBy(cell => cell.Node == leader))
         {
             NodeMoment state = Played.Nodes[node].At(moment.ShownAt);
-            if (moment.Marked.Contains(Played.Nodes[node].Name, StringComparer.Ordinal)) glyphs.Mark(x, y, size);
+            if (moment.Marked.Contains(Played.Nodes[node].Name)) glyphs.Mark(x, y, size);
             glyphs.Draw(state.Flags, state.Image, x, y, size);
             if (node == leader) glyphs.Leader(x, y, size);
         }

@@ -31,7 +31,7 @@ internal static class SchedulePlots
 
         IEnumerable<CurvePoint> PointsOf(string set) =>
             from own in chart?.Sets ?? []
-            where Strings.Same(own.Set, set)
+            where own.Set == set
             let step = (chart!.Until - chart.From) / (quantity(own).Count - 1)
             from point in quantity(own).Index()
             where point.Item is not null

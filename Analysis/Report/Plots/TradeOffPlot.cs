@@ -14,7 +14,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
     private TradeView[] Views => [.. ByCondition.SelectMany(views => views)];
 
     private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
-        .GroupBy(view => view.Title, StringComparer.Ordinal).Select(views => views.ToArray())];
+        .GroupBy(view => view.Title).Select(views => views.ToArray())];
 
     private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MostLetters;
 
@@ -71,7 +71,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPictu
         return end + 4;
 
         IEnumerable<string> Told(Func<ChartRow, string> remark) => view.Points.Index()
-            .GroupBy(one => remark(one.Item), one => NameOf(one.Item, one.Index), StringComparer.Ordinal)
+            .GroupBy(one => remark(one.Item), one => NameOf(one.Item, one.Index))
             .Where(same => same.Key.Length > 0).Select(same => $"{Strings.Joined(same.ToArray(), "and")}: {same.Key}");
     }
 

@@ -34,13 +34,13 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         }
 
         string image = ImageAtDivergence(one);
-        bool isLatent = !Strings.Same(image, one.Image) && one.Exposure is null;
+        bool isLatent = image != one.Image && one.Exposure is null;
         return string.Join(", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {one.Image} had too"
             : $"{one.Kind.Traits().OfOne} image {one.Image}{(bug is null ? Rules(one) : "")}"]);
     }
 
     private string ImageAtDivergence(DivergenceCase one) => run.Divergence!.Cases.LastOrDefault(other =>
-        Strings.Same(other.Node, one.Node) && other.BeganAt <= one.Divergence?.At, one).Image;
+        other.Node == one.Node && other.BeganAt <= one.Divergence?.At, one).Image;
 
     /// <summary>Whether any image plans to change the result of a chunk.</summary>
     public static bool ChangesResults(UpgradeSpec upgrade) =>
@@ -50,7 +50,7 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     private string Rules(DivergenceCase one) => one switch
     {
         { Divergence: not null } when !ChangesResults(spec.Upgrade!) && spec.Upgrade!.Images.Any(image =>
-            Strings.Same(image.Name, one.Image) && image.Bugs.Any(bug => bug.Conditions is null)) =>
+            image.Name == one.Image && image.Bugs.Any(bug => bug.Conditions is null)) =>
             ", which has a bug",
         not { Group: { IsImageNew: true, IsStateOld: true } } => "",
         _ when one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height) => "",

@@ -105,7 +105,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         .Select(one => !one.IsEnabled ? "cruise control disabled"
             : one.IsOwnRule ? "own controller, no PID terms"
             : Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}"))
-        .Distinct(StringComparer.Ordinal).ToArray() switch
+        .Distinct().ToArray() switch
     {
         [] => "",
         [var only] => only,

@@ -27,7 +27,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     /// <param name="byWave">Whether every wave has a chapter, however many there are.</param>
     public IEnumerable<Chapter> All(bool byWave) =>
     [
-        .. from same in log.Events.GroupBy(Decision, StringComparer.Ordinal)
+        .. from same in log.Events.GroupBy(Decision)
            where same.Key is not null
            from one in same.Index()
            let kind = one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response

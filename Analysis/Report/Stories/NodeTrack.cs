@@ -26,7 +26,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
             : spec!.Nodes.Select(node => (node.Name, node.Role));
         ILookup<string, Change> changes = (course is null ? Processes(run, images) : Events(run, spec!, course, images))
-            .Concat(Divergences(run)).ToLookup(one => one.Node, StringComparer.Ordinal);
+            .Concat(Divergences(run)).ToLookup(one => one.Node);
         return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, Applied(changes[node.Name])))];
     }
 
@@ -101,7 +101,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
 
     private static IEnumerable<Change> Periods(NodeFlags flag, IEnumerable<(string Node, Outage During)> periods)
     {
-        foreach (var node in periods.GroupBy(one => one.Node, one => one.During, StringComparer.Ordinal))
+        foreach (var node in periods.GroupBy(one => one.Node, one => one.During))
         {
             foreach (Outage period in Outage.Union(node))
             {

@@ -17,7 +17,7 @@ internal sealed class PlayedRun
         Clock = RunClock.Of(run);
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
-        Images = [.. run.Starts.Select(start => start.Image).Union(started, StringComparer.Ordinal)];
+        Images = [.. run.Starts.Select(start => start.Image).Union(started)];
         Nodes = NodeTrack.Of(run, spec, Course, Images);
         if (spec is null || Course is null) return;
         Story = RunStory.Of(spec, run, Course);
@@ -118,8 +118,7 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             if (active.Length == 0) continue;
             int[][] groups = [.. Enumerable.Range(0, spec.Nodes.Count).GroupBy(
                     node => string.Concat(active.Select(cut =>
-                        (cut.Senders.Contains(node) ? "s" : "-") + (cut.Receivers.Contains(node) ? "r" : "-"))),
-                    StringComparer.Ordinal)
+                        (cut.Senders.Contains(node) ? "s" : "-") + (cut.Receivers.Contains(node) ? "r" : "-"))))
                 .Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
             int[] sides = new int[spec.Nodes.Count];
             foreach ((int side, int[] members) in groups.Index())

@@ -123,7 +123,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
     /// </summary>
     private static Chapter[] InOrder(IEnumerable<Chapter> chapters, StoryWords words) =>
-        [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
+        [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At))
             .SelectMany(same => same.OrderBy(one => one.ShownAt))];
 
     private IEnumerable<string> Opening(int width) =>
@@ -142,7 +142,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
     private const int MostNamed = 5, MostRegions = 2;
 
     private readonly Dictionary<string, int> indexes =
-        spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index, StringComparer.Ordinal);
+        spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index);
 
     /// <summary>The real time of an event. Hours keep their seconds, so that close events stay distinct.</summary>
     public static string Time(SimTime at, RunClock? clock)

@@ -170,7 +170,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         string[] nodes = [.. diverged.Select(one => one.Node)];
         if (symptoms.FirstOrDefault(one => one.FollowsDivergence) is { Nodes: var crashed })
         {
-            string[] all = [.. nodes.Union(crashed, StringComparer.Ordinal)];
+            string[] all = [.. nodes.Union(crashed)];
             string some = crashed.Count < all.Length ? Invariant($"{crashed.Count} of them ") : "";
             return Sentence($"{words.Nodes(all)} diverged, and {some}then crashed repeatedly");
         }
@@ -331,10 +331,10 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private IEnumerable<Chapter> Divergences() => diverged.GroupBy(one => (one.Role, Occasion(one))).Select((same, i) =>
     {
         NodeDivergence first = same.First().Divergence!;
-        string[] all = [.. same.Select(one => one.Node).Distinct(StringComparer.Ordinal)];
+        string[] all = [.. same.Select(one => one.Node).Distinct()];
         DivergenceCase[] together = [.. same.Where(one => one.Divergence!.Height == first.Height
             && (!one.Kind.Traits().IsRejoin || one.Divergence.At < first.At + Causes.StallTracker.Onset))];
-        string[] there = [.. together.Select(one => one.Node).Distinct(StringComparer.Ordinal)];
+        string[] there = [.. together.Select(one => one.Node).Distinct()];
         string occasion = CaseText.Age(together) + same.Key.Item2;
         string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {occasion}"))
             + (all.Length > there.Length ? Invariant($" ({all.Length - there.Length} more later)") : ""));
@@ -354,8 +354,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     });
 
     private IEnumerable<Chapter> Stuck() =>
-        from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).GroupBy(Occasion, StringComparer.Ordinal)
-        let nodes = same.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray()
+        from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).GroupBy(Occasion)
+        let nodes = same.Select(one => one.Node).Distinct().ToArray()
         let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
         select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text)
         { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };

@@ -19,7 +19,7 @@ internal static class ArmTable
     /// <param name="isExplained">Whether a later table's notes explain the mark on lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
-        string[] shown = [.. result.RankingMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
+        string[] shown = [.. result.RankingMetrics.Union(Usual.Select(one => one.Metric))
             .Where(metric => !Digits.IsWeighted(result, metric))];
         string main = shown[0];
         string[] others = [.. shown.Skip(1)
@@ -32,7 +32,7 @@ internal static class ArmTable
         bool isPaired = result.Sets.Count > 1;
         string level = MetricCatalogue.Named(main).IsOfWindow ? "95%" : "90%";
         return new SummaryTable(
-            (main.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal)
+            (main == WindowMetrics.Downtime.Name
                 ? $"Means per upgrade{Digits.Under(null, result, main)}; expected downtime with its 95% CI"
                 : "Execution nodes that diverged, runs that halted, and the mean price per upgrade")
                 + (result.RankingMetrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? ""
@@ -46,7 +46,7 @@ internal static class ArmTable
                 WideCell(result, main, row.Set, row.Condition),
                 .. isPaired ? [Difference(result.Find(main, row.Set, row.Condition)?.VersusBaseline)] : (Prose[])[],
                 .. others.Select(metric => WideCell(result, metric, row.Set, row.Condition)
-                    + (result.RankingMetrics.Contains(metric, StringComparer.Ordinal)
+                    + (result.RankingMetrics.Contains(metric)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
                 .. recovery.Select(column =>
                     ArmOf(result, row.Set, row.Condition)?.Recovery is { } own ? column.Cell(own) : "-"),
@@ -58,7 +58,7 @@ internal static class ArmTable
             ]);
 
         string Heading(string metric) =>
-            (Usual.FirstOrDefault(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Heading
+            (Usual.FirstOrDefault(one => one.Metric == metric).Heading
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 

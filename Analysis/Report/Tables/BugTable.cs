@@ -20,7 +20,7 @@ internal static class BugTable
 
     /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>
     public static string Heading(ScenarioResult result, string condition) =>
-        Strings.Same(condition, result.Conditions[0]) && result.Conditions.Count > 1
+        condition == result.Conditions[0] && result.Conditions.Count > 1
         && Bugs(result).Length == result.Conditions.Count - 1
             ? "no bug"
             : Digits.Heading(condition);

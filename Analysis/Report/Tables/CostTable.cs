@@ -85,7 +85,7 @@ public static class CostTable
     }
 
     internal static SetStanding StandingOf(Shortlist shortlist, SetCosts set) =>
-        shortlist.Sets.Single(one => string.Equals(one.Set, set.Calm.Set, StringComparison.Ordinal));
+        shortlist.Sets.Single(one => one.Set == set.Calm.Set);
 
     /// <summary>Whether a nonzero difference's confidence interval includes 0.</summary>
     internal static bool MayBeChance(Estimate? cost) =>

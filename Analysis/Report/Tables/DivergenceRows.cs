@@ -93,7 +93,7 @@ internal static class DivergenceRows
         group one.Name by one.Reason into names
         orderby names.Key
         select (namesArms
-            ? $"Under {Strings.Joined(names.Distinct(StringComparer.Ordinal), "and")}, "
+            ? $"Under {Strings.Joined(names.Distinct(), "and")}, "
                 + Explained(names.Key)
             : Digits.Capitalized(Explained(names.Key))) + ".";
 
@@ -118,8 +118,7 @@ internal static class DivergenceRows
     /// </summary>
     private static IEnumerable<CaseRow> Shared(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
         .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
-            : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')),
-            StringComparer.Ordinal)
+            : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')))
         .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
 
     private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)

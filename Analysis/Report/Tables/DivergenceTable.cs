@@ -94,7 +94,7 @@ public static class DivergenceTable
         foreach ((string label, Func<DivergenceArm, Prose> cell) in RecoveryText.Rows(arms)) Row(label, cell);
         Row("runs: epoch fallback" + Mark(TimedFigure.EpochFallback), arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
-            .Distinct(StringComparer.Ordinal).Where(layer => isWhole || IsNews(layer, arms)))
+            .Distinct().Where(layer => isWhole || IsNews(layer, arms)))
             Row($"runs: {layer} stalled{Mark(TimedFigure.Stalls)}", arm => Stalled(StallsOf(arm, layer), isWhole));
         CaseRow[] all = [.. shown.SelectMany(role => role.Rows)];
         if (!isWhole)
@@ -147,7 +147,7 @@ public static class DivergenceTable
 
     /// <summary>Explains the mark of a lower bound, if a cell has one.</summary>
     internal static string[] BoundsLegend(IEnumerable<IEnumerable<Prose>> rows) =>
-        rows.SelectMany(row => row).Any(cell => cell.Text.Contains('≥', StringComparison.Ordinal)) ? [Censored] : [];
+        rows.SelectMany(row => row).Any(cell => cell.Text.Contains('≥')) ? [Censored] : [];
 
     private static string[] IfStuck(DivergenceResult result, string cell) =>
         result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck?.Events > 0)) ? [cell] : [];
@@ -204,7 +204,7 @@ public static class DivergenceTable
     private static bool IsStalled(LayerStalls stalls) => stalls.Unresolved + stalls.Resumed.Count > 0;
 
     private static LayerStalls? StallsOf(DivergenceArm arm, string layer) =>
-        arm.Stalls.FirstOrDefault(stalls => string.Equals(stalls.Name, layer, StringComparison.Ordinal));
+        arm.Stalls.FirstOrDefault(stalls => stalls.Name == layer);
 
     /// <summary>
     /// Whether to list the stalls of finality, execution or sealing. Finality is listed only if it has stalls besides

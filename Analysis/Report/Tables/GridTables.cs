@@ -89,7 +89,7 @@ public static partial class GridTables
         if (grid.Scoreboard.Any(score => score.Idle > 0))
             notes.Add("no such start: under some seeds a case had none of the starts that the criterion asks about");
         foreach (IGrouping<string, GridScore> criterion in
-            grid.Scoreboard.GroupBy(score => score.Criterion, StringComparer.Ordinal))
+            grid.Scoreboard.GroupBy(score => score.Criterion))
         {
             rows.Add([criterion.Key, "", .. criterion.Select(score =>
                 FormattableString.Invariant($"{score.Verdict} ({score.Met} of {score.Seeds})"))]);

@@ -24,9 +24,9 @@ internal static class KeyLegend
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
         IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
-        return table with { Notes = [.. Of(text).Union(own, StringComparer.Ordinal)] };
+        return table with { Notes = [.. Of(text).Union(own)] };
     }
 
     public static IEnumerable<string> Of(string text) =>
-        Entries.Where(entry => text.Contains(entry.Mark, StringComparison.Ordinal)).Select(entry => entry.Meaning);
+        Entries.Where(entry => text.Contains(entry.Mark)).Select(entry => entry.Meaning);
 }

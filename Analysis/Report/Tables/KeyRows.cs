@@ -18,8 +18,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         field ??= [.. result.Conditions.SelectMany(_ => Shown, (condition, set) => (set, condition))];
 
     private string[] Shown => field ??=
-        [.. sets.Intersect([.. Leading, .. Quoted, .. SweepLabels.Ends(result, Leading.Concat(sets))],
-            StringComparer.Ordinal)];
+        [.. sets.Intersect([.. Leading, .. Quoted, .. SweepLabels.Ends(result, Leading.Concat(sets))])];
 
     private IEnumerable<string> Quoted => sets.Count <= MostSets ? []
         : ReadoutValues.Quoted(result.Lowest?.VersusOwn ?? result).Select(cell => cell.Set)
@@ -27,7 +26,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 
     private IEnumerable<string> Leading => sets.Take(1).Concat(statement.Favoured)
         .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? []).Concat(sets)
-        .Intersect(sets, StringComparer.Ordinal).Take(MostSets);
+        .Intersect(sets).Take(MostSets);
 
     /// <summary>The swept factors. Without a study's series, the first one takes the place of the sets' names.
     /// </summary>
@@ -66,7 +65,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         ];
         IEnumerable<KeyRow> labels = rows.Select(row =>
             new KeyRow(LabelOf(row.Set) + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo)
-                + (!isGrouped || Same(row.Condition, RankedAt(row.Set)) ? Aside(Standing(row.Set)) : ""))
+                + (!isGrouped || row.Condition == RankedAt(row.Set) ? Aside(Standing(row.Set)) : ""))
             { Group = isGrouped ? BugTable.Heading(result, row.Condition) : "" });
         KeyTable table = new(caption, [.. labels], [.. columns.Where(IsShown)], Notes(describe))
         { Corner = Factors.Take(FirstFactor).FirstOrDefault("") };
@@ -105,9 +104,9 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             notes.Add($"ruled out: {OverrideText.Named(halting)} had a halt, a fork or a violation.");
         if (result.Decision?.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
             notes.Add($"ruled out: {OverrideText.Named(wrong)} had significantly more incorrect seals than a rival.");
-        int omitted = sets.Except(Shown, StringComparer.Ordinal).Count();
+        int omitted = sets.Except(Shown).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
-        return [.. notes.Distinct(StringComparer.Ordinal)];
+        return [.. notes.Distinct()];
     }
 
     private static bool HasText(KeyColumn column) => column.Cells.Any(cell => cell.Text.Length > 0);
@@ -121,20 +120,20 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     /// <summary>A set's name. The factors' columns complete that of a swept set.</summary>
     private string LabelOf(string set) => result.LevelsOf(set).FirstOrDefault() is not { } level
         ? (result.Arms is [] ? PrintedRates.ArmOf(result, set, null)?.Name : null) ?? set
-        : result.Arms.FirstOrDefault(arm => Same(arm.Set, set))?.Series ?? level.Text;
+        : result.Arms.FirstOrDefault(arm => arm.Set == set)?.Series ?? level.Text;
 
     /// <summary>The condition whose row has a set's rank: the one under which it breaks a limit, if any.</summary>
     private string RankedAt(string set) => LimitText.Of(result, set).Take(1)
         .Where(limit => limit.State is not LimitState.Met).Select(limit => limit.Condition)
-        .Intersect(result.Conditions, StringComparer.Ordinal).FirstOrDefault(result.Conditions[0]);
+        .Intersect(result.Conditions).FirstOrDefault(result.Conditions[0]);
 
     /// <summary>What rules a set out. The Answer ranks the others.</summary>
     private string Standing(string set)
     {
-        if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
+        if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size)
             return CommitteeText.Standing(size);
-        if (Same(set, TuneText.RecommendedIn(result))) return "recommended";
-        return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set)) switch
+        if (set == TuneText.RecommendedIn(result)) return "recommended";
+        return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
         {
             null or { IsEligible: true } => "",
             { Place: SetPlace.Halts or SetPlace.SealsIncorrectly } => "ruled out",

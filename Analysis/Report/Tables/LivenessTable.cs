@@ -2,7 +2,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Prose;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -13,7 +12,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
     private const string Title = "Longest stall of finalization, in real time; only a minute or more counts";
 
     public SummaryTable Table =>
-        rows.Select(row => row.Level(LivenessRow.Phase)).Distinct(StringComparer.Ordinal).ToArray() is [_, _, ..] phases
+        rows.Select(row => row.Level(LivenessRow.Phase)).Distinct().ToArray() is [_, _, ..] phases
         && phases.All(phase => phase is not null)
             ? ByPhase(phases!)
             : BySet();
@@ -43,11 +42,11 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
 
     private SummaryTable ByPhase(string[] phases)
     {
-        Column[] columns = [.. Labels().Where(column => !Same(column.Heading, LivenessRow.Phase)), .. Lateness()];
+        Column[] columns = [.. Labels().Where(column => column.Heading != LivenessRow.Phase), .. Lateness()];
         LivenessRow?[][] lines =
         [
-            .. rows.GroupBy(row => row.Case, StringComparer.Ordinal).Select(line => phases.Select(phase =>
-                line.FirstOrDefault(row => Same(row.Level(LivenessRow.Phase)!, phase))).ToArray()),
+            .. rows.GroupBy(row => row.Case).Select(line => phases.Select(phase =>
+                line.FirstOrDefault(row => row.Level(LivenessRow.Phase)! == phase)).ToArray()),
         ];
         return new SummaryTable(Title,
             [.. columns.Select(column => column.Heading), .. phases.Select(phase => $"{LivenessRow.Phase} {phase}")],
@@ -68,7 +67,7 @@ internal sealed class LivenessTable(ScenarioResult result, LivenessRow[] rows)
 
     /// <summary>The columns on late nodes, unless the swept share already is their consensus weight.</summary>
     private Column[] Lateness() => rows.All(row => row.Runs.All(run => run[WindowMetrics.LateNodes.Name] == 0)
-        || Same(row.Level("late") ?? "", Weight(row.Runs).Text))
+        || (row.Level("late") ?? "") == Weight(row.Runs).Text)
         ? []
         : [new("late nodes", row => Nodes(row.Runs)), new("their consensus weight", row => Weight(row.Runs))];
 

@@ -18,26 +18,24 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     public KeyTable Table(SetDescriptions descriptions)
     {
-        string[] asked = [.. rows.Cells.Deciding
-            .Union(result.KeyMetrics.Select(PeriodMetrics.Plain), StringComparer.Ordinal)];
+        string[] asked = [.. rows.Cells.Deciding.Union(result.KeyMetrics.Select(PeriodMetrics.Plain))];
         string[] expected = [.. result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric))
-            .Except([.. asked, HealthObserver.Symptoms.Name], StringComparer.Ordinal)];
+            .Except([.. asked, HealthObserver.Symptoms.Name])];
         // Without a primary metric, the conclusion may name the metric that differs most.
         string[] differing = asked.Length > 0 ? [] : [.. result.DifferingMetrics().Take(1)];
         string[] metrics = [.. asked.Concat(expected).Concat(differing)
-            .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
+            .Concat(asked.Select(name => name.Replace("-p50", "-p99")))
             .Concat(asked.Concat(expected).Concat(differing).Any(ClientLatencies.Has)
                 ? [ClientLatencies.Finality.Name]
                 : BlockFinality)
-            .Intersect(result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric), StringComparer.Ordinal)
+            .Intersect(result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric))
             .Take(Math.Max(MostUnasked + differing.Length, asked.Length + expected.Length))];
         string main = rows.Cells.Deciding.Concat(metrics).FirstOrDefault("");
-        List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, Strings.Same(metric, main)))];
+        List<KeyColumn> columns = [.. metrics.Select(metric => Of(result, rows, metric, metric == main))];
         if (asked.Length == 1 && metrics.Length > 0 && result.Committees is null)
             columns = [.. Paired(result, rows, columns[0]), .. columns[1..]];
         columns.AddRange(Causes(result, metrics, cause => Of(result, rows, cause, hasBar: false)));
-        string[] costs = [.. DrawbackSummary.Metrics(result)
-            .Where(cost => !columns.Exists(one => Strings.Same(one.Metric, cost)))];
+        string[] costs = [.. DrawbackSummary.Metrics(result).Where(cost => !columns.Exists(one => one.Metric == cost))];
         columns.AddRange(costs.Select(cost => Of(result, rows, cost, hasBar: false)));
         return rows.Table(Caption(metrics), set => descriptions.Of(set) ?? Proposal(set), [], [.. columns]);
     }
@@ -45,10 +43,9 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     /// <summary>The columns that explain a finality latency among the shown metrics, if delays vary.</summary>
     public static IEnumerable<KeyColumn> Causes(ScenarioResult result, string[] shown, Func<string, KeyColumn> column)
     {
-        bool hasFinality = shown.Any(metric => metric.Contains("finality-p", StringComparison.Ordinal));
+        bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
         if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
-        return result.Causes.Select(one => PeriodMetrics.Plain(one.Metric)).Except(shown, StringComparer.Ordinal)
-            .Select(column);
+        return result.Causes.Select(one => PeriodMetrics.Plain(one.Metric)).Except(shown).Select(column);
     }
 
     private string Caption(string[] metrics)
@@ -82,7 +79,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         bool hasInterval = hasBar || (result.Subject is AnswerSubject.Impact && PeriodMetrics.Find(metric) is not null)
             || (result.IsOfCruiseControl ? result.PrimaryMetrics : result.KeyMetrics)
             .Concat(result.Expectations.Select(one => one.Metric)).Select(PeriodMetrics.Plain)
-            .Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+            .Contains(PeriodMetrics.Plain(metric));
         return rows.Column(heading + (IsSchedule(metric) ? "" : CompressionText.ClockOf(result, metric)),
             (set, condition) => rows.Cells.Compared(metric, set, condition, hasInterval) is { } cell
                 ? cell with { HasBar = hasBar }
@@ -93,7 +90,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     /// <summary>The values that a search proposes.</summary>
     private string? Proposal(string set) =>
-        result.Tune?.Proposals.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
+        result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found
             ? TuneText.Changes(found)
             : null;
 

@@ -30,7 +30,7 @@ internal static class PeriodChanges
         Prose TextOf(KeyColumn column, Period period)
         {
             if (column.Heading is PeriodRows.Heading) return NameOf(period);
-            return latencies.Contains(column.Metric, StringComparer.Ordinal) ? Cell(only, column.Metric!, period) : "";
+            return latencies.Contains(column.Metric) ? Cell(only, column.Metric!, period) : "";
         }
     }
 

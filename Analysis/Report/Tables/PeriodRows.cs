@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -50,7 +49,7 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     /// <summary>Whether Results has the schedule's recovery, and that stands for the recovery's length.</summary>
     public static bool IsLengthOfSchedule(ScenarioResult result)
     {
-        return result.KeyMetrics.Contains(Recovery.Time.Name, StringComparer.Ordinal)
+        return result.KeyMetrics.Contains(Recovery.Time.Name)
             && Array.TrueForAll(SamplePeriods.All(result), IsOfSchedule);
 
         bool IsOfSchedule(SamplePeriods one) => ValueOf(RunPeriods.RecoveryLength, one) is not { } seconds
@@ -69,7 +68,7 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
         if (result.RankingMetrics is []) return true;
         return Array.Exists(disturbed, one => one.LacksAfter)
             || result.Bounds.Select(bound => bound.Metric).Concat(result.RankingMetrics)
-                .Intersect(latencies.Select(column => column.Metric), StringComparer.Ordinal).Any();
+                .Intersect(latencies.Select(column => column.Metric)).Any();
     }
 
     private IEnumerable<Line> LinesOf(int row, string set, string condition, KeyColumn[] latencies, bool hasWholeRun)
@@ -79,7 +78,7 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
         SamplePeriods? divided = own?.IsDisturbed is false ? SamplePeriods.Of(result, result.Sets[0], condition) : own;
         if (divided is not { IsDisturbed: true } || result.IsCancelled(set, condition))
         {
-            bool isControl = Array.Exists(disturbed, one => Same(one.Condition, condition));
+            bool isControl = Array.Exists(disturbed, one => one.Condition == condition);
             return [new Line(row, isControl && !hasWholeRun ? Period.After : null, EveryPeriod)];
         }
 
@@ -97,7 +96,7 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     private KeyColumn[] Length(KeyTable table)
     {
         if (table.Columns.Any(column => column.Metric is RunPeriods.RecoveryLength)) return [];
-        bool hasSchedule = table.Columns.Any(column => Same(column.Metric, Recovery.Time.Name));
+        bool hasSchedule = table.Columns.Any(column => column.Metric == Recovery.Time.Name);
         if (IsLengthOfSchedule(result)) return [];
         KeyColumn length = MetricColumns.Of(result, rows, RunPeriods.RecoveryLength, hasBar: false);
         string heading = hasSchedule ? "settled in" : "recovery length";
@@ -133,14 +132,14 @@ internal sealed class PeriodRows(ScenarioResult result, KeyRows rows)
     /// <summary>Whether a row gives the paired change. A pooled one would contradict the verdict.</summary>
     private bool IsCompared(string latency, Period? period) => period is Period.During or Period.After
         || result.RankingMetrics.Contains(
-            period is { } known ? PeriodMetrics.In(latency, known).Name : latency, StringComparer.Ordinal);
+            period is { } known ? PeriodMetrics.In(latency, known).Name : latency);
 
     /// <summary>Puts a value of the recovery into that row, and any other into a set's last row.</summary>
     private static KeyColumn Once(KeyColumn column, Line[] lines)
     {
         HashSet<Line> places = [.. lines.GroupBy(line => line.Row).Select(own =>
             own.FirstOrDefault(line => line.Period is Period.Recovery && IsOfRecovery(column), own.Last()))];
-        bool isPooled = !IsOfRecovery(column) && !Same(column.Metric, ScheduleDrift.Drift.Name)
+        bool isPooled = !IsOfRecovery(column) && column.Metric != ScheduleDrift.Drift.Name
             && lines.All(line => line.Name is not WholeRun);
         return column with
         {

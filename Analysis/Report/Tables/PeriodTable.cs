@@ -23,7 +23,7 @@ internal static class PeriodTable
 
     public static string Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
-        string name = sample.Set + (Strings.Same(sample.Condition, result.Conditions[0]) ? "" : $"@{sample.Condition}");
+        string name = sample.Set + (sample.Condition == result.Conditions[0] ? "" : $"@{sample.Condition}");
         return MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
     }
 

@@ -24,7 +24,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     private IGrouping<string?, FindingScope>[] Sets => field ??=
     [
         .. result.Sets.SelectMany(result.SamplesOf).Select(sample => sample.Scope).Where(Totals.Contains)
-            .Union(Totals.Select(scope => scope.Key)).GroupBy(scope => scope.Set, StringComparer.Ordinal),
+            .Union(Totals.Select(scope => scope.Key)).GroupBy(scope => scope.Set),
     ];
 
     private bool AreStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
@@ -38,8 +38,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
             .Select(one => $"{one.Text} [{one.Code}]")];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
-        KeyTable table =
-            Counts() with { Sentences = sentences, Notes = [.. Notes().Distinct(StringComparer.Ordinal)] };
+        KeyTable table = Counts() with { Sentences = sentences, Notes = [.. Notes().Distinct()] };
         bool isHealthy = rows is [] && result.Runs > 0 && findings.All(one => one.Severity is FindingSeverity.Note);
         string none = $"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}";
         return isHealthy ? table with { Caption = none } : table;
@@ -113,8 +112,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         bool isOnly = result.Samples.Count <= 1 && Totals.Count == 1 && scope.Condition is null;
         if (isOnly) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
-        return result.Sensitivity?.Combined.FirstOrDefault(one => Same(string.Join(',', one.Variants), name))?.Name
-            ?? name.Replace(",", " with ", StringComparison.Ordinal);
+        return result.Sensitivity?.Combined.FirstOrDefault(one => string.Join(',', one.Variants) == name)?.Name
+            ?? name.Replace(",", " with ");
     }
 
     private IEnumerable<string> Notes()
@@ -125,7 +124,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
             yield return remark;
-        if (findings.Where(one => one.Fails).Select(one => one.Code).Distinct(StringComparer.Ordinal).ToArray()
+        if (findings.Where(one => one.Fails).Select(one => one.Code).Distinct().ToArray()
             is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
@@ -137,10 +136,10 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     {
         FindingScope[] left = [.. result.Samples.Select(one => one.Scope)
             .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
-        if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => Same(set.Key, scope.Set)))];
+        if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
         if (rows is [] || left is []) return null;
         HashSet<string?> affected = [.. Sets.Select(set => set.Key), .. result.Cancelled.Select(one => one.Set)];
-        ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!, StringComparer.Ordinal)
+        ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];
         if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];

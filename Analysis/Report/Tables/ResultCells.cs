@@ -4,7 +4,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -12,11 +11,11 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultCells(ScenarioResult result)
 {
-    private readonly Dictionary<string, double?> smallestGaps = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, double?> smallestGaps = [];
 
     /// <summary>The metrics under <c>decides</c> in the written order, without their periods.</summary>
     public string[] Deciding { get; } = [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain)
-        .Distinct(StringComparer.Ordinal)];
+        .Distinct()];
 
     /// <summary>The leads that Results marks and the Answer tells.</summary>
     private MetricLead[] Leads => field ??= [.. ReadoutLeads.Of(result, result.Decision)];
@@ -41,7 +40,7 @@ internal sealed class ResultCells(ScenarioResult result)
         MetricEstimate? one = result.Find(metric, set, condition);
         if (ResultTables.IsCompared(result, metric)) one = ResultTables.AsCompared(one);
         if (one?.Estimate is not { } value) return null;
-        bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal);
+        bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
         MetricEstimate told = isDeciding && hasInterval ? one : one with { SkewedMean = null };
         Digits amounts = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
@@ -60,7 +59,7 @@ internal sealed class ResultCells(ScenarioResult result)
         };
 
         bool IsOfCell(MetricLead lead) => (lead.Condition, lead.Set) == (condition, set) && lead.IsBest
-            && Same(ExposureFigures.Shown(result, lead.Metric), ExposureFigures.Shown(result, metric));
+            && ExposureFigures.Shown(result, lead.Metric) == ExposureFigures.Shown(result, metric);
     }
 
     /// <summary>The mean risk that the formula gives a set's starts; null if it has none.</summary>
@@ -98,7 +97,7 @@ internal sealed class ResultCells(ScenarioResult result)
             return Of(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
         }
 
-        bool isOfNodes = Same(ExposureFigures.Shown(result, metric.Name), ExposureMetrics.Diverged.Name);
+        bool isOfNodes = ExposureFigures.Shown(result, metric.Name) == ExposureMetrics.Diverged.Name;
         KeyCell? cell = isOfNodes && arm.Exposure is not null ? new ExposureTable(result).Total(arm).Diverged
             : Mean(metric, set, condition);
         bool isUnknown = cell?.Figure is { Value: 0, Bound: Bound.AtLeast };
@@ -117,10 +116,9 @@ internal sealed class ResultCells(ScenarioResult result)
     /// the verdict.</summary>
     private bool IsCompared(string metric, string condition)
     {
-        if (result.RankingMetrics.Contains(metric, StringComparer.Ordinal)) return true;
+        if (result.RankingMetrics.Contains(metric)) return true;
         if (PeriodMetrics.Find(metric)?.Period is Period.Before or Period.Recovery) return false;
-        return Told.Contains(PeriodMetrics.Plain(metric), StringComparer.Ordinal)
-            && PeriodText.OverWholeRun(result, metric, condition) is "";
+        return Told.Contains(PeriodMetrics.Plain(metric)) && PeriodText.OverWholeRun(result, metric, condition) is "";
     }
 
     /// <summary>In percent of the baseline. A share changes by points, and a baseline near 0 in its own unit.</summary>
@@ -143,6 +141,6 @@ internal sealed class ResultCells(ScenarioResult result)
         if (smallestGaps.TryGetValue(plain, out double? known)) return known;
         // Digits gives a difference two digits, of which one suffices here.
         return smallestGaps[plain] = 10 * ResultTables.SmallestGap(
-            result.Estimates.Where(one => Same(PeriodMetrics.Plain(one.Metric), plain)));
+            result.Estimates.Where(one => PeriodMetrics.Plain(one.Metric) == plain));
     }
 }

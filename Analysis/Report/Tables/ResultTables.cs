@@ -3,7 +3,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -43,9 +42,9 @@ internal static class ResultTables
     private static SummaryTable Ranges(ScenarioResult result, string except)
     {
         MetricEstimate[][] metrics = [.. result.Estimates
-            .Where(one => one.Estimate is not null && !Same(one.Metric, except) && !RunPeriods.Has(one.Metric)
-                && Same(one.Condition, result.Conditions[0]))
-            .GroupBy(one => one.Metric, one => AsCompared(one)!, StringComparer.Ordinal).Select(sets => sets.ToArray())
+            .Where(one => one.Estimate is not null && one.Metric != except && !RunPeriods.Has(one.Metric)
+                && one.Condition == result.Conditions[0])
+            .GroupBy(one => one.Metric, one => AsCompared(one)!).Select(sets => sets.ToArray())
             .Where(sets => Size(sets) > 1).OrderByDescending(Size).Take(MostRows)];
         return new SummaryTable(
             $"Largest differences in other metrics{Digits.Under(result.Conditions[0], result)}: medians",
@@ -66,8 +65,8 @@ internal static class ResultTables
 
     private static SummaryTable ByMetric(ScenarioResult result)
     {
-        MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Set, result.Sets[^1])
-            && (IsPrimary(one) || Same(one.Condition, result.Conditions[0])))
+        MetricEstimate[] all = [.. result.Estimates.Where(one => one.Set == result.Sets[^1]
+            && (IsPrimary(one) || one.Condition == result.Conditions[0]))
             .OrderByDescending(IsPrimary)];
         MetricEstimate[] shown = [.. all.Take(
             Math.Max(result.Divergence is null ? MostRows : FewRows, all.Count(IsPrimary) + 3))];
@@ -77,7 +76,7 @@ internal static class ResultTables
             ? ["", $"value{Interval(result)}", .. hasConditions ? [$"vs base case{Interval(result)}"] : (string[])[]]
             : ["", .. result.Sets, Change + Interval(result), result.Sets[1] + " is"];
         MetricEstimate[] printed = [.. result.Estimates.Where(one =>
-            shown.Any(row => Same(row.Metric, one.Metric) && Same(row.Condition, one.Condition)))];
+            shown.Any(row => row.Metric == one.Metric && row.Condition == one.Condition))];
         return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
         [
             .. InconclusiveText.Note(shown.Select(one => one.VersusBaseline),
@@ -90,8 +89,8 @@ internal static class ResultTables
 
         // Without a primary metric, use finality latency to show what the conditions change.
         bool IsPrimary(MetricEstimate one) => result is { RankingMetrics.Count: 0, Conditions.Count: > 1 }
-            ? Same(one.Metric, ArrivalObserver.FinalP50.Name)
-            : result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal);
+            ? one.Metric == ArrivalObserver.FinalP50.Name
+            : result.RankingMetrics.Contains(one.Metric);
 
         Prose[] Row(MetricEstimate one)
         {
@@ -106,7 +105,7 @@ internal static class ResultTables
                 : Digits.Heading(one.Condition) + PlainTable.GroupMark + name;
             if (isSingle)
             {
-                MetricEstimate[] same = [.. result.Estimates.Where(other => Same(other.Metric, one.Metric))];
+                MetricEstimate[] same = [.. result.Estimates.Where(other => other.Metric == one.Metric)];
                 if (hasConditions && IsPrimary(one))
                 {
                     amounts = new Digits(one.Metric, same.Select(other => other.Estimate?.Value),
@@ -129,8 +128,8 @@ internal static class ResultTables
     private static SummaryTable BySet(ScenarioResult result, string metric)
     {
         string[] sets = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
-        MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
-            && sets.Contains(one.Set, StringComparer.Ordinal)).Select(one => AsCompared(one)!)];
+        MetricEstimate[] all = [.. result.Estimates.Where(one => one.Metric == metric
+            && sets.Contains(one.Set)).Select(one => AsCompared(one)!)];
         Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), SmallestGap(all));
         bool hasConditions = result.Conditions.Count > 1;
         string[] header = hasConditions ? [.. result.Conditions.Select(Digits.Heading)]
@@ -181,9 +180,9 @@ internal static class ResultTables
     /// symptoms that a rival lacks.</summary>
     public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set) switch
     {
-        _ when Same(set, TuneText.RecommendedIn(result) ?? "") => "recommended",
-        _ when result.Decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
-        _ when result.Cancelled.Any(one => one.IsRanked && Same(one.Set, set)) => OverrideText.NotTested,
+        _ when set == (TuneText.RecommendedIn(result) ?? "") => "recommended",
+        _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
+        _ when result.Cancelled.Any(one => one.IsRanked && one.Set == set) => OverrideText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),
@@ -195,8 +194,8 @@ internal static class ResultTables
         { Place: >= SetPlace.BreaksLimit } => Tone.Bad,
         null => Tone.Plain,
         _ when result.SymptomsOf(set).Any() => Tone.Plain,
-        _ when result.Tune is not null => Same(set, TuneText.RecommendedIn(result) ?? "") ? Tone.Good : Tone.Plain,
-        _ => result.Decision.Best.Contains(set, StringComparer.Ordinal) ? Tone.Good : Tone.Plain,
+        _ when result.Tune is not null => set == (TuneText.RecommendedIn(result) ?? "") ? Tone.Good : Tone.Plain,
+        _ => result.Decision.Best.Contains(set) ? Tone.Good : Tone.Plain,
     };
 
     public static string PlaceText(SetPlace place) => place switch
@@ -269,7 +268,7 @@ internal static class ResultTables
     /// <summary>Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
     /// </summary>
     public static bool IsCompared(ScenarioResult result, string metric) =>
-        result.Sets.Count > 1 || !result.RankingMetrics.Contains(metric, StringComparer.Ordinal);
+        result.Sets.Count > 1 || !result.RankingMetrics.Contains(metric);
 
     /// <summary>The smallest significant difference from the baseline, which the values' digits must show.</summary>
     public static double? SmallestGap(IEnumerable<MetricEstimate> all) => all

@@ -39,7 +39,7 @@ internal static class ResultsTable
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
-        && result.PrimaryMetrics.Except(WindowMetrics.Primary, StringComparer.Ordinal).Any();
+        && result.PrimaryMetrics.Except(WindowMetrics.Primary).Any();
 
     private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, IEnumerable<Prose> totals)
     {

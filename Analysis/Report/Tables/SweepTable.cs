@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -12,7 +11,7 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
     private readonly ResultCells cells = new(result);
 
     private readonly string[] levels =
-        [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct(StringComparer.Ordinal)];
+        [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct()];
 
     /// <summary>A table per metric and condition.</summary>
     public IEnumerable<SummaryTable> All() =>
@@ -31,21 +30,21 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
         IEnumerable<string> causes = UpgradeColumns.Metrics(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
         return Table([.. asked.Concat(causes).Select(metric => ExposureFigures.Shown(result, metric))
-            .Distinct(StringComparer.Ordinal)], result.Conditions);
+            .Distinct()], result.Conditions);
     }
 
     /// <summary>A row per series, condition and metric.</summary>
     private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
     {
-        var rows = (from line in lines.GroupBy(one => one[0].Series, StringComparer.Ordinal).SelectMany(same => same)
+        var rows = (from line in lines.GroupBy(one => one[0].Series).SelectMany(same => same)
                     from condition in conditions
                     from metric in metrics
                     from row in Rows(line, metric, condition)
-                    where Same(row.Label, Label(metrics[0])) || row.Cells.Any(one => one?.Figure?.Value > 0)
-                        || (ReadoutLeads.IsOfDivergence(metric) && !Same(metric, ExposureMetrics.Starts.Name)
+                    where row.Label == Label(metrics[0]) || row.Cells.Any(one => one?.Figure?.Value > 0)
+                        || (ReadoutLeads.IsOfDivergence(metric) && metric != ExposureMetrics.Starts.Name
                             && row.Cells.Any(one => one is not null))
                     select (First: line[0], Condition: condition, row.Label, row.Cells)).ToArray();
-        bool hasLabels = rows.Any(row => !Same(row.Label, rows[0].Label));
+        bool hasLabels = rows.Any(row => row.Label != rows[0].Label);
         Prose[][] printed = [.. rows.Select(row => (Prose[])
         [
             row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
@@ -79,7 +78,7 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
 
         KeyCell?[] Row(Func<string, KeyCell?> cell) =>
         [
-            .. levels.Select(level => Array.Find(line, arm => Same(arm.Factors[0].Text, level))?.Set switch
+            .. levels.Select(level => Array.Find(line, arm => arm.Factors[0].Text == level)?.Set switch
             {
                 null => null,
                 var set when result.IsCancelled(set, condition) => new KeyCell(OverrideText.NotTested),

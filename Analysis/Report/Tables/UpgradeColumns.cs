@@ -16,7 +16,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private readonly DivergenceResult rates = result.Divergence!;
 
     private readonly KeyRows rows = new(result, statement,
-        [.. result.Divergence!.Arms.Select(arm => arm.Set).Distinct(StringComparer.Ordinal)]);
+        [.. result.Divergence!.Arms.Select(arm => arm.Set).Distinct()]);
 
     private readonly ExposureTable exposure = new(result);
 
@@ -28,13 +28,13 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         List<string> metrics = ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : [];
         metrics.AddRange(deciding);
         if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
-        bool isExplained = HasExposure(deciding[0]) || Same(deciding[0], Tally.DivergedRuns.Metric);
+        bool isExplained = HasExposure(deciding[0]) || deciding[0] == Tally.DivergedRuns.Metric;
         if (isExplained && ExposureTable.IsInResults(result))
             metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
         metrics.AddRange(Starts(result));
         metrics.AddRange(result.Limits.Select(limit => PeriodMetrics.Plain(limit.Metric)));
         metrics.AddRange(DrawbackSummary.Metrics(result));
-        return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric), StringComparer.Ordinal)];
+        return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric))];
     }
 
     /// <summary>The rates of rejoins and node upgrades in which nodes diverged, if a comparison of divergence counts
@@ -49,7 +49,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     }
 
     public static bool IsOfNodes(string metric) =>
-        Same(metric, WindowMetrics.Diverged.Name) || Same(metric, ExposureMetrics.Diverged.Name);
+        metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;
 
     public KeyTable Table(SetDescriptions descriptions)
     {
@@ -84,13 +84,12 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     {
         string runs = Count(rates.Arms.Max(arm => arm.Runs), "run");
         if (columns.All(column => column.Heading is ResultTables.Change
-            || column.Heading.Contains(OfMedianRun, StringComparison.Ordinal))) return runs;
+            || column.Heading.Contains(OfMedianRun))) return runs;
         bool hasMeans = result.Subject is not AnswerSubject.Risk || Metrics(result).Any(one => Tally.Of(one) is null);
         return (result.Seeds > 1 && hasMeans ? "means of " : "") + runs + (columns.Any(HasInterval) ? " (95% CI)" : "");
     }
 
-    private static bool HasInterval(KeyColumn column) =>
-        column.Cells.Any(cell => cell.Text.Contains('(', StringComparison.Ordinal));
+    private static bool HasInterval(KeyColumn column) => column.Cells.Any(cell => cell.Text.Contains('('));
 
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null
@@ -130,9 +129,9 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
         KeyCell CellOf(ExposureRow kind, string heading)
         {
-            if (Same(heading, exposure.DivergedHeading)) return kind.Diverged;
-            if (Same(heading, ExposureTable.StartsHeading)) return kind.Starts;
-            return Same(heading, ExposureTable.RiskHeading) ? kind.Risk : new KeyCell("");
+            if (heading == exposure.DivergedHeading) return kind.Diverged;
+            if (heading == ExposureTable.StartsHeading) return kind.Starts;
+            return heading == ExposureTable.RiskHeading ? kind.Risk : new KeyCell("");
         }
     }
 
@@ -142,7 +141,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private KeyColumn Column(MetricDefinition metric)
     {
         if (IsOfNodes(metric.Name) && !ExposureTable.Applies(result)) return OtherNodes();
-        if (metric == ExposureMetrics.Starts && !rows.Cells.Deciding.Contains(metric.Name, StringComparer.Ordinal))
+        if (metric == ExposureMetrics.Starts && !rows.Cells.Deciding.Contains(metric.Name))
             return Column(ExposureTable.StartsHeading, arm => exposure.Total(arm).Starts);
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
         {
@@ -156,7 +155,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
 
     private string Heading(MetricDefinition metric)
     {
-        if (Same(ExposureFigures.Shown(result, metric.Name), ExposureMetrics.Diverged.Name))
+        if (ExposureFigures.Shown(result, metric.Name) == ExposureMetrics.Diverged.Name)
             return exposure.DivergedHeading;
         if (metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric) return metric.Called;
         string clock = RateMetrics.Has(metric.Name) ? "" : CompressionText.ClockOf(result, metric.Name);
@@ -164,7 +163,7 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     }
 
     private bool IsMain(MetricDefinition metric) =>
-        Same(metric.Name, rows.Cells.Deciding.FirstOrDefault(ExposureMetrics.Diverged.Name));
+        metric.Name == rows.Cells.Deciding.FirstOrDefault(ExposureMetrics.Diverged.Name);
 
     private KeyCell Cell(MetricDefinition metric, string set, string condition) =>
         rows.Cells.Compared(metric.Name, set, condition) is { } cell ? cell with { HasBar = IsMain(metric) }

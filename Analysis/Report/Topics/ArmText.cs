@@ -19,11 +19,10 @@ internal sealed class ArmText(ScenarioResult result)
     public static DivergenceResult ByLabel(ScenarioResult result) =>
         result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
 
-    private bool IsOfStrategies =>
-        result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
+    private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
     /// <summary>Whether the report states each strategy's divergence rate when no difference is significant.</summary>
-    private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
+    private bool AsksForRates => IsOfStrategies && MainMetric(result) == WindowMetrics.Diverged.Name;
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
@@ -37,7 +36,7 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsDecided => result.Decision is { } decision
         && (IsOfToday || Sweep is not null || HasNoLeader(decision) || decision.Winners.Count > 0
             || DecisionText.Improvement(result, decision) is not null
-            || result.Verdicts.Any(one => Same(one.Set, decision.Ranking[0].Set) && one.IsGain));
+            || result.Verdicts.Any(one => one.Set == decision.Ranking[0].Set && one.IsGain));
 
     /// <summary>What the study says about its arms.</summary>
     /// <param name="marked">The same study with the names that its conclusion uses.</param>
@@ -117,8 +116,8 @@ internal sealed class ArmText(ScenarioResult result)
             ToldProblems = hasTable ? counts.Codes : [],
         };
 
-        bool IsUntold(string metric) => !UpgradeColumns.IsOfNodes(metric) && !Same(metric, Tally.DivergedRuns.Metric)
-            && !(Same(metric, WindowMetrics.Downtime.Name) && RecoveryText.Answer(divergence) is not null);
+        bool IsUntold(string metric) => !UpgradeColumns.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric
+            && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(divergence) is not null);
     }
 
     private Claims EvidenceOfOne()
@@ -181,7 +180,7 @@ internal sealed class ArmText(ScenarioResult result)
         yield return ArmTable.Of(result, isExplained);
     }
 
-    public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
+    public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
 
     /// <summary>An arm's value with its censoring, for a sentence.</summary>
     public static Prose Value(ScenarioResult result, string metric, string set, string? condition = null) =>
@@ -192,8 +191,8 @@ internal sealed class ArmText(ScenarioResult result)
     /// lie above 0. More halts and more incorrect seals are reported whatever their CI.
     /// </summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
-        || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
-        || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
+        || contrast.Difference!.Low > 0 || contrast.Metric == WindowMetrics.Halted.Name
+        || contrast.Metric == WindowMetrics.IncorrectSeal.Name;
 
     private static bool HasNoLeader(Decision decision) =>
         decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
@@ -213,7 +212,7 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>Whether no seed can separate the sets in the main metric, and none did in another.</summary>
     private bool IsMainMetricFixed => result.Verdicts.Any() && result.Verdicts.All(one =>
-        Same(one.Metric, MainMetric(result)) ? one.CannotDiffer : one.Higher + one.Lower == 0);
+        one.Metric == MainMetric(result) ? one.CannotDiffer : one.Higher + one.Lower == 0);
 
     private string Advice(Readout readout) => result.Decision! switch
     {
@@ -239,7 +238,7 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>Explains why a difference from the baseline has no verdict although its CI excludes 0.</summary>
     private IEnumerable<string> Unconfirmed() =>
-        from contrast in result.Verdicts.Where(one => Same(one.Reference, result.Sets[0]) && one.IsOpenOffZero)
+        from contrast in result.Verdicts.Where(one => one.Reference == result.Sets[0] && one.IsOpenOffZero)
             .OrderByDescending(one => one.Size).Take(1)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
@@ -254,7 +253,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
         // The Answer blames the seeds only once.
         string open = readout.NeedsSeeds ? "the choice is between" : $"{Count(result.Seeds, "seed")} cannot separate";
-        return $"{open} {Capped(result.Sets.Intersect(sets, StringComparer.Ordinal), "and")}";
+        return $"{open} {Capped(result.Sets.Intersect(sets), "and")}";
     }
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
@@ -264,11 +263,11 @@ internal sealed class ArmText(ScenarioResult result)
         string leader = decision.Ranking[0].Set;
         IReadOnlyList<string> ruledOut = decision.At(SetPlace.SealsIncorrectly);
         Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(one => one.Reversed))
-            .Where(one => Same(one.Set, leader) && ruledOut.Contains(one.Reference, StringComparer.Ordinal))
-            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal))
+            .Where(one => one.Set == leader && ruledOut.Contains(one.Reference))
+            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric))
             .MaxBy(one => one.Size);
         if (loss is null) return null;
-        string harm = Same(loss.Metric, WindowMetrics.Halted.Name) ? "halts more often"
+        string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
             : $"is worse in {MetricCatalogue.Named(loss.Metric).Called}";
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
@@ -288,7 +287,7 @@ internal sealed class ArmText(ScenarioResult result)
             _ when Tied(decision, readout) is { } tied => $"{Start} {tied}.",
             _ => $"{Start} {best} {SymptomText.IsBest(result, best)}.",
         };
-        if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
+        if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => arm.Set == best && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
@@ -317,6 +316,6 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
 
-        static bool IsPause(string metric) => Same(metric, WindowMetrics.Paused.Name);
+        static bool IsPause(string metric) => metric == WindowMetrics.Paused.Name;
     }
 }

@@ -22,7 +22,7 @@ internal static class CloseLeadersText
     private static Prose? Gap(ScenarioResult result, CloseLeaders close)
     {
         Contrast[] largest = [.. close.Gaps.Where(gap => Size(gap) > 0)
-            .GroupBy(gap => gap.Metric, StringComparer.Ordinal).Select(same => same.MaxBy(Size)!)];
+            .GroupBy(gap => gap.Metric).Select(same => same.MaxBy(Size)!)];
         if (largest is []) return null;
         IEnumerable<Prose> amounts =
             largest.Select(gap => Say($"{new Digits(gap).Step(Size(gap))} in {ContrastText.Called(gap)}"));
@@ -42,8 +42,8 @@ internal static class CloseLeadersText
             return null;
         IReadOnlyDictionary<string, string> first = values[close.First], baseline = values[result.Sets[0]];
         ILookup<bool, string> isShared =
-            first.Keys.ToLookup(key => close.Others.All(set => Same(values[set][key], first[key])));
-        string[] shared = [.. isShared[true].Where(key => !Same(first[key], baseline[key]))
+            first.Keys.ToLookup(key => close.Others.All(set => values[set][key] == first[key]));
+        string[] shared = [.. isShared[true].Where(key => first[key] != baseline[key])
             .Select(key => first[key].Length <= LongestValue ? $"{key} {first[key]}" : $"their {key}")];
         if (shared is []) return null;
         string rest = isShared[false].Any() ? $", and differ only in {Capped([.. isShared[false]], "and")}" : "";

@@ -13,7 +13,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     /// <summary>Groups of sets that differ only in that count, each in ascending order.</summary>
     private readonly CommitteeResult[][] lines =
     [
-        .. committees.GroupBy(one => one.Settings, StringComparer.Ordinal)
+        .. committees.GroupBy(one => one.Settings)
             .Select(line => line.OrderBy(one => one.Size).ToArray()),
     ];
 
@@ -38,9 +38,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         get
         {
             string[] named = [.. result.RankingMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name)
-                .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal)];
-            return [.. named.Union(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
-                .Take(Math.Max(2, named.Length))];
+                .Union(result.Limits.Select(limit => limit.Metric))];
+            return [.. named.Union(result.Estimates.Select(one => one.Metric)).Take(Math.Max(2, named.Length))];
         }
     }
 
@@ -130,8 +129,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         if (Met(committees) is [])
             return $"No size is shown to meet {Limits}, with any of the settings{WhyUnconfirmed(committees)}.";
         IEnumerable<string> each = lines
-            .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} {Nodes}" : "no size", NameOf,
-                StringComparer.Ordinal)
+            .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} {Nodes}" : "no size", NameOf)
             .Select(same => $"{same.Key} with {Joined(same, "or")}");
         return $"Sizes that meet {Limits}: {string.Join("; ", each)}."
             + (WhyUnconfirmed(committees) is [_, ..] why ? $" Some others are not confirmed{why}." : "");
@@ -145,7 +143,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         string metric = Metrics[0];
         string? condition = result.Conditions.FirstOrDefault(there =>
             committees.Any(one => result.Find(metric, one.Set, there)?.Estimate is not null));
-        string end = condition is null || Same(condition, result.Conditions[0]) ? "."
+        string end = condition is null || condition == result.Conditions[0] ? "."
             : $"{Digits.Under(condition, result)}.";
         CommitteeResult[]? line = Array.Find(lines, sets => sets[0].Size != sets[^1].Size);
         (CommitteeResult Of, IntervalEstimate Value)[] points =
@@ -173,8 +171,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     public SummaryTable Table()
     {
         string[] metrics = Metrics;
-        MetricEstimate[] shown =
-            [.. result.Estimates.Where(one => metrics.Contains(one.Metric, StringComparer.Ordinal))];
+        MetricEstimate[] shown = [.. result.Estimates.Where(one => metrics.Contains(one.Metric))];
         (string Condition, CommitteeResult Set)[] rows =
             [.. result.Conditions.SelectMany(condition => lines.SelectMany(line => line), (one, set) => (one, set))];
         bool hasStanding = committees.Any(one => Standing(one).Length > 0);

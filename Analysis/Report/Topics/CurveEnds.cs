@@ -43,7 +43,7 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
                 : Say($"{Digits.Capitalized(DecisionText.NotMeasured(metric))}.");
         }
 
-        IEnumerable<Prose> sentences = Told.GroupBy(line => Values(line, isFirst: false).Text, StringComparer.Ordinal)
+        IEnumerable<Prose> sentences = Told.GroupBy(line => Values(line, isFirst: false).Text)
             .Select((alike, i) => Sentence([.. alike], isFirst: i == 0));
         return Join(" ", sentences) + (lines.Length > MostLines ? " The other lines end between these." : "");
     }

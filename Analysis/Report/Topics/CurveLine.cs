@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -15,8 +14,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(one => one.Set)];
         return
         [
-            .. result.Levels.Where(one => Same(one.Level.Factor, axis) && run.Contains(one.Set))
-                .GroupBy(one => NameOf(result, one.Set, level => !Same(level.Factor, axis)), StringComparer.Ordinal)
+            .. result.Levels.Where(one => one.Level.Factor == axis && run.Contains(one.Set))
+                .GroupBy(one => NameOf(result, one.Set, level => level.Factor != axis))
                 .Select(line => new CurveLine(line.Key, [.. line.OrderBy(one => Harshness(one.Level))])),
         ];
     }
@@ -24,7 +23,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     /// <summary>A set's name by some of its levels, such as <c>min timeout 2s</c>.</summary>
     public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
     {
-        IEnumerable<string> series = result.Arms.Where(arm => Same(arm.Set, set)).Select(arm => arm.Series);
+        IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
         string name = !result.LevelsOf(set).Any() ? set
             : string.Join(" + ", series.Concat(result.LevelsOf(set).Where(isNamed).Select(SweepLabels.InWords)));
         return name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;

@@ -19,7 +19,7 @@ internal sealed class CurveProblems
     public CurveProblems(ScenarioResult result, CurveLine[] lines)
     {
         this.result = result;
-        ILookup<string?, Problem> problems = All().ToLookup(one => one.Set, StringComparer.Ordinal);
+        ILookup<string?, Problem> problems = All().ToLookup(one => one.Set);
         onsets =
         [
             .. from line in lines
@@ -56,7 +56,7 @@ internal sealed class CurveProblems
     }
 
     /// <summary>Whether the text names a problem of this very set.</summary>
-    public bool Names(string set) => onsets.Any(onset => Same(onset.First?.Set, set));
+    public bool Names(string set) => onsets.Any(onset => onset.First?.Set == set);
 
     public string Text()
     {
@@ -79,7 +79,7 @@ internal sealed class CurveProblems
             if (same[0] is not { First: { } problem, Level: { } level }) return $"none was found{names}";
             RunCount[] counts = [.. same.Select(one => one.First!.Count).OfType<RunCount>()];
             return $"{(place == 0 ? SweepLabels.InWords(level) : level.Text)}{names} "
-                + $"({problem.Name}{(Same(problem.Code, Counted) ? "" : InRuns(counts))}{problem.Where})";
+                + $"({problem.Name}{(problem.Code == Counted ? "" : InRuns(counts))}{problem.Where})";
         }
     }
 

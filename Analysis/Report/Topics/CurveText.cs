@@ -102,7 +102,7 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
 
     private SummaryTable Table(string metric)
     {
-        MetricEstimate[] shown = [.. result.Estimates.Where(one => Same(one.Metric, metric))];
+        MetricEstimate[] shown = [.. result.Estimates.Where(one => one.Metric == metric)];
         string title = $"{Digits.Capitalized(new Digits(metric, []).ComparedLabel)}: medians of "
             + Count(result.Seeds, "run") + ResultTables.Interval(result);
         return new SummaryTable(title, ["", "value", ResultTables.Change, "verdict"], [.. shown.Select(Row)],

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problems)
 {
     public string Of(SweepCurve curve) => string.Join(' ', curve.Levels
-        .GroupBy(Verdicts, StringComparer.Ordinal)
+        .GroupBy(Verdicts)
         .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
 
     private static string Where(CurveLevel[] levels, SweepCurve curve)
@@ -31,7 +31,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
         if (isSaid || level.BestInFlowGo is not { Ranking.Count: > 1 } best) return ofAll;
         if (best.Outcome is DecisionOutcome.Inconclusive && level.Decision.Outcome == best.Outcome) return ofAll;
         string ofFlowGo = Verdict(level, best);
-        return Same(ofFlowGo, ofAll) ? ofAll : $"{ofAll}; among the sets that flow-go has, {ofFlowGo}";
+        return ofFlowGo == ofAll ? ofAll : $"{ofAll}; among the sets that flow-go has, {ofFlowGo}";
     }
 
     private string Verdict(CurveLevel level, Decision decision)
@@ -57,14 +57,14 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
             if (decision.Gains.Select(one => PeriodMetrics.Find(one.Metric)?.Period).Distinct().ToArray()
                 is [{ } period]) typically = $" {PeriodMetrics.When(period)}{typically}";
-            string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut, StringComparer.Ordinal)];
+            string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
             int outside = decision.Ranking.Count(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Of(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
-                .Where(one => Same(one.Contrast.Set, only) && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
+                .Where(one => one.Contrast.Set == only && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
-                .Select(one => ContrastText.Called(one.Contrast)).Distinct(StringComparer.Ordinal)];
+                .Select(one => ContrastText.Called(one.Contrast)).Distinct()];
             bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)

@@ -53,7 +53,7 @@ internal static class DecisionText
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
         .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
-            .Distinct(StringComparer.Ordinal),
+            .Distinct(),
     ];
 
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
@@ -96,8 +96,7 @@ internal static class DecisionText
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    private static bool IsAbout(Decision decision, string set) =>
-        Same(decision.Leader, set) || Same(decision.Reference, set);
+    private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
 
     public static string NotMeasured(string metric) => RateMetrics.Find(metric) is not { IsOfExposed: false }
         ? $"no run measured {metric}; lengthen the runs, or "
@@ -131,10 +130,10 @@ internal static class DecisionText
     private static IEnumerable<string> NoDrawback(ScenarioResult result) =>
         from set in result.Decision?.Winners ?? []
         where result.MayBeBest(set)
-            && !result.Drawbacks.Any(one => one.Contrast.Set.Equals(set, StringComparison.Ordinal))
-        let other = set.Equals(result.Sets[0], StringComparison.Ordinal) ? result.Decision!.Reference : set
-        let metrics = result.Estimates.Where(one => one.Set.Equals(other, StringComparison.Ordinal)
-            && one.VersusBaseline is { IsHigherBetter: not null }).ToLookup(one => one.Metric, StringComparer.Ordinal)
+            && !result.Drawbacks.Any(one => one.Contrast.Set == set)
+        let other = set == result.Sets[0] ? result.Decision!.Reference : set
+        let metrics = result.Estimates.Where(one => one.Set == other
+            && one.VersusBaseline is { IsHigherBetter: not null }).ToLookup(one => one.Metric)
         let open = metrics.Count(metric => metric.Any(one => one.VersusBaseline!.Verdict is Claim.Undecided
             or Claim.Incomplete))
         select $"No drawback of {set} was detected in {Count(metrics.Count, "metric")}"

@@ -104,7 +104,7 @@ public static class DivergenceText
     /// <summary>The arms' inherent drawbacks, independent of any run.</summary>
     public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
         .Where(arm => arm.Drawback is not null)
-        .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
+        .Select(arm => arm.Drawback!).Distinct();
 
     /// <summary>Notes on the observation window, excluded cases and the scenario's assumptions.</summary>
     public static IEnumerable<string> Limits(DivergenceResult result) => Limits(result, hasKinds: true);
@@ -234,6 +234,6 @@ public static class DivergenceText
 
     internal static string Arms(DivergenceResult result, int? count = null) =>
         Invariant($"{count ?? result.Arms.Count} ") + (result.Arms.Count > 1
-            && result.Arms.All(arm => arm.Set.Equals(result.Arms[0].Set, StringComparison.Ordinal)) ? "conditions"
+            && result.Arms.All(arm => arm.Set == result.Arms[0].Set) ? "conditions"
             : result.ComparesStrategies ? "strategies" : "sets");
 }

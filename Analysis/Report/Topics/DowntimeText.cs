@@ -23,7 +23,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         : Say($"The expected downtime is {Value(result.Sets[0])} per upgrade.");
 
     /// <summary>Whether downtime is the only primary metric, and only some arms need changes to flow-go.</summary>
-    public bool AsksAboutToday => result.PrimaryMetrics is [var only] && Same(only, Metric)
+    public bool AsksAboutToday => result.PrimaryMetrics is [var only] && only == Metric
         && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo)
         && !result.Divergence!.Arms.Any(arm => arm.HasStoppingVerifiers && result.IsInFlowGo(arm.Set));
 
@@ -49,7 +49,7 @@ internal sealed class DowntimeText(ScenarioResult result)
     {
         if (result.Downtime is not { } terms) yield break;
         string[] names = [.. result.Conditions
-            .Except(terms.Chances.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
+            .Except(terms.Chances.Select(one => one.Condition)).Select(name => $"'{name}'")];
         if (names.Length > 0)
             yield return $"The expected downtime leaves out {Joined(names, "and")}; write a 'chance' to include it.";
     }
@@ -75,7 +75,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;
         foreach (BreakEven one in terms.BreakEvens.DistinctBy(one => (one.Condition, one.Below, one.Above)))
         {
-            bool isAbove = one.Chance > terms.Chances.First(chance => Same(chance.Condition, one.Condition)).Chance;
+            bool isAbove = one.Chance > terms.Chances.First(chance => chance.Condition == one.Condition).Chance;
             yield return Say($"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
                 + $"'{one.Condition}' is {(isAbove ? "above" : "below")} {Notation.Rate.Text(one.Chance)}, ")
                 + (isAbove ? $"{one.Above} overtakes {one.Below}" : $"{one.Below} overtakes {one.Above}")
@@ -83,7 +83,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         }
 
         string[] stable = [.. terms.Chances.Skip(1).Select(one => one.Condition)
-            .Except(terms.BreakEvens.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
+            .Except(terms.BreakEvens.Select(one => one.Condition)).Select(name => $"'{name}'")];
         if (stable.Length > 0)
         {
             yield return $"Whatever the chance of {Joined(stable, "or")}, no other set's mean leads by more than "
@@ -101,7 +101,7 @@ internal sealed class DowntimeText(ScenarioResult result)
                     + ". Changing them needs no new "
                 + "runs.";
         }
-        else if (!Same(ArmText.MainMetric(result), Metric) || result.Decision is null) yield break;
+        else if (ArmText.MainMetric(result) != Metric || result.Decision is null) yield break;
 
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =
@@ -112,7 +112,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }
 
-    private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => Same(one.Set, set));
+    private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => one.Set == set);
 
     private Prose Value(string set) => ArmText.Value(result, Metric, set);
 }

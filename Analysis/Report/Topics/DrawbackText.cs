@@ -10,7 +10,7 @@ internal static class DrawbackText
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
     public static IEnumerable<Prose> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
         from same in drawbacks.GroupBy(one => Line(result, one, ""))
-        let sets = same.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)
+        let sets = same.Select(one => one.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
 
     /// <summary>The work that a higher block rate adds.</summary>

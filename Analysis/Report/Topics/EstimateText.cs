@@ -33,7 +33,7 @@ public static class EstimateText
     private static IEnumerable<Prose> Notes(ScenarioResult result) =>
         from one in InAnswer(result)
         let rate = result.Divergence?.Arms
-            .FirstOrDefault(arm => arm.Condition is null && arm.Set.Equals(one.Set, StringComparison.Ordinal))
+            .FirstOrDefault(arm => arm.Condition is null && arm.Set == one.Set)
             ?.Of(Role.Execution)?.Nodes.Rate
         select Sentence(one, one.Set)
             + (one.Share < rate?.Low || one.Share > rate?.High

@@ -33,8 +33,7 @@ internal static class ExpectationText
         if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
         if (!all.All(one => one.IsPlain))
             return all.Length == 1 ? "The expectation is met." : Invariant($"All {all.Length} expectations are met.");
-        string[] clauses =
-            [.. all.GroupBy(one => one.Metric, StringComparer.Ordinal).Select(same => Clause(result, [.. same]))];
+        string[] clauses = [.. all.GroupBy(one => one.Metric).Select(same => Clause(result, [.. same]))];
         return $"In {Checked(result)}, {Joined(clauses, "and")}, as expected.";
     }
 
@@ -56,11 +55,11 @@ internal static class ExpectationText
         IReadOnlyList<ExpectationResult> all = result.Expectations;
         if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
         string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => MetricCatalogue.Named(one.Metric).Called)
-            .Distinct(StringComparer.Ordinal)];
+            .Distinct()];
         int held = all.Count(one => one.Runs > 0);
         // Without a curve, the sentence on the problem names the sets.
         string[] points = [.. result.Problems.Where(one => one.Kind is ProblemKind.ExpectationMissed)
-            .Select(one => one.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
+            .Select(one => one.Set).OfType<string>().Distinct()];
         string whose = result.Curve is null || points is [] ? "" : $" with {new ReadoutNames(result).Sets(points)}";
         yield return missed is not [] ? $"Expectations not met{whose}: {Joined(missed, "and")}."
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."

@@ -91,8 +91,7 @@ internal static class ExposureText
     private static IEnumerable<string> Periods(DivergenceResult rates, ArmExposure[] arms)
     {
         string observed = $"the {PeriodText.Length(rates)} observed";
-        string[] causes = [.. arms.OrderBy(arm => arm.Source).Select(CauseOf).OfType<string>()
-            .Distinct(StringComparer.Ordinal)];
+        string[] causes = [.. arms.OrderBy(arm => arm.Source).Select(CauseOf).OfType<string>().Distinct()];
         if (causes.Length > 0)
         {
             yield return $"{Digits.Capitalized(Strings.Joined(causes, "or"))}, more nodes can diverge the longer the "

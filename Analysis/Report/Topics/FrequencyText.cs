@@ -15,7 +15,7 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
     private const int MostConditions = 3;
 
     private readonly DivergenceArm[][] conditions = [.. result.Arms.Where(arm => tally.In(arm) is not null)
-        .GroupBy(arm => arm.Condition, StringComparer.Ordinal).Select(same => same.ToArray())];
+        .GroupBy(arm => arm.Condition).Select(same => same.ToArray())];
 
     /// <summary>Whether the sentences give every count, and name every set that has an event.</summary>
     public bool IsComplete => conditions.Length <= MostConditions && conditions.Select(Alike).All(groups =>
@@ -33,13 +33,13 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
     public string Sentences()
     {
         if (conditions is []) return "";
-        if (result.Arms.All(arm => Same(arm.Condition, result.Arms[0].Condition)))
+        if (result.Arms.All(arm => arm.Condition == result.Arms[0].Condition))
             return $"{Digits.Capitalized(tally.Event)} {Counts(conditions[0])}.";
         DivergenceArm[] others = [.. conditions.Skip(1).SelectMany(arms => arms)];
         bool areBugs = others is [_, ..] && !conditions[0].Any(arm => arm.HasBug) && others.All(arm => arm.HasBug);
         string first = (areBugs ? "Without a bug" : Under([conditions[0][0].Condition]))
             + $", {tally.Event} {Counts(conditions[0])}.";
-        var alike = conditions.Skip(1).ToLookup(Counts, arms => arms[0].Condition, StringComparer.Ordinal);
+        var alike = conditions.Skip(1).ToLookup(Counts, arms => arms[0].Condition);
         if (alike.Count >= MostConditions) return $"{first} Under the other conditions, {tally.Event} {Range(others)}.";
         return first + string.Concat(alike.Select(same => $" {Under([.. same])}, {tally.Event} {same.Key}."));
     }
@@ -49,13 +49,12 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
 
     /// <summary>The arms by their counts, the highest first.</summary>
     private DivergenceArm[][] Alike(DivergenceArm[] arms) => [.. arms.OrderByDescending(Share)
-        .GroupBy(arm => Number(arm) + (Share(arm) > 0 ? Total(arm) : ""), (_, same) => same.ToArray(),
-            StringComparer.Ordinal)];
+        .GroupBy(arm => Number(arm) + (Share(arm) > 0 ? Total(arm) : ""), (_, same) => same.ToArray())];
 
     private string Counts(DivergenceArm[] arms)
     {
         DivergenceArm[][] alike = Alike(arms);
-        bool hasAll = arms.Length == result.Arms.Count(arm => Same(arm.Condition, arms[0].Condition));
+        bool hasAll = arms.Length == result.Arms.Count(arm => arm.Condition == arms[0].Condition);
         if (alike.Length == 1 && hasAll) return $"in {First(arms)}{(arms.Length > 1 ? " with every set" : "")}";
         DivergenceArm[][] told = alike.Length <= MostCounts ? alike
             : [.. alike.Where((same, i) => i == 0 || i == alike.Length - 1 || same.Contains(arms[0]))];
@@ -76,14 +75,14 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
 
     private bool IsLucky(DivergenceArm arm) => tally == Tally.DivergedRuns && UpgradeFindings.Unharmed(arm) > 0;
 
-    private string First(params DivergenceArm[] same) => same.All(arm => Same(Total(arm), Total(same[0])))
+    private string First(params DivergenceArm[] same) => same.All(arm => Total(arm) == Total(same[0]))
         ? $"{Number(same[0])}{Total(same[0])} {tally.NounFor(tally.In(same[0])!.Total)}"
         : $"{Number(same[0])} of the {tally.NounFor(0)}";
 
     private string Range(DivergenceArm[] arms)
     {
         (string least, string most) = (First(arms.MinBy(Share)!), First(arms.MaxBy(Share)!));
-        return Same(least, most) ? $"in {most} each" : $"in {least} at best, and in {most} at worst";
+        return least == most ? $"in {most} each" : $"in {least} at best, and in {most} at worst";
     }
 
     private double Share(DivergenceArm arm) => (double)tally.In(arm)!.Events / tally.In(arm)!.Total;

@@ -29,8 +29,7 @@ internal static class GravestProblems
         foreach ((int rank, Diagnostic harm) in harms.Index())
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
-            var worst = counts.GroupBy(one => one.Key.Set, StringComparer.Ordinal)
-                .Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
+            var worst = counts.GroupBy(one => one.Key.Set).Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
             // A curve tells where a line's problem begins. Its sets are named again only beside others that fare alike.
             double? mildest = worst.Where(one => !lead.ToldOnsets.Contains((harm.Code, one.Key.Set)))
                 .Min(one => (double?)one.Value.Share);
@@ -60,7 +59,7 @@ internal static class GravestProblems
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
             if (isFirst) place = ClaimPlace.Alarm;
-            if (lead.ToldProblems.Contains(harm.Code, StringComparer.Ordinal)) place = ClaimPlace.Details;
+            if (lead.ToldProblems.Contains(harm.Code)) place = ClaimPlace.Details;
             Prose sentence = RepeatsDivergence(result, harm, findings)
                 ? $"Diverged nodes crashed repeatedly{Whose(result, counts.Keys)}."
                 : Sentence(result, harm, places);
@@ -77,7 +76,7 @@ internal static class GravestProblems
     private static AnswerClaim Late(ScenarioResult result, Diagnostic harm, Diagnostic[] all)
     {
         FindingScope[] scopes = [.. harm.Occurrences.Select(one => one.Scope)];
-        IEnumerable<FindingScope> counted = all.Where(one => Same(one.Code, harm.Code) && !one.IsLate)
+        IEnumerable<FindingScope> counted = all.Where(one => one.Code == harm.Code && !one.IsLate)
             .SelectMany(one => one.Occurrences, (_, one) => one.Scope);
         Prose what = ProblemLabels.Of(result, harm, [.. harm.Occurrences.Select(one => one with { Detail = null })]);
         string runs = scopes.Except(counted).Any() ? "" : " in further runs";
@@ -96,7 +95,7 @@ internal static class GravestProblems
         && all.Any(one => one.Code is "divergence" && (one.IsInAnswer || result.Divergence is not null));
 
     private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
-        && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code, StringComparer.Ordinal));
+        && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code));
 
     private static (string Runs, string Where) Runs(
         ScenarioResult result, FindingScope scope, Dictionary<FindingScope, RunCount> counts)
@@ -129,7 +128,7 @@ internal static class GravestProblems
         if (ProblemLabels.IsOfOneRun(result)) return ProblemLabels.WithOnset(what, some) + ".";
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
-        var conditions = places.GroupBy(same => same.Key.Where, StringComparer.Ordinal);
+        var conditions = places.GroupBy(same => same.Key.Where);
         return $"{what}{string.Join("; and", conditions.Select(Under))}.";
 
         // After several counts, their condition would seem to be only the last one's.
@@ -145,7 +144,7 @@ internal static class GravestProblems
     /// <summary>Names the sets of some scopes, and their condition if they share one.</summary>
     private static string Whose(ScenarioResult result, IEnumerable<FindingScope> scopes)
     {
-        string[] places = [.. scopes.Select(one => FindingText.Where(result, one)).Distinct(StringComparer.Ordinal)];
+        string[] places = [.. scopes.Select(one => FindingText.Where(result, one)).Distinct()];
         return WithSets(result, SetsOf(scopes)) + (places is [var only] ? only : "");
     }
 
@@ -158,5 +157,5 @@ internal static class GravestProblems
     }
 
     private static string[] SetsOf(IEnumerable<FindingScope> scopes) =>
-        [.. scopes.Select(scope => scope.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
+        [.. scopes.Select(scope => scope.Set).OfType<string>().Distinct()];
 }

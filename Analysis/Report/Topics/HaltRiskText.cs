@@ -64,7 +64,7 @@ internal static class HaltRiskText
 
     /// <summary>Says what the sign test shows beyond the verdict on the means.</summary>
     private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
-        from arm in arms.Where(arm => arm.Condition.Equals(result.Conditions[0], StringComparison.Ordinal))
+        from arm in arms.Where(arm => arm.Condition == result.Conditions[0])
             .OrderBy(arm => (!result.IsInFlowGo(arm.Set), arm.CriticalChunks)).Take(1)
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
         select $"In most runs{Digits.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "

@@ -77,10 +77,10 @@ internal static class InconclusiveText
     /// </summary>
     public static bool IsLeaderCensored(ScenarioResult result, Decision decision) =>
         result.Divergence is null && decision.Winners is [var leader, ..]
-        && result.Verdicts.Any(one => Same(one.Set, leader)
+        && result.Verdicts.Any(one => one.Set == leader
             && one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None }
-            && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal)
-            && decision.Ranking.Any(rival => rival.IsEligible && Same(rival.Set, one.Reference)));
+            && result.PrimaryMetrics.Contains(one.Metric)
+            && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
 
     /// <summary>The set that has none of the starts which a rate counts; null if both sets have some.</summary>
     public static string? WithoutCases(Contrast contrast)
@@ -95,8 +95,8 @@ internal static class InconclusiveText
     {
         return Halts(contrast.Set) || Halts(contrast.Reference);
 
-        bool Halts(string set) => result.Problems.Any(one => one.IsHalt && Same(one.Set, set))
-            || result.Decision?.Ranking.Any(one => Same(one.Set, set) && one.HarmKinds.Contains(Harm.Halt)) is true
+        bool Halts(string set) => result.Problems.Any(one => one.IsHalt && one.Set == set)
+            || result.Decision?.Ranking.Any(one => one.Set == set && one.HarmKinds.Contains(Harm.Halt)) is true
             || result.Find(WindowMetrics.Halted.Name, set, contrast.Condition)?.Estimate?.Value > 0;
     }
 

@@ -16,7 +16,7 @@ internal static class InputStatement
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
         Prose[] deciding = [.. ranked.Select(one => EstimateText.Deciding(one)
             ?? Say($"No input moves the estimated divergence of {one.Set}, {EstimateText.Percent(one.Share)}."))];
-        string[] reversals = [.. inputs.Reversals.GroupBy(one => one.Set, StringComparer.Ordinal).Select(Reversal)];
+        string[] reversals = [.. inputs.Reversals.GroupBy(one => one.Set).Select(Reversal)];
         Prose[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
             : [.. deciding, .. reversals];

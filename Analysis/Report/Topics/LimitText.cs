@@ -58,7 +58,7 @@ internal static class LimitText
 
         bool isRarelyBroken = met.Any(set => RarelyBroken(result, set).Any());
         string[] limited = [.. result.Bounds.Where(one => one.Key is BoundKey.Limits).Select(one => one.Metric)
-            .Union(result.Limits.Select(one => one.Metric), StringComparer.Ordinal)
+            .Union(result.Limits.Select(one => one.Metric))
             .Select(metric => MetricCatalogue.Named(metric).Called)];
         if (limited is [] || !(isRarelyBroken || met.Length == result.Sets.Count)) yield break;
         yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the "
@@ -122,14 +122,14 @@ internal static class LimitText
     public static string Advice(ScenarioResult result) =>
         // Seeds help only if some set lacks nothing else.
         result.Bounds.Where(one => one is { Key: BoundKey.Limits, Cause: not null })
-            .GroupBy(one => one.Set, StringComparer.Ordinal).Select(set => set.MinBy(one => one.Cause)!)
+            .GroupBy(one => one.Set).Select(set => set.MinBy(one => one.Cause)!)
             .MaxBy(one => one.Cause) is { } open
             ? BoundText.Remedy(open)
             : "add seeds, or lengthen the runs";
 
     /// <summary>A set's limit results, most severe first.</summary>
     public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
-        result.Limits.Where(limit => limit.Set.Equals(set, StringComparison.Ordinal));
+        result.Limits.Where(limit => limit.Set == set);
 
     /// <summary>
     /// Describes a limit breach: <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>

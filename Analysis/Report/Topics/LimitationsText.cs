@@ -59,7 +59,7 @@ internal static class LimitationsText
             one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
 
         string[] Removed(MechanismResult other) => [.. other.Limitations.Where(one => one.IsMet is true)
-            .Select(one => Invariant($"{one.Number}")).Intersect(left, StringComparer.Ordinal)];
+            .Select(one => Invariant($"{one.Number}")).Intersect(left)];
     }
 
     /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>

@@ -36,8 +36,8 @@ internal static class LivenessCases
     public static string Sets(ScenarioResult result, string[] sets)
     {
         IEnumerable<string> names =
-            from series in result.Arms.IntersectBy(sets, arm => arm.Set, StringComparer.Ordinal)
-                .GroupBy(arm => arm.Series, arm => arm.Factors, StringComparer.Ordinal)
+            from series in result.Arms.IntersectBy(sets, arm => arm.Set)
+                .GroupBy(arm => arm.Series, arm => arm.Factors)
             from levels in Merged([.. series.Select(own => own.Select(level => (level.Factor, level.Text)).ToArray())])
             select levels is "" ? series.Key : $"{series.Key} ({levels})";
         return OverrideText.Named(result.Arms is [] ? sets : names);
@@ -47,10 +47,10 @@ internal static class LivenessCases
     private static string[] Merged(List<(string Name, string Text)[]> groups)
     {
         foreach (string name in groups.SelectMany(group => group, (_, label) => label.Name).Reverse()
-            .Distinct(StringComparer.Ordinal))
+            .Distinct())
         {
             groups = [.. groups
-                .GroupBy(group => string.Join('\n', WithLevel(group, name, "")), StringComparer.Ordinal)
+                .GroupBy(group => string.Join('\n', WithLevel(group, name, "")))
                 .Select(same => WithLevel(same.First(), name, Levels(same, name)))];
         }
 
@@ -59,10 +59,10 @@ internal static class LivenessCases
 
     private static (string Name, string Text)[] WithLevel(
         (string Name, string Text)[] group, string name, string level) =>
-        [.. group.Select(label => Same(label.Name, name) ? (name, level) : label)];
+        [.. group.Select(label => label.Name == name ? (name, level) : label)];
 
     private static string Levels(IEnumerable<(string Name, string Text)[]> groups, string name) => Joined(
-        groups.Select(group => Array.Find(group, label => Same(label.Name, name)))
+        groups.Select(group => Array.Find(group, label => label.Name == name))
             .Select(label => label is (LivenessRow.Phase, "dkg") ? "DKG" : label.Text ?? ""), "or");
 
     private static string Phrase((string Name, string Text) label) => label switch

@@ -4,7 +4,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Comparison.LivenessValues;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -46,7 +45,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs, (string Name,
     public bool Fails => Finalization >= Finalization.Stalls || Missed + Fallbacks > 0;
 
     /// <summary>A key that rows share if they differ only in their phase.</summary>
-    public string Case => string.Join('\n', Labels.Where(label => !Same(label.Name, Phase)));
+    public string Case => string.Join('\n', Labels.Where(label => label.Name != Phase));
 
     /// <summary>The rows of a result; none unless its runs have the metrics of liveness.</summary>
     public static LivenessRow[] Of(ScenarioResult result) =>
@@ -55,7 +54,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs, (string Name,
            let runs = sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null).ToArray()
            where runs.Length > 0
            let set = sample.Scope.Set!
-           let arm = result.Arms.FirstOrDefault(one => Same(one.Set, set))
+           let arm = result.Arms.FirstOrDefault(one => one.Set == set)
            select new LivenessRow(set, runs,
            [
                ("", arm?.Series ?? set), .. arm?.Factors.Select(level => (level.Factor, level.Text)) ?? [],
@@ -76,7 +75,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs, (string Name,
     }
 
     /// <summary>Its level of a factor; null if it has none.</summary>
-    public string? Level(string name) => Labels.FirstOrDefault(label => Same(label.Name, name)).Text;
+    public string? Level(string name) => Labels.FirstOrDefault(label => label.Name == name).Text;
 
     public bool Matches(LivenessRow other, int[] columns) =>
         columns.All(column => Labels[column] == other.Labels[column]);

@@ -72,8 +72,7 @@ internal static class LivenessText
     /// </summary>
     private static IEnumerable<Prose> Stalls(ScenarioResult result, LivenessRow[] rows)
     {
-        LivenessRow[][] series =
-            [.. rows.GroupBy(row => row.Labels[0].Text, (_, own) => own.ToArray(), StringComparer.Ordinal)];
+        LivenessRow[][] series = [.. rows.GroupBy(row => row.Labels[0].Text, (_, own) => own.ToArray())];
         return series.GroupBy(Outcomes, NameOf).Select(same => result.Sets.Count == 1 || IsUnnamed()
             ? Say($"Finalization {same.Key}.")
             : Say($"Under {Strings.Joined(same, "and")}, finalization {same.Key}."));

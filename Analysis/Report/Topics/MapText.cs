@@ -43,7 +43,7 @@ internal static class MapText
     /// The cells that have counted runs, grouped into series. Each series fixes one factor and varies the other.
     /// </summary>
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
-        .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
+        .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y)];
 
     public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
 
@@ -56,7 +56,7 @@ internal static class MapText
     public static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
         map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
 
-    public static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
+    public static string Tight(string level) => level.Replace(" %", "%");
 
     /// <summary>Describes the first adjacent levels between which the outcome starts or stops holding.</summary>
     private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
@@ -83,8 +83,8 @@ internal static class MapText
 
     /// <summary>The runs of each cell that meet the outcome.</summary>
     private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
-        [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct(StringComparer.Ordinal)],
-        [.. map.Cells.GroupBy(cell => cell.Y, Cell, StringComparer.Ordinal).Select(row => (Prose[])[row.Key, .. row])],
+        [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct()],
+        [.. map.Cells.GroupBy(cell => cell.Y, Cell).Select(row => (Prose[])[row.Key, .. row])],
         Uncounted(map));
 
     private static Prose Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"

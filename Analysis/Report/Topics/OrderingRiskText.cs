@@ -18,8 +18,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     /// <summary>The strategies with a result; the strategy that defined the strata comes first.</summary>
     public string[] Strategies { get; } = [.. result.Risks.Select(risk => risk.Strategy)
-        .Distinct(StringComparer.Ordinal)
-        .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
+        .Distinct()
+        .OrderByDescending(name => name == result.Screening!.Strategy)];
 
     public Claims Of()
     {
@@ -80,7 +80,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     /// </summary>
     public string? Losing(StratumRisk total) =>
         Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost
-        && total.Strategy.Equals(screening.Strategy, StringComparison.Ordinal)
+        && total.Strategy == screening.Strategy
             ? Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes")
             : null;
 

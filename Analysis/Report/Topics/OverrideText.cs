@@ -27,7 +27,7 @@ internal static class OverrideText
     private static string Answer(ScenarioResult result)
     {
         IGrouping<string, string> sets = result.Cancelled.Where(one => one.IsRanked)
-            .GroupBy(one => one.Variant, one => one.Set, StringComparer.Ordinal).First();
+            .GroupBy(one => one.Variant, one => one.Set).First();
         return $"No winner: '{sets.Key}' does not reach {Named(sets)}.";
     }
 

@@ -23,7 +23,7 @@ internal static class PeriodClaims
         {
             Details = result.Subject is AnswerSubject.Impact ? [] : [.. Costs(result, samples), Recovering(result)],
             Qualifiers = [ShortRuns.Sentence(result)],
-            Caveats = samples.GroupBy(one => one.Condition, StringComparer.Ordinal)
+            Caveats = samples.GroupBy(one => one.Condition)
                 .Select(same => ("period", (Prose?)(Times(result, [.. same]) + Lengths([.. same])))),
         };
     }
@@ -55,7 +55,7 @@ internal static class PeriodClaims
         MetricEstimate[] during = [.. Estimates(result, Period.During)];
         if (result.Sets.Count == 1)
         {
-            return during.Where(one => samples.Any(sample => Same(sample.Condition, one.Condition)))
+            return during.Where(one => samples.Any(sample => sample.Condition == one.Condition))
                 .OrderByDescending(one => one.Estimate!.Value).Take(1).Select(one => Say(
                     $"{Opening(one)}, {Subject(one.Metric)} {Value(result, one)}."));
         }
@@ -106,9 +106,9 @@ internal static class PeriodClaims
     private static IEnumerable<MetricEstimate[]> Telling(ScenarioResult result, IEnumerable<MetricEstimate> all)
     {
         MetricEstimate[] bySize = [.. all.OrderByDescending(one => one.VersusBaseline!.Size)];
-        return bySize.Where(one => Same(one.Set, result.Decision?.Leader))
+        return bySize.Where(one => one.Set == result.Decision?.Leader)
             .OrderByDescending(one => one.VersusBaseline!.IsCost).Take(1).Concat(bySize.Take(1))
-            .DistinctBy(one => one.Set, StringComparer.Ordinal)
+            .DistinctBy(one => one.Set)
             .GroupBy(one => (one.Metric, one.Condition, one.VersusBaseline!.Reference), (_, same) => same.ToArray());
     }
 
@@ -116,7 +116,7 @@ internal static class PeriodClaims
     private static IEnumerable<MetricEstimate> Estimates(ScenarioResult result, Period period)
     {
         HashSet<string> names = [.. LatencySubject.Deciding(result).Select(one => PeriodMetrics.In(one, period).Name)
-            .Except(result.PrimaryMetrics, StringComparer.Ordinal)];
+            .Except(result.PrimaryMetrics)];
         return result.Estimates.Where(one => one.Estimate is not null && names.Contains(one.Metric));
     }
 
@@ -171,7 +171,7 @@ internal static class PeriodClaims
     private static Prose? UnjudgedSchedule(ScenarioResult result)
     {
         string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
-            .Select(sample => sample.Scope.Set!).Distinct(StringComparer.Ordinal)];
+            .Select(sample => sample.Scope.Set!).Distinct()];
         if (sets is []) return null;
         bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
         return $"{(isAlways ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "

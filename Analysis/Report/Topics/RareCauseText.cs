@@ -56,7 +56,7 @@ public static class RareCauseText
     {
         if (result.Screening is not null) return new OrderingRiskText(result).Of();
         DivergenceResult first = result.Samples[0].Result;
-        string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct(StringComparer.Ordinal)];
+        string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
         return new Claims(Topic.Study)
         {
             Conclusion = Answer(result, strategies),
@@ -94,7 +94,7 @@ public static class RareCauseText
             risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence })];
         if (risks.Length == 0) return $"No screened run {Where(result, Stratum.WithCause)} has a result.";
         string[] anyway = [.. strategies.Where(strategy => Anyway(result, strategy) is not null)];
-        risks = [.. risks.Where(risk => !anyway.Contains(risk.Strategy, StringComparer.Ordinal))];
+        risks = [.. risks.Where(risk => !anyway.Contains(risk.Strategy))];
         if (risks.Length == 0)
             return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
         string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
@@ -108,7 +108,7 @@ public static class RareCauseText
 
     /// <summary>A strategy's name, marked if flow-go lacks it.</summary>
     internal static string Qualified(RareCauseResult result, string strategy) => result.Samples
-        .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name.Equals(strategy, StringComparison.Ordinal))
+        .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name == strategy)
         .Select(DivergenceText.Qualified).FirstOrDefault(strategy);
 
     internal static Prose SizeOf(RareCauseResult result, StratumRisk risk) =>

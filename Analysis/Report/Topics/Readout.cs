@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -69,7 +68,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         if (FollowsFromRuns(metric)) return [Counts.CalculatedRisk(metric)];
         if (Counts.TallyOf(metric) is { } tally)
             return [Counts.Of(tally), Counts.CalculatedRisk(metric), .. Counts.Verdicts(leads, metric)];
-        MetricLead[] own = Array.FindAll(leads, lead => Same(PeriodMetrics.Plain(lead.Metric), metric));
+        MetricLead[] own = Array.FindAll(leads, lead => PeriodMetrics.Plain(lead.Metric) == metric);
         if (own is [var only] && RestatesRuns(only)) return [Values.OfRivals(only), Counts.CalculatedRisk(metric)];
         return [.. Values.Of(own), Counts.CalculatedRisk(metric)];
     }
@@ -78,13 +77,12 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     private bool RestatesRuns(MetricLead lead) => UpgradeColumns.IsOfNodes(lead.Metric)
         && leads[0] is var runs && (runs.Metric, runs.Set) == (Tally.DivergedRuns.Metric, lead.Set)
         && runs.All.First().Compared.Set is { Value: 0, Censoring: Bound.None }
-        && lead.Wins.All(win => runs.Wins.Any(told => Same(told.Reference, win.Reference)));
+        && lead.Wins.All(win => runs.Wins.Any(told => told.Reference == win.Reference));
     private bool FollowsFromRuns(string metric) => ReadoutLeads.CountsRuns(result)
-        && (Same(metric, Tally.DivergedRuns.Metric)
+        && (metric == Tally.DivergedRuns.Metric
             || (!Counts.HasDivergence && ReadoutLeads.IsOfDivergence(metric) && IsZero(metric)));
 
-    private bool IsZero(string metric) =>
-        !result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate?.Value > 0);
+    private bool IsZero(string metric) => !result.Estimates.Any(one => one.Metric == metric && one.Estimate?.Value > 0);
 
     private static Prose Paragraph(IEnumerable<Prose?> sentences) =>
         Prose.Join(" ", sentences.Where(one => one?.Text is [_, ..]));

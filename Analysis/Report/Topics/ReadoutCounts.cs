@@ -57,8 +57,8 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
             .SelectMany(lead => lead.Wins, (lead, win) => (Lead: lead, Rival: win.Reference))
             .GroupBy(one => (one.Lead.Set, one.Rival), one => one.Lead);
         return from pair in pairs
-               where Same(pair.First().Metric, metric)
-               let conditions = names.Where([.. pair.Where(lead => Same(lead.Metric, metric))])
+               where pair.First().Metric == metric
+               let conditions = names.Where([.. pair.Where(lead => lead.Metric == metric)])
                group pair.Key.Rival by (pair.Key.Set, Tally: TallyOf(metric)!, Where: conditions) into rivals
                let tally = rivals.Key.Tally
                let less = tally.Rate is { } rate ? $"significantly less often {rate.Heading}"
@@ -74,7 +74,7 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
         if (result.Decides.Append(metric).Any(one => RateMetrics.Find(one) is not null))
             return RateMetrics.Find(metric);
         bool hasStarts = UpgradeColumns.Metrics(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
-        return hasStarts && Same(metric, result.Decides[0]) ? RateMetrics.ExposedStart : null;
+        return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
     }
 
     /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.

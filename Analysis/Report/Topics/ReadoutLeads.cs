@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -24,12 +23,12 @@ internal static class ReadoutLeads
             (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
                 PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
         return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
-            .OrderBy(lead => !Same(lead.Metric, Tally.DivergedRuns.Metric));
+            .OrderBy(lead => lead.Metric != Tally.DivergedRuns.Metric);
     }
 
     private static bool IsShown(ScenarioResult result, MetricLead lead)
     {
-        if (Digits.IsWeighted(result, lead.Metric)) return Same(lead.Condition, result.Conditions[0]);
+        if (Digits.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
         return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
             || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
     }

@@ -94,8 +94,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
     /// <summary>The ties of leads that concern the same sets.</summary>
     private static Tie[][] Grouped(Tie[] ties)
     {
-        return [.. ties.GroupBy(one => one.Lead)
-            .GroupBy(SetsOf, (_, same) => same.SelectMany(own => own).ToArray(), StringComparer.Ordinal)];
+        return [.. ties.GroupBy(one => one.Lead).GroupBy(SetsOf, (_, same) => same.SelectMany(own => own).ToArray())];
 
         static string SetsOf(IGrouping<MetricLead, Tie> own) => string.Join('\n',
             own.Select(one => one.Contrast.Reference).Append(own.Key.Set).Order(StringComparer.Ordinal));
@@ -106,8 +105,8 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
     {
         MetricLead[] some = [.. ties.Select(one => one.Lead).Distinct()];
         if (some.Length == leads.Length) return "";
-        ILookup<string, MetricLead> all = leads.ToLookup(Subject, StringComparer.Ordinal);
-        return " " + Joined(some.GroupBy(Subject, StringComparer.Ordinal).Select(same =>
+        ILookup<string, MetricLead> all = leads.ToLookup(Subject);
+        return " " + Joined(some.GroupBy(Subject).Select(same =>
             ((all.Count > 1 ? $"in {NameOf(same.First())}" : "")
                 + (same.Count() < all[same.Key].Count() ? names.Where([.. same]) : "")).TrimStart())
             .Select(text => text is "" ? $"in {names.Metric(some[0].Metric)}" : text), conjunction);
@@ -126,7 +125,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
     {
         if (!IsHarm(tie.Metric)) return false;
         if (IsByConstruction(tie)) return true;
-        if (Same(tie.Metric, Tally.DivergedRuns.Metric)) return false;
+        if (tie.Metric == Tally.DivergedRuns.Metric) return false;
         return leads.Where(lead => IsHarm(lead.Metric)).SelectMany(lead => lead.Wins).Any(win =>
             (win.Set, win.Reference) == (tie.Set, tie.Reference)
             || ((win.Reference, win.Set) == (tie.Set, tie.Reference) && tie.MeanGain <= 0));
@@ -140,8 +139,8 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
         && PrintedRates.ArmOf(result, tie.Reference, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
 
     private IEnumerable<string> Impossible() => leads
-        .Where(lead => Same(lead.Metric, Tally.DivergedRuns.Metric) && lead.Ties.Any(IsByConstruction))
-        .GroupBy(lead => lead.Set, StringComparer.Ordinal)
+        .Where(lead => lead.Metric == Tally.DivergedRuns.Metric && lead.Ties.Any(IsByConstruction))
+        .GroupBy(lead => lead.Set)
         .Select(same => $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.");
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>

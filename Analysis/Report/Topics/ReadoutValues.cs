@@ -16,7 +16,7 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
     /// <summary>The cells that these sentences read out.</summary>
     public static IEnumerable<(string Metric, string Set, string Condition)> Quoted(ScenarioResult result) =>
         from same in ReadoutLeads.Of(result, result.Decision)
-            .GroupBy(lead => PeriodMetrics.Plain(lead.Metric), StringComparer.Ordinal)
+            .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
         from lead in Told(result, [.. same]).Select(alike => alike[0])
         from set in References(result, lead).Select(one => one.Reference).Append(lead.Set)
         select (lead.Metric, set, lead.Condition);
@@ -46,14 +46,14 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
                 lead.IsBest ? null : References(result, lead)[0].Reference), (_, same) => same.ToArray())
             .Concat(open.Select(lead => (MetricLead[])[lead]));
 
-        bool IsDoubt(Contrast tie) => tie.Reversed.IsSuspect && hasWin[true].Any(won => Same(won.Set, tie.Reference));
+        bool IsDoubt(Contrast tie) => tie.Reversed.IsSuspect && hasWin[true].Any(won => won.Set == tie.Reference);
     }
 
     /// <summary>The baseline. If the leader does not beat that, a set that differs from the leader comes first.
     /// </summary>
     private static Contrast[] References(ScenarioResult result, MetricLead lead)
     {
-        Contrast[] baseline = [.. lead.All.Where(one => Same(one.Reference, result.Sets[0]))];
+        Contrast[] baseline = [.. lead.All.Where(one => one.Reference == result.Sets[0])];
         if (lead.Wins.Intersect(baseline).Any()) return baseline;
         if (lead.Wins.Any()) return [lead.Wins.First(), .. baseline];
         return [.. lead.All.OrderByDescending(one => one.Size).Take(1).Union(baseline)];
@@ -64,7 +64,7 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
         MetricLead lead = alike[0];
         Contrast[] references = References(result, lead);
         string proviso = Proviso(alike, references[0]);
-        string subject = proviso is "" && Same(lastLeader, lead.Set) ? "It also" : proviso + names.Set(lead.Set);
+        string subject = proviso is "" && lastLeader == lead.Set ? "It also" : proviso + names.Set(lead.Set);
         lastLeader = lead.Set;
         (string comparative, string superlative) = Adjectives(references[0]);
         string metric = names.Metric(alike.Select(one => one.Metric).FirstOrDefault(RunPeriods.Has, lead.Metric));

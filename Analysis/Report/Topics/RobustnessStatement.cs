@@ -32,8 +32,7 @@ internal static class RobustnessStatement
                 + "it breaks a limit or halts."],
         };
         if (result.HasUntestedSet) return claims;
-        string[] losers = robustness.Unbeaten.Count == 0 ? []
-            : [.. robustness.Tested.Except(robustness.Unbeaten, StringComparer.Ordinal)];
+        string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
         Prose? assumed = result.Decision is not { } decision ? null
             : Say($"With the assumed model: {new Readout(result, decision).Text()}");
 
@@ -109,7 +108,7 @@ internal static class RobustnessStatement
     /// A table per primary metric: each set in the base case, and under its worst condition and variant.
     /// </summary>
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
-        from metric in robustness.WorstCases.GroupBy(worst => worst.Metric, StringComparer.Ordinal)
+        from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
         let amounts = new Digits(metric.Key, metric.Select(worst => worst.Estimate?.Value))
         select new SummaryTable($"{Digits.Capitalized(amounts.Label)}: "
                 + (amounts.IsOfWindow ? "means" : "medians unless marked"),
@@ -153,8 +152,7 @@ internal static class RobustnessStatement
         Prose start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
                 : Say($"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}"));
-        return $"{start}, "
-            + $"{Where(robustness.Cases.First(one => one.Name.Equals(worst.Case, StringComparison.Ordinal)))}.";
+        return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
     }
 
     private static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"

@@ -43,6 +43,6 @@ internal static class RollbackText
 
         /// <param name="cases">A node's cases, from the one in which it diverged.</param>
         private static bool WentBack(DivergenceCase[] cases) => cases.Any(one =>
-            one is { WasDiverged: true, Group.IsImageNew: false } && !Same(one.Image, cases[0].Image));
+            one is { WasDiverged: true, Group.IsImageNew: false } && one.Image != cases[0].Image);
     }
 }

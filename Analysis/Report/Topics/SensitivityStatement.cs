@@ -67,7 +67,7 @@ internal static class SensitivityStatement
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
     public static IEnumerable<(string, Prose?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
-        from names in all.GroupBy(name => unfit.Contains(name, StringComparer.Ordinal))
+        from names in all.GroupBy(name => unfit.Contains(name))
         let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
         select ("variants", (Prose?)$"Not varied, because {why}: {string.Join(", ", names)}.");
 
@@ -173,7 +173,7 @@ internal static class SensitivityStatement
     {
         Decision? decision = result.Decision;
         VariantDecision[] others = [.. sensitivity.Decisions.Where(one => one.Winners.Count > 0
-            && !one.Winners.Intersect(decision?.Winners ?? [], StringComparer.Ordinal).Any())];
+            && !one.Winners.Intersect(decision?.Winners ?? []).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
         yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
             + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
@@ -191,7 +191,7 @@ internal static class SensitivityStatement
     public static Prose Range(SensitivityAnswer answer, string? assumption)
     {
         IntervalEstimate[] values = [.. answer.Variants.Where(one =>
-                string.Equals(one.Assumption, assumption ?? one.Assumption, StringComparison.Ordinal))
+                one.Assumption == (assumption ?? one.Assumption))
             .Append(answer.Assumed).Select(one => one.Estimate).OfType<IntervalEstimate>().OrderBy(one => one.Value)];
         return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
     }

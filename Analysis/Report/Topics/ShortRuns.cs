@@ -17,7 +17,7 @@ internal static class ShortRuns
         if (result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Leader: not null } decision) return null;
         SamplePeriods[] samples = Of(result);
         return samples.Where(one => one.LacksAfter).Select(one => one.Set)
-            .Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal).Any()
+            .Intersect(decision.At(SetPlace.Unbeaten)).Any()
             ? $"{Clause(result, samples)}, so there is no winner on latency"
             : null;
     }
@@ -49,8 +49,8 @@ internal static class ShortRuns
     private static string Clause(ScenarioResult result, SamplePeriods[] samples)
     {
         (int few, int all) = (samples.Sum(one => one.TooShortRuns), samples.Sum(one => one.Runs));
-        string[] sets = [.. samples.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
-        string[] conditions = [.. samples.Select(one => one.Condition).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. samples.Select(one => one.Set).Distinct()];
+        string[] conditions = [.. samples.Select(one => one.Condition).Distinct()];
         string runs = few < all ? $"{(2 * few > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)

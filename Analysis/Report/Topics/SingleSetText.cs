@@ -64,14 +64,14 @@ internal static class SingleSetText
     {
         if (result is not { PrimaryMetrics: [var metric, ..], Limits: [], Divergence: not null }) return null;
         ReadoutCounts counts = new(result, new ReadoutNames(result));
-        return Same(metric, WindowMetrics.Halted.Name) ? counts.Of(Tally.Of(metric)!) : null;
+        return metric == WindowMetrics.Halted.Name ? counts.Of(Tally.Of(metric)!) : null;
     }
 
     private static Prose Value(ScenarioResult result)
     {
         if (MainOf(result) is not { } main) return "No headline metric was measured.";
         MetricEstimate[] others = [.. result.Estimates.Where(one => one != main && one.Estimate is not null
-            && one.Metric.Equals(main.Metric, StringComparison.Ordinal))];
+            && one.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)
         {
             return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
@@ -96,13 +96,13 @@ internal static class SingleSetText
         return $"{start}{remark}{under}.";
     }
 
-    private static string Unmeasured(string metric) => Same(metric, ScheduleDrift.Drift.Name)
+    private static string Unmeasured(string metric) => metric == ScheduleDrift.Drift.Name
         ? "The runs are too short to judge the schedule."
         : $"No run measured {metric}; name another metric under 'decides'.";
 
     /// <summary>The first primary metric as the base case has it: with a period only if that is disturbed.</summary>
     public static string MainMetric(ScenarioResult result) =>
-        SamplePeriods.All(result).Any(one => Same(one.Condition, result.Conditions[0]))
+        SamplePeriods.All(result).Any(one => one.Condition == result.Conditions[0])
             ? result.RankingMetrics[0]
             : result.PrimaryMetrics[0];
 

@@ -34,7 +34,7 @@ internal sealed class StageBudget
     private StageBudget(ScenarioResult result, SampleBudget[] all, string subject)
     {
         (this.result, this.all) = (result, all);
-        Compared = [.. all.Where(one => one.Runs > 0 && (Same(one.Set, result.Sets[0]) || Same(one.Set, subject)))];
+        Compared = [.. all.Where(one => one.Runs > 0 && (one.Set == result.Sets[0] || one.Set == subject))];
         Sets = Leading(MostSets);
     }
 
@@ -130,17 +130,17 @@ internal sealed class StageBudget
         Contrast? basis = result.Decision is not { } decision ? null
             : DecisionText.Improvement(result, decision) ?? decision.Gains.Concat(decision.Costs).FirstOrDefault();
         string?[] candidates = [subject, basis?.Set, basis?.Reference, result.Decision?.Leader, result.Sets[^1]];
-        string other = candidates.OfType<string>().FirstOrDefault(set => !Same(set, result.Sets[0]), result.Sets[0]);
+        string other = candidates.OfType<string>().FirstOrDefault(set => set != result.Sets[0], result.Sets[0]);
         return
         [
-            .. budgets.GroupBy(one => one.Condition, StringComparer.Ordinal)
+            .. budgets.GroupBy(one => one.Condition)
                 .Where(sets => sets.Any(one => one.Runs > 0)).Select(sets => new StageBudget(result, [.. sets], other))
-                .OrderByDescending(one => IsAsked(result) && Same(one.Condition, basis?.Condition)),
+                .OrderByDescending(one => IsAsked(result) && one.Condition == basis?.Condition),
         ];
     }
 
     private static LatencyStage? LastAsked(ScenarioResult result) => Explained
-        .Where(one => one.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name, StringComparer.Ordinal)))
+        .Where(one => one.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
         .Max(one => (LatencyStage?)one.Last);
 
     private double Change(StageText stage) => Compared[1].Means[stage.Index] - Compared[0].Means[stage.Index];

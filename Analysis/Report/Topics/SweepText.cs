@@ -11,8 +11,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class SweepText(ScenarioResult result, string? other = null)
 {
     private readonly string metric = other ?? ArmText.MainMetric(result);
-    private readonly StudyArm[][] lines =
-        [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set, StringComparer.Ordinal)))];
+    private readonly StudyArm[][] lines = [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))];
 
     private string Factor => result.Arms[0].Factors[0].Factor;
 
@@ -32,8 +31,7 @@ internal sealed class SweepText(ScenarioResult result, string? other = null)
     public static string[] Metrics(ScenarioResult result) =>
     [
         .. Explained(result).Union(
-            Any(result, WindowMetrics.Halted.Name, one => one.Value > 0) ? [WindowMetrics.Halted.Name] : [],
-            StringComparer.Ordinal),
+            Any(result, WindowMetrics.Halted.Name, one => one.Value > 0) ? [WindowMetrics.Halted.Name] : []),
     ];
 
     /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
@@ -45,7 +43,7 @@ internal sealed class SweepText(ScenarioResult result, string? other = null)
         if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
         IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
             .Where(part => Any(result, part, one => one.High > 0));
-        return [.. parts.Prepend(main).Distinct(StringComparer.Ordinal)];
+        return [.. parts.Prepend(main).Distinct()];
     }
 
     private static bool Any(ScenarioResult result, string metric, Func<IntervalEstimate, bool> isSo) =>
@@ -81,7 +79,7 @@ internal sealed class SweepText(ScenarioResult result, string? other = null)
            let arm = ArmText.ArmOf(result, gap.Set)
            let rival = ArmText.ArmOf(result, gap.Reference)
            let size = Math.Abs(gap.Difference?.Value ?? 0)
-           where arm.Strategy.Equals(rival.Strategy, StringComparison.Ordinal)
+           where arm.Strategy == rival.Strategy
                && arm.Factors.SequenceEqual(rival.Factors) && size > Math.Abs(trend)
            orderby gap.IsSignificant descending, size descending
            select gap).FirstOrDefault();
@@ -90,10 +88,10 @@ internal sealed class SweepText(ScenarioResult result, string? other = null)
 
     /// <summary>Diverged runs, and then the deciding metrics in the written order.</summary>
     private string[] Asked => [.. (ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : (string[])[])
-        .Union(result.Decides, StringComparer.Ordinal)];
+        .Union(result.Decides)];
 
     /// <summary>Whether the sentence has no verdict of its own, as that on the diverged runs covers it.</summary>
-    private bool FollowsRuns => ReadoutLeads.IsOfDivergence(metric) && !Strings.Same(metric, Asked[0]);
+    private bool FollowsRuns => ReadoutLeads.IsOfDivergence(metric) && metric != Asked[0];
 
     /// <summary>Adds a sentence for each deciding metric that the sweep changes.</summary>
     public Claims AddedTo(Claims claims)

@@ -9,8 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomClaims
 {
     /// <summary>The codes of the findings that report symptoms, the gravest first.</summary>
-    private static readonly string[] Codes =
-        [.. Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(StringComparer.Ordinal)];
+    private static readonly string[] Codes = [.. Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct()];
 
     /// <summary>A finding's place among the symptoms, the gravest first; null if it reports none.</summary>
     public static int? RankOf(string code) => Array.IndexOf(Codes, code) is >= 0 and var rank ? rank : null;
@@ -31,9 +30,9 @@ internal static class SymptomClaims
             // A leader's count alone would hide that its rival has more.
             bool isOfAll = favoured.Count == 0 || sets.Length == result.Sets.Count
                 || (one.Occurrences.Count < FindingText.MostNamed
-                    && sets.Intersect(favoured, StringComparer.Ordinal).Any());
+                    && sets.Intersect(favoured).Any());
             Occurrence[] own = [.. one.Occurrences.Where(found => !found.IsTrendOnly
-                && (isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal)))];
+                && (isOfAll || favoured.Contains(found.Scope.Set)))];
             if (own is []) continue;
             Prose sentence = one.Of(own, result, isShort: true).Content;
             yield return new(Topic.Symptoms, ClaimRank.Symptom, sentence) { Code = one.Code, Sets = SetsOf(own) };
@@ -94,7 +93,7 @@ internal static class SymptomClaims
                select (sample.Scope.Set!, longest.Value),
         ];
         if (pauses.Length == 0) return null;
-        string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. pauses.Select(one => one.Set).Distinct()];
         return "Problems does not count a planned pause of up to "
             + Figure.Duration(pauses.Max(one => one.Seconds)).Words
             + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".")
@@ -104,5 +103,5 @@ internal static class SymptomClaims
     }
 
     private static string[] SetsOf(IEnumerable<Occurrence> found) =>
-        [.. found.Select(one => one.Scope.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
+        [.. found.Select(one => one.Scope.Set).OfType<string>().Distinct()];
 }

@@ -53,7 +53,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
     private bool NamesFlagsOnly => !IsOfFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
-        || (tune.FlagsOnly is { } own && !Same(own.Set, tune.Overall.Set)));
+        || (tune.FlagsOnly is { } own && own.Set != tune.Overall.Set));
 
     /// <summary>Whether the overall advice is to change flags.</summary>
     private bool IsOfFlags =>
@@ -77,7 +77,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> Advised =>
-        tune.Chosen.Where(one => Same(one.Set, tune.Overall.Set) || !KeepsFlags(tune.FlagsOnly!));
+        tune.Chosen.Where(one => one.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
 
     /// <inheritdoc cref="Recommended"/>
     public static string? RecommendedIn(ScenarioResult result) =>
@@ -95,10 +95,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ProposedSet[] sets = [.. tune.Chosen, .. tune.Proposals.Where(one => !tune.Chosen.Contains(one))];
         string[][] rows =
         [
-            .. from change in sets.SelectMany(set => set.Changes).DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .. from change in sets.SelectMany(set => set.Changes).DistinctBy(one => one.Name)
                orderby change.NeedsRelease
                select (string[])[change.Name, change.Today, .. sets.Select(set =>
-                   set.Changes.FirstOrDefault(one => Same(one.Name, change.Name))?.Value ?? "same")],
+                   set.Changes.FirstOrDefault(one => one.Name == change.Name)?.Value ?? "same")],
         ];
         if (rows.Length == 0) yield break;
         yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(one => one.Set)],
@@ -170,7 +170,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private Prose ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
 
     private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
-        problem.Kind is ProblemKind.ExpectationMissed && Same(problem.Set, set.Set));
+        problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set.Set);
 
     private string Doubt(TuneChoice choice, Contrast? gain) => choice.Decision.PlaceOf(choice.Set!).Place switch
     {
@@ -192,7 +192,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Serious(string set) => result.Drawbacks
-        .Where(one => one.IsSerious && Same(one.Contrast.Set, set))
+        .Where(one => one.IsSerious && one.Contrast.Set == set)
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
 
     /// <summary>
@@ -263,7 +263,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
-        string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
+        string[] ties = [.. choice.Decision.Winners.Where(one => one != set.Set)];
         if (ties.Length > 0 && ties.Length < choice.Decision.Winners.Count)
         {
             yield return choice.Decision.AreEquivalent ? $"{set.Set} is equivalent to {Joined(ties, "and")}."
@@ -307,7 +307,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     }
 
     private string[] RangeEnds() =>
-        tune.Chosen.SelectMany(set => set.AtRangeEnd).Distinct(StringComparer.Ordinal).ToArray() is [_, ..] names
+        tune.Chosen.SelectMany(set => set.AtRangeEnd).Distinct().ToArray() is [_, ..] names
             ? [$"Better values may lie beyond the end of the range in {Joined(names, "and")}."]
             : [];
 }

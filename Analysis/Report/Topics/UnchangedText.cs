@@ -27,7 +27,7 @@ internal static class UnchangedText
 
     /// <summary>The challenges that changed a run, if the sets differ and so have a verdict to test.</summary>
     public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
-        : [.. result.Challenges.Except(result.Unchanged.IdleVariants, StringComparer.Ordinal)];
+        : [.. result.Challenges.Except(result.Unchanged.IdleVariants)];
 
     public static IEnumerable<Occurrence> Findings(ScenarioResult result) =>
         from one in result.Unchanged.Inputs
@@ -61,13 +61,13 @@ internal static class UnchangedText
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
     private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
-        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name, StringComparer.Ordinal))
+        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name))
             : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
 
     /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
     private static bool IsTooLate(UnchangedInput one, ScenarioResult result) => IsVariant(one)
         && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
-            && one.Name.Equals(problem.Condition, StringComparison.Ordinal));
+            && one.Name == problem.Condition);
 
     private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 
@@ -92,7 +92,7 @@ internal static class UnchangedText
     private static Prose Sentence(UnchangedInput[] same)
     {
         bool isOne = same.Length == 1;
-        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct(StringComparer.Ordinal)];
+        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct()];
         string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
         string start = $"No run changed with {Names(same)}";
         if (same[0].CannotApply)
@@ -112,7 +112,7 @@ internal static class UnchangedText
     private static string Names(UnchangedInput[] same)
     {
         if (IsVariant(same[0])) return OverrideText.Named(same.Select(one => $"'{one.Name}'"));
-        return same.DistinctBy(one => one.Reference, StringComparer.Ordinal).Count() == 1
+        return same.DistinctBy(one => one.Reference).Count() == 1
             ? OverrideText.Named(same.Select(one => one.Name)) + Versus(same[0])
             : OverrideText.Named(same.Select(one => one.Name + Versus(one)));
 

@@ -11,7 +11,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private const int MostHeadingLines = 6, UsualHeadingLines = 3;
 
     /// <summary>Fitting a table wraps each heading many times.</summary>
-    private readonly Dictionary<string, string[]> wordsOfHeadings = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string[]> wordsOfHeadings = [];
 
     private readonly int labelWidth = table.Rows.Select(row => Indent(row).Length + row.Label.Length)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
@@ -58,7 +58,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         foreach ((int i, KeyRow row) in table.Rows.Index())
         {
             KeyRow? above = table.Rows.ElementAtOrDefault(i - 1);
-            if (row.Group is not "" && !Strings.Same(row.Group, above?.Group)) text.Write($"  {row.Group}\n");
+            if (row.Group is not "" && row.Group != above?.Group) text.Write($"  {row.Group}\n");
             string[][] cells =
             [
                 [.. StatementWriter.Wrapped(Indent(row) + row.Label, first, Indent(row) + " ")],
@@ -116,7 +116,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private static IEnumerable<Range> Groups(KeyColumn[] columns)
     {
         int[] starts = [.. Enumerable.Range(0, columns.Length)
-            .Where(i => i == 0 || !Strings.Same(columns[i].Group, columns[i - 1].Group)), columns.Length];
+            .Where(i => i == 0 || columns[i].Group != columns[i - 1].Group), columns.Length];
         return starts.Zip(starts.Skip(1), (from, until) => from..until);
     }
 

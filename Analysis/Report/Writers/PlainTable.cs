@@ -72,7 +72,7 @@ internal static class PlainTable
 
             string[] label = row[0].Split(GroupMark, 2);
             whole = label.Length > 1 ? row[0] + GroupMark : null;
-            if (label is [var own, _] && !string.Equals(own, group, StringComparison.Ordinal))
+            if (label is [var own, _] && own != group)
                 lines.Add(([group = own, .. row.Skip(1).Select(_ => "")], Tone.Plain));
             lines.Add(([label.Length > 1 ? $"  {label[1]}" : row[0], .. row.Skip(1)], table.ToneOf(i)));
         }

@@ -245,7 +245,7 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
             rows, notes)
         {
             TerminalNotes = [.. notes.Select(note =>
-                note.Replace(nameof(MessageKind.Pledge), "Guarantee", StringComparison.Ordinal))],
+                note.Replace(nameof(MessageKind.Pledge), "Guarantee"))],
         };
     }
 

@@ -122,7 +122,7 @@ public static class BenchWorld
             ? ""
             : string.Create(CultureInfo.InvariantCulture,
                 $"\n    faults: [ {{ crash: {{ role: consensus, share: {offline:P0} }}, during: 0s..100000000s }} ]")
-                .Replace(" %", "%", StringComparison.Ordinal);
+                .Replace(" %", "%");
         string text = string.Create(CultureInfo.InvariantCulture, $$"""
             format: 2
             scenarios:

@@ -94,7 +94,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         expected, actual);
 
     public void Same(string field, string? expected, string? actual) =>
-        Note(field, string.Equals(expected, actual, StringComparison.Ordinal), expected, actual);
+        Note(field, expected == actual, expected, actual);
 
     public void Same(string field, JsonElement expected, IReadOnlyList<int> actual)
     {

@@ -146,7 +146,7 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
         string name = Path.GetFileName(path);
         string[] files = JsonFiles(path);
         if (files.Length == 0) throw new RecordingException("the folder has no test vectors (*.json)");
-        return Array.Find(Known(rules), known => string.Equals(known.Name, name, StringComparison.Ordinal))
+        return Array.Find(Known(rules), known => known.Name == name)
             is { } family ? new RecordedFolder(family, files) : throw new RecordingException("unknown test family");
     }
 

@@ -39,9 +39,9 @@ internal sealed class OrderingRecordings : IRunRecordings
     private static string OutcomeOf(RecordedRow row, LimitationsResult result)
     {
         OrderingResult found = result.Mechanisms
-            .Where(one => one.Name.Equals(row.Text("set"), StringComparison.Ordinal)).SelectMany(one => one.Orderings)
+            .Where(one => one.Name == row.Text("set")).SelectMany(one => one.Orderings)
             .FirstOrDefault(one => one.Ordering.Role == Role.Execution
-                && one.Ordering.Name.Equals(row.Text("ordering"), StringComparison.Ordinal))
+                && one.Ordering.Name == row.Text("ordering"))
             ?? throw new RecordingException($"{ScenarioName} has no such ordering in set '{row.Text("set")}'");
         return JsonNamingPolicy.KebabCaseLower.ConvertName(found.Outcome.ToString());
     }

@@ -25,7 +25,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
 
     private void ReplayTree(JsonElement tree, Comparison comparison)
     {
-        var ids = new Dictionary<string, BlockId>(StringComparer.Ordinal) { ["root"] = new(1) };
+        var ids = new Dictionary<string, BlockId>() { ["root"] = new(1) };
         var snapshots = new Snapshots(ids["root"], Root(tree.Get("rootState")),
             support with { NewestRead = ulong.MaxValue });
         int number = 0;

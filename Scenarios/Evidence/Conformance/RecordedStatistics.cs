@@ -35,7 +35,7 @@ internal static class RecordedStatistics
     public static RecordedRow? Find(string folder) =>
         Directory.GetFiles(Path.GetDirectoryName(folder)!, "*.csv").Order(StringComparer.Ordinal)
             .SelectMany(RecordedRow.Read).FirstOrDefault(row => row.Text("program") is "flow-go"
-                && row.Text("scenario").Equals(Path.GetFileName(folder), StringComparison.Ordinal));
+                && row.Text("scenario") == Path.GetFileName(folder));
 
     public static void Compare(PlannedRun run, RecordedRow recorded, Comparison comparison)
     {

@@ -36,9 +36,9 @@ internal sealed class SealingRecordings : IRunRecordings
         }
 
         ILookup<string, PlannedRun> planned = Plan.Of(ScenarioFile.Load(Path.Combine(folder, ScenariosName)))
-            .ToLookup(run => run.Key.Scenario, StringComparer.Ordinal);
+            .ToLookup(run => run.Key.Scenario);
         foreach (IGrouping<string, RecordedRow> rows in RecordedRow.Read(Path.Combine(folder, RowsName))
-            .GroupBy(row => row.Text("situation"), StringComparer.Ordinal))
+            .GroupBy(row => row.Text("situation")))
         {
             comparison.Case(rows.Key, () =>
             {

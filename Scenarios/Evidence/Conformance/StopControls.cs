@@ -49,7 +49,7 @@ internal sealed class StopControls(string name) : IRecordings
 internal sealed class RecordedExecutionNode : IExecutionKnowledge
 {
     private readonly List<string> names = [];
-    private readonly Dictionary<string, (Height Height, string Parent)> blocks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (Height Height, string Parent)> blocks = [];
     private readonly Dictionary<Height, BlockId> finalized = [];
     private readonly HashSet<BlockId> executed = [];
     private readonly SealedBeacons beacons = new();

@@ -17,7 +17,7 @@ internal static class ClosedForms
 
     private static Dictionary<string, double> Read()
     {
-        var values = new Dictionary<string, double>(StringComparer.Ordinal);
+        var values = new Dictionary<string, double>();
         foreach (IReadOnlyList<YamlScalar> row in OwnFile.Rows("closed-forms.csv"))
             values.Add(row[0].Text, double.Parse(row[2].Text, CultureInfo.InvariantCulture));
         return values;

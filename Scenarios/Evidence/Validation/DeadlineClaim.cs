@@ -44,7 +44,7 @@ internal sealed class DeadlineClaim : IPublishedFigures
         Func<DeadlineRow> healthy = DeadlineRow.Of(bench, 0, "off");
         ILookup<string, Func<DeadlineRow>> bad =
             (from how in Kinds from percent in Percents.Skip(1) select (how, Row: DeadlineRow.Of(bench, percent, how)))
-            .ToLookup(each => each.how, each => each.Row, StringComparer.Ordinal);
+            .ToLookup(each => each.how, each => each.Row);
         Func<DeadlineRow>[] claimed =
             [.. from how in Kinds from percent in Claimed select DeadlineRow.Of(bench, percent, how, hasGossip: true)];
         return () => Compare([.. claimed.Select(row => row())], healthy(), how => bad[how].Select(row => row()));

@@ -190,7 +190,7 @@ internal sealed class EpochLosses : IPublishedFigures
         return
         [
             "| failed views per 1,000 | epochs or runs | median | min | max |", "|---|---|---|---|---|",
-            .. epochs.GroupBy(epoch => epoch.Year, StringComparer.Ordinal)
+            .. epochs.GroupBy(epoch => epoch.Year)
                 .Select(year => Row($"mainnet, {year.Key}", [.. year.Select(epoch => epoch.Lost)])),
             Row("simulated, no node offline", Of(none, FinalizedChain.LostViews)),
             Row("simulated, ordinary outages", Of(ordinary, FinalizedChain.LostViews)),

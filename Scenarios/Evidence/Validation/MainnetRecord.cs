@@ -44,7 +44,7 @@ internal static class MainnetRecord
     /// <summary>The number of surveyed upgrades without an incident, with or without a ledger service.</summary>
     public static int Uneventful(bool hasService) => Surveyed.Count(one => one.HasService == hasService)
         - Forks.Count(fork => Surveyed
-            .First(one => one.Date.Equals(fork.Hcu, StringComparison.Ordinal)).HasService == hasService);
+            .First(one => one.Date == fork.Hcu).HasService == hasService);
 
     private static double? Number(string text) =>
         text.Length == 0 ? null : double.Parse(text, CultureInfo.InvariantCulture);

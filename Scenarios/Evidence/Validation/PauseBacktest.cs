@@ -230,7 +230,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
     {
         IEnumerable<PlannedRun> planned = Plan
             .Of(ScenarioFile.Of("hcu-pause", OwnFile.Read("hcu-pause.yaml").Text))
-            .Where(run => string.Equals(run.Scenario.Name, scenario, StringComparison.Ordinal));
+            .Where(run => run.Scenario.Name == scenario);
         Func<double[]> seconds = bench.Each([.. planned.Select(run => run.Spec)],
             measured => RunFigures.Of(measured)[ExecutionPauses.Pause]);
         return () => [.. seconds().Select(pause => pause / SecondsPerMinute)];

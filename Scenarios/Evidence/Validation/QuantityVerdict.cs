@@ -27,7 +27,7 @@ internal sealed record QuantityVerdict(
            group (Finding: finding, Family: each.Family.Id)
                by finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What) into values
            select new QuantityVerdict(values.Key, [.. values.Select(value => value.Finding)],
-               [.. values.Select(value => value.Family).Distinct(StringComparer.Ordinal)]),
+               [.. values.Select(value => value.Family).Distinct()]),
     ];
 
     /// <summary>A simulated value's signed error in percent of the measured one; both values if that is 0.</summary>

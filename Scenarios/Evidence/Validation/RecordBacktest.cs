@@ -87,14 +87,14 @@ public sealed class RecordBacktest : IPublishedFigures
     /// </summary>
     public static FamilyResult Compare(IReadOnlyList<BacktestArm> all)
     {
-        ILookup<string, BacktestArm> arms = all.ToLookup(arm => arm.Scenario, StringComparer.Ordinal);
+        ILookup<string, BacktestArm> arms = all.ToLookup(arm => arm.Scenario);
         BacktestArm[] spread = [.. arms[Spread.Scenario]];
         BacktestArm fitted = spread.LastOrDefault(Spread.IsConsistent) ?? spread[0];
         MeasuredQuantity halts = new("mainnet", "share of HCUs that halt");
         Finding[] findings =
         [
             AsPlanned(spread.Single(arm => arm.Share is DefaultShare)).About(halts, "without early nodes"),
-            Overall(fitted, arms["early"].Single(arm => arm.Share.Equals(fitted.Share, StringComparison.Ordinal)))
+            Overall(fitted, arms["early"].Single(arm => arm.Share == fitted.Share))
                 .About(halts, "all"),
             Pause("study-in-process", BookedPauses.InProcess, spread[0])
                 .AsFit("the swap delay of 8 min is the recorded pause itself"),
@@ -223,8 +223,7 @@ public sealed class RecordBacktest : IPublishedFigures
 
     private static IEnumerable<string> LeftOut()
     {
-        int Mishaps(string kind) =>
-            MainnetRecord.Surveyed.Count(one => one.Mishap.Equals(kind, StringComparison.Ordinal));
+        int Mishaps(string kind) => MainnetRecord.Surveyed.Count(one => one.Mishap == kind);
         yield return Invariant($"The studies leave out failed boundary transactions ({Mishaps("failed transaction")} ")
             + Invariant($"HCUs) and a second HCU on the same day ({Mishaps("repeated")}). Their releases have no bug, ")
             + "and their nodes have no shared failures or resource limits. So they also leave out all of mainnet's "

@@ -22,8 +22,7 @@ public sealed class ValidateCommand(IReadOnlyList<IPublishedFigures> families, T
     /// <exception cref="InvariantViolation">A FlowSim invariant is violated.</exception>
     public int Run(string? only, string path, int workers, CancellationToken cancel)
     {
-        IPublishedFigures[] chosen =
-            [.. families.Where(family => only is null || string.Equals(family.Id, only, StringComparison.Ordinal))];
+        IPublishedFigures[] chosen = [.. families.Where(family => only is null || family.Id == only)];
         if (chosen.Length == 0)
             throw new ScenarioException(
                 $"--only {only} is not a known family; {Nearest.Allowed(only!, [.. families.Select(f => f.Id)])}");
@@ -161,7 +160,7 @@ public sealed class ValidationReport(IReadOnlyList<(IPublishedFigures Family, Fa
         [
             .. result.Findings.Where(finding => finding.Explanation.Length > 0)
                 .Where(finding => finding.Verdict != FigureVerdict.Agrees)
-                .GroupBy(finding => finding.Explanation, finding => finding.Target.Id, StringComparer.Ordinal)
+                .GroupBy(finding => finding.Explanation, finding => finding.Target.Id)
                 .Select(ids => $"- {string.Join(", ", ids)}: {ids.Key}.\n"),
         ];
         if (explained.Length > 0) text.Write("\n");

@@ -30,8 +30,7 @@ public sealed partial class Workbench : IWork
     public static Workbench Of(WorkOrder order)
     {
         Workbench bench = new();
-        PublishedFigures.All.Single(family => string.Equals(family.Id, order.Text, StringComparison.Ordinal))
-            .Prepare(bench);
+        PublishedFigures.All.Single(family => family.Id == order.Text).Prepare(bench);
         return bench;
     }
 
@@ -127,8 +126,7 @@ internal static class WrittenRuns
             """;
         ScenarioFile file = ScenarioFile.Of("validation", text);
         if (variant is not null) file = file.With(file.Scenarios[0], [variant]);
-        return [.. Plan.Of(file).Where(run => string.Equals(run.Scenario.World, variant, StringComparison.Ordinal))
-            .Select(run => run.Spec)];
+        return [.. Plan.Of(file).Where(run => run.Scenario.World == variant).Select(run => run.Spec)];
     }
 }
 
@@ -154,5 +152,5 @@ public sealed record RunFigures(IReadOnlyDictionary<string, double> Values)
     public double this[MetricDefinition metric] => Values[metric.Name];
 
     public static RunFigures Of(Measurement run) =>
-        new(run.Values.ToDictionary(value => value.Name, value => value.Value, StringComparer.Ordinal));
+        new(run.Values.ToDictionary(value => value.Name, value => value.Value));
 }

@@ -136,7 +136,7 @@ public sealed class BriefCommand(
 
     private static bool HasFinishedPage(ResultsFolder folder, string file) =>
         Path.Combine(folder.FolderOf(file), $"{Page}.html") is var path && File.Exists(path)
-        && !File.ReadAllText(path).Contains(BriefSheet.Draft, StringComparison.Ordinal);
+        && !File.ReadAllText(path).Contains(BriefSheet.Draft);
 
     private Made Rehearse(BriefOrder order, string file, string command, IReadOnlyList<Rehearsal> rehearsals,
         bool isContinued, CancellationToken cancel)
@@ -147,8 +147,8 @@ public sealed class BriefCommand(
         return made with
         {
             Outcomes = made.Scenarios.ToDictionary(done => done.Result.Scenario, done => new Outcome(
-                    rehearsals.First(one => one.Name.Equals(done.Result.Scenario, StringComparison.Ordinal)),
-                    done.Runs), StringComparer.Ordinal),
+                    rehearsals.First(one => one.Name == done.Result.Scenario),
+                    done.Runs)),
         };
     }
 

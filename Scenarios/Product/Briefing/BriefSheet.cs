@@ -50,11 +50,11 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     {
         Inventory inventory = plan.Inventory;
         yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
-            .GroupBy(version => version.ToString(), StringComparer.Ordinal)
+            .GroupBy(version => version.ToString())
             .Select(same => $"{Words.Count(same.Count(), "node")} on {same.Key}")) + ".";
         if (inventory.Flavours.Count > 0)
             yield return $"Build suffixes ({string.Join(", ", inventory.Flavours.Values
-                .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))}) mark builds of the same release; "
+                .Distinct().Order(StringComparer.Ordinal))}) mark builds of the same release; "
                 + "each node keeps its suffix.";
         string[] kept = [.. plan.KeptNewer.Select(one => one.Node.Name)];
         if (kept.Length > 0)

@@ -223,7 +223,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         var planned = Rehearsal.AsPlanned(upgrade,
             height + SimDuration.Max(Half(order), plan.End) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
-            .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
+            .GroupBy(node => node.Operator).OrderByDescending(own => own.Count())
             .ThenBy(own => own.Key, StringComparer.Ordinal).First();
         return
         [
@@ -298,7 +298,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             upgrade with
             {
                 Governance = deleted,
-                Rollouts = [.. upgrade.Rollouts.Where(one => !one.Image.Equals(release, StringComparison.Ordinal))],
+                Rollouts = [.. upgrade.Rollouts.Where(one => one.Image != release)],
             });
     }
 

@@ -64,7 +64,7 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     /// </summary>
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
     [
-        .. run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal)
+        .. run.Starts.GroupBy(start => start.Node)
             .Where(node => node.Any(start => start.IsManifest) && !node.Any(start => start.IsExposed))
             .Select(node => node.First(start => start.IsManifest)),
     ];
@@ -120,7 +120,7 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
     [
-        .. run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => node.Last())
+        .. run.Starts.GroupBy(start => start.Node).Select(node => node.Last())
             .Where(last => last.EndedBy == StopCause.Outdated),
     ];
 

@@ -18,12 +18,12 @@ internal static class Duties
             ["Action", .. chores.Select(chore => chore.What)],
             [order.At is null ? "When" : "When (UTC)", .. chores.Select(chore => chore.When)],
             ["Success check", .. chores.Select(chore => chore.Worked)],
-            .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct(StringComparer.Ordinal)
+            .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct()
                 .Order(StringComparer.OrdinalIgnoreCase).Select(IReadOnlyList<string> (name) =>
                 [
                     name,
                     .. chores.Zip(members, (chore, nodes) => Cell(chore, order.Inventory,
-                        [.. nodes.Where(node => node.Operator.Equals(name, StringComparison.Ordinal))])),
+                        [.. nodes.Where(node => node.Operator == name)])),
                 ]),
         ];
     }
@@ -40,7 +40,7 @@ internal static class Duties
         let nodes = own.Where(node => node.Role == role).ToArray()
         where nodes.Length > 0
         let limit = chore.Step?.Limits.FirstOrDefault(one => one.Nodes.Contains(nodes[0]))
-        select string.Join(", ", nodes.GroupBy(inventory.FlavourOf, StringComparer.Ordinal)
+        select string.Join(", ", nodes.GroupBy(inventory.FlavourOf)
                 .OrderBy(build => build.Key, StringComparer.Ordinal)
                 .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
                     : $" (tag v{chore.Step?.Version ?? inventory.To}{build.Key})")))

@@ -76,7 +76,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
         List<string> notes = [.. new SnapshotLayer(snapshot, world, new Place(path, 1, 1), takesMembers: false).Notes];
         string members = SnapshotLayer.ByRole(snapshot.Active);
         string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
-        if (members.Length > 0 && !members.Equals(listed, StringComparison.Ordinal))
+        if (members.Length > 0 && members != listed)
             notes.Add($"{path}: its members ({members}) differ from the node list ({listed}); the list is simulated");
         if (snapshot is { Phase: SnapshotPhase.Committed, IsFallbackTriggered: true })
             notes.Add($"{path}: epoch fallback mode (EFM) is triggered; the committed next epoch begins, but no DKG "

@@ -19,7 +19,7 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     /// </summary>
     public static NodeSpec[] InOrder(IEnumerable<NodeSpec> nodes) =>
     [
-        .. nodes.GroupBy(node => node.Operator, StringComparer.Ordinal).SelectMany(own => own.Index())
+        .. nodes.GroupBy(node => node.Operator).SelectMany(own => own.Index())
             .OrderBy(one => one.Index).Select(one => one.Item),
     ];
 

@@ -83,7 +83,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
     public string Abandoned => string.Join(" or ", Inventory.Newer.Select(one => one.Version).Order()
-        .Select(version => version.ToString()).Distinct(StringComparer.Ordinal));
+        .Select(version => version.ToString()).Distinct());
 
     /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
     public bool RevertsExecutors => Nodes(StepKind.Revert).Any(node => node.Role == Role.Execution);

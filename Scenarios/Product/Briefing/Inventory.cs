@@ -17,8 +17,7 @@ public sealed record Inventory(
     public IReadOnlyList<(NodeSpec Node, SemanticVersion Version)> Newer { get; init; } = [];
 
     /// <summary>The build suffix of each node that has one, such as <c>-arm</c>, by node name.</summary>
-    internal IReadOnlyDictionary<string, string> Flavours { get; init; } =
-        new Dictionary<string, string>(StringComparer.Ordinal);
+    internal IReadOnlyDictionary<string, string> Flavours { get; init; } = new Dictionary<string, string>();
 
     /// <summary>Whether no node is older than the target.</summary>
     public bool IsDone => Versions.All(version => version.CompareTo(To) == 0);
@@ -58,7 +57,7 @@ public sealed record Inventory(
 
     /// <summary>The most common version, the newest on a tie; null if there are none.</summary>
     internal static SemanticVersion? MostCommon(IEnumerable<SemanticVersion> versions) => versions
-        .GroupBy(version => version.ToString(), StringComparer.Ordinal).OrderByDescending(same => same.Count())
+        .GroupBy(version => version.ToString()).OrderByDescending(same => same.Count())
         .ThenByDescending(same => same.First()).FirstOrDefault()?.First();
 
     public IEnumerable<NodeSpec> Of(Role role) => Nodes.Where(node => node.Role == role);
@@ -109,7 +108,7 @@ public sealed record Inventory(
         {
             Newer = [.. nodes.Zip(versions).Where(one => one.Second.CompareTo(target) > 0)],
             Flavours = nodes.Zip(images).Where(one => one.Second.Flavour.Length > 0)
-                .ToDictionary(one => one.First.Name, one => one.Second.Flavour, StringComparer.Ordinal),
+                .ToDictionary(one => one.First.Name, one => one.Second.Flavour),
         };
         foreach ((Role role, int least, string why) in (ReadOnlySpan<(Role, int, string)>)
             [
@@ -140,7 +139,7 @@ public sealed record Inventory(
 
         NodeImage Resolve(YamlScalar cell, NodeImage image)
         {
-            NodeImage? known = Array.Find(tagged, one => one.Digest!.Equals(image.Digest, StringComparison.Ordinal));
+            NodeImage? known = Array.Find(tagged, one => one.Digest! == image.Digest);
             if (image.Version is null)
                 return known ?? throw cell.At.Error(image.Digest is null
                     ? $"'{cell.Text}' is not a version; write for instance 0.49.0, or an image such as "

@@ -44,8 +44,7 @@ internal static class NodeScripts
 
     /// <summary>A script's text. It includes what it sources, so that operators can copy it alone.</summary>
     public static string TextOf(string name) => InputFile.BuiltIn("Briefing", name).Text.Replace(
-        $". \"$(dirname \"$0\")/{Check}\"", InputFile.BuiltIn("Briefing", Check).Text.Split('\n', 2)[1],
-        StringComparison.Ordinal);
+        $". \"$(dirname \"$0\")/{Check}\"", InputFile.BuiltIn("Briefing", Check).Text.Split('\n', 2)[1]);
 
     public static string Watching(string arguments) => $"sh {Watch} {Metrics} {arguments}";
 

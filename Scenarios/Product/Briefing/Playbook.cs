@@ -127,7 +127,7 @@ public abstract partial class Playbook(string name, string moment)
             [
                 .. from ofRole in all.Where(RestartRule.Covers).GroupBy(node => node.Role)
                    let most = rule.MostTogether(ofRole.Key)
-                   from own in ofRole.GroupBy(node => node.Operator, StringComparer.Ordinal)
+                   from own in ofRole.GroupBy(node => node.Operator)
                    where own.Count() > most
                    select new OperatorLimit([.. own], most),
             ],

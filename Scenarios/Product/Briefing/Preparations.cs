@@ -125,7 +125,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
     private IEnumerable<(string, string)> StoppedByOne() =>
         from own in plan.Steps.SelectMany(step => step.Limits)
-            .GroupBy(limit => limit.Nodes[0].Operator, StringComparer.Ordinal)
+            .GroupBy(limit => limit.Nodes[0].Operator)
         let most = Words.List([.. own.Select(limit => RestartText.Nodes(limit.MostOffline, limit.Nodes[0].Role))])
         select ("Restart in batches",
             $"{own.Key} may have at most {most} offline at a time, or the network may stall.");
@@ -243,5 +243,5 @@ public sealed class Preparations(BriefOrder order, int clusters)
         Enumerable.Range(0, PerChunk).Aggregate(1.0, (chance, i) => chance * Math.Max(0, some - i) / (of - i));
 
     private IEnumerable<IGrouping<string, NodeSpec>> ByOperator(Role role) =>
-        inventory.Of(role).GroupBy(node => node.Operator, StringComparer.Ordinal);
+        inventory.Of(role).GroupBy(node => node.Operator);
 }

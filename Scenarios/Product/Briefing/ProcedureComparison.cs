@@ -168,7 +168,5 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
 
     private static DivergenceArm ArmOf(ScenarioResult result, string set) =>
-        result.Divergence!.Arms.First(arm => Same(arm.Set, set));
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+        result.Divergence!.Arms.First(arm => arm.Set == set);
 }

@@ -68,7 +68,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
         ProcedureComparison compared = new(Share,
         [
             .. timings.Select(timing => new ProcedureRuns(timing, Strain.Healthy,
-                [.. outcomes[0].Runs.Where(run => run.Key.Set.Equals(timing.Name, StringComparison.Ordinal))])),
+                [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
             .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Strain, done.Runs)),
         ], order.IsShareKnown)
         { MostShare = (double)order.MostAffected / StudyFormat.Everything };
@@ -85,7 +85,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
     public YamlMapping Cell(VerifierTiming timing, Strain strain)
     {
         (SimDuration height, SimDuration delay) = (Lead + timing.Before, strain.Late ?? SimDuration.Zero);
-        int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator, StringComparer.Ordinal)
+        int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator)
             .Select(own => own.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
         PlannedChange change = new(version, HeightAt(height), Share)

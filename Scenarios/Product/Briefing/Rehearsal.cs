@@ -107,15 +107,15 @@ public sealed partial record Rehearsal(string Name, string If)
         [
             // The first image is the default, and the one that executes correctly before the change.
             .. inventory.Nodes.Except(early).Select(FirstVersion).Append(inventory.To).Order()
-                .Prepend(trusted).DistinctBy(ImageOf, StringComparer.Ordinal)
+                .Prepend(trusted).DistinctBy(ImageOf)
                 .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), IsNew(version))),
-            .. early.DistinctBy(FirstImage, StringComparer.Ordinal).Select(node =>
+            .. early.DistinctBy(FirstImage).Select(node =>
                 Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
                     with { Comment = "    # assumed not to diverge before the revert" }),
         ];
         return Mapping(("images", images), ("initial", inventory.Nodes
-                .GroupBy(FirstImage, node => node.Name, StringComparer.Ordinal)
-                .Where(same => !same.Key.Equals(ImageOf(trusted), StringComparison.Ordinal))
+                .GroupBy(FirstImage, node => node.Name)
+                .Where(same => same.Key != ImageOf(trusted))
                 .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
             .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
 
@@ -189,7 +189,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
 
     /// <summary>The number of runs that end with a diverged execution node.</summary>
-    internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node, StringComparer.Ordinal)
+    internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node)
         .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
 
     /// <summary>The longest stall of sealing in any run, in real time.</summary>

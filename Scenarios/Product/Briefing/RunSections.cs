@@ -108,11 +108,10 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
     private static string Story(Outcome outcome)
     {
-        string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)];
+        string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct().Order(StringComparer.Ordinal)];
         // A diverged node that restarts with its diverged state counts only once.
         ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => Outcome.WrongOf(run)
-            .GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => node.ToArray()))];
+            .GroupBy(start => start.Node).Select(node => node.ToArray()))];
         double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
             .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
         string story = nodes.Length == 1
@@ -121,7 +120,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
                 + FormattableString.Invariant($" each execute {blocks:0} blocks incorrectly (median). ");
         ProcessStart[] found = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
         if (found.Length == 0) return story + "It is not detected.";
-        string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct(StringComparer.Ordinal));
+        string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct());
         double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
             starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
                 - starts.Min(start => start.ManifestAtSeconds))];
@@ -167,7 +166,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
                     FormattableString.Invariant($"{outcome.Runs.Count(Outcome.HasHalted)} of {outcome.Runs.Count}"),
                     .. Delays(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
-                        .Distinct(StringComparer.Ordinal).Count()}"),
+                        .Distinct().Count()}"),
                     FormattableString.Invariant(
                         $"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
                     .. IfActivating(FormattableString.Invariant($"{outcome.Activated} of {outcome.Runs.Count}")),

@@ -73,7 +73,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     private string Found()
     {
         if (Stopped.Count == 0) return "In no run.";
-        string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
+        string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If).Select(alike =>
             $"{Words.Count(alike.Count(), "run")} "
                 + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
         return $"In {string.Join("; in ", when)}. Nodes involved in the first: "

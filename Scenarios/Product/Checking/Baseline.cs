@@ -42,7 +42,7 @@ public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, 
             Files = others.Length == 0 ? tonight.Files : Files,
             Runs = [.. others, .. tonight.Runs],
             Metrics = others.Length == 0 ? tonight.Metrics
-                : [.. Metrics.Union(tonight.Metrics.Where(IsOnRequest), StringComparer.Ordinal)],
+                : [.. Metrics.Union(tonight.Metrics.Where(IsOnRequest))],
         };
     }
 
@@ -83,7 +83,7 @@ public static class BaselineText
         + "with --accept";
 
     private static readonly HashSet<string> Main = MetricCatalogue.All.Where(metric => metric.IsHeadline)
-        .Select(metric => metric.Name).ToHashSet(StringComparer.Ordinal);
+        .Select(metric => metric.Name).ToHashSet();
 
     public static void Write(TextWriter text, Baseline baseline)
     {
@@ -248,7 +248,7 @@ public static class BaselineText
             for (int i = 1; i < words.Length; i++)
             {
                 RunKey key = KeyOf(header[i]);
-                if (words[0].Equals(SafetyMeasure.HaltedAtEnd.Name, StringComparison.Ordinal))
+                if (words[0] == SafetyMeasure.HaltedAtEnd.Name)
                     halts.Add(key, FigureWord.Parse(words[i]) is { } flag ? flag.Value > 0 : null);
                 else if (CountWord.RateOf(words[0]) is not { } rate) Add(figures[key], words[0], words[i]);
                 else if (CountWord.Parse(words[i]) is { } count) counts[key].Add(rate, count);
@@ -257,11 +257,11 @@ public static class BaselineText
 
         private void TakeRun(string[] words)
         {
-            Dictionary<string, Bounded> measured = new(StringComparer.Ordinal);
+            Dictionary<string, Bounded> measured = [];
             for (int i = Before.Length; i < words.Length - 1; i++) Add(measured, header[i], words[i]);
             RunKey key = KeyOf(words[0]);
             figures.Add(key, measured);
-            counts.Add(key, new(StringComparer.Ordinal));
+            counts.Add(key, []);
             string[] wrong = List(words[3]);
             foreach (string word in wrong) WrongRun.Sentence(word);
             string? old = After(OldMark, words[2]);
@@ -352,7 +352,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
         [.. WrongRun.Words(run, record, unmet)],
         ValuesOf(run, record.Measurement).Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
-            value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
+            value => value.Number with { Value = FigureWord.Rounded(value.Value) }), plan)
         {
             Planned = run,
             Counts = record.Measurement.Counts,
@@ -368,7 +368,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// </summary>
     public static RunLine OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked),
-        failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(StringComparer.Ordinal), plan)
+        failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(), plan)
     {
         Planned = run,
     };
@@ -379,11 +379,10 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>
     /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
     /// </summary>
-    internal bool HasInputsOf(RunLine now) =>
-        now.Planned is { } run ? HasInputsOf(run) : Asked.Equals(now.Asked, StringComparison.Ordinal);
+    internal bool HasInputsOf(RunLine now) => now.Planned is { } run ? HasInputsOf(run) : Asked == now.Asked;
 
     /// <summary>Whether the run has the given <see cref="WrongRun"/> failure code.</summary>
-    public bool Is(string word) => Wrong.Contains(word, StringComparer.Ordinal);
+    public bool Is(string word) => Wrong.Contains(word);
 
     /// <summary>Converts the run to a measurement for paired tests.</summary>
     public Measurement As(string set) => new(Key with { Set = set },
@@ -394,6 +393,5 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         Counts = Counts,
     };
 
-    private bool HasInputsOf(PlannedRun run) =>
-        run.AskedByAnyRelease.Any(asked => Build.ShortOf(asked).Equals(Asked, StringComparison.Ordinal));
+    private bool HasInputsOf(PlannedRun run) => run.AskedByAnyRelease.Any(asked => Build.ShortOf(asked) == Asked);
 }

@@ -104,7 +104,7 @@ internal sealed class ChangeTests
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
             .Where(metric => metric != HealthObserver.Symptoms
-                || criteria.Decides.Contains(metric.Name, StringComparer.Ordinal))
+                || criteria.Decides.Contains(metric.Name))
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
         // first one that the baseline contains.
@@ -116,7 +116,7 @@ internal sealed class ChangeTests
         return pairs.Select(one => one with
         {
             IsPrimary = ofUpgrade.Contains(one.Metric)
-                || criteria.Decides.Contains(one.Metric.Name, StringComparer.Ordinal),
+                || criteria.Decides.Contains(one.Metric.Name),
         });
 
         MetricDefinition? First(params MetricDefinition[] metrics) =>

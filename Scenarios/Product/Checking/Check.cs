@@ -160,8 +160,7 @@ public sealed record ComparedRun(
     public RunKey Key => (Now ?? Before)!.Key;
 
     /// <summary>Whether the trace digest differs from the baseline's.</summary>
-    public bool HasParted => Before is { IsDigestOld: false } && Now is not null
-        && !string.Equals(Before.Digest, Now.Digest, StringComparison.Ordinal);
+    public bool HasParted => Before is { IsDigestOld: false } && Now is not null && Before.Digest != Now.Digest;
 
     /// <summary>Failures of this run that the baseline does not have.</summary>
     public IEnumerable<string> NewlyWrong => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
@@ -194,14 +193,14 @@ public sealed record ComparedRun(
         Dictionary<RunKey, RunLine> byKey = baseline.Runs.ToDictionary(run => run.Key);
         List<RunLine> gone = [.. baseline.Runs.Where(run => isMeant(run.Key.Scenario) && !asked.Contains(run.Key))];
         HashSet<string> known = [.. baseline.Metrics];
-        bool isSameFile = string.Equals(baseline.Files, tonight.Files, StringComparison.Ordinal);
+        bool isSameFile = baseline.Files == tonight.Files;
         List<ComparedRun> compared = [];
         foreach (RunLine now in tonight.Runs)
         {
             if (!byKey.TryGetValue(now.Key, out RunLine? before))
             {
                 before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
-                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && Same(run.Digest, now.Digest))
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
                     ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.IsOfStudy && IsSameArm(run.Key, now.Key));
                 if (before is not null) gone.Remove(before);
             }
@@ -210,8 +209,8 @@ public sealed record ComparedRun(
             // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
             // depends on the probabilities and runs of the scenario's conditions.
             bool mayBeEdited = before is not null && !isSameFile
-                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal))
-                && !(before.Written is { } written && Same(written, now.Written ?? ""));
+                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name))
+                && !(before.Written is { } written && written == (now.Written ?? ""));
             bool isUnknown = mayBeEdited && before!.Written is null && now.IsOfStudy;
             compared.Add(new ComparedRun(before, now, differing, mayBeEdited && !isUnknown)
             {
@@ -227,19 +226,17 @@ public sealed record ComparedRun(
     /// Whether two sets of an upgrade study have the same strategy. Ignores the share of affected chunks at the end of
     /// their names, which an edit may change.
     /// </summary>
-    private static bool IsSameArm(RunKey one, RunKey other) => Same(one.Scenario, other.Scenario)
+    private static bool IsSameArm(RunKey one, RunKey other) => one.Scenario == other.Scenario
         && ScenarioGrid.StoredStrategy(one.Set) is { } strategy
-        && strategy.Equals(ScenarioGrid.StoredStrategy(other.Set), StringComparison.Ordinal);
+        && strategy == ScenarioGrid.StoredStrategy(other.Set);
 
     private static string[] Differing(RunLine before, RunLine now, HashSet<string> known) =>
     [
-        .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains), StringComparer.Ordinal)
+        .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains))
             .Where(metric => before.Figures.TryGetValue(metric, out Bounded was)
                 != now.Figures.TryGetValue(metric, out Bounded value) || was != value)
             .Where(metric => !RedefinedMetrics.Has(metric, before, now, known)),
     ];
-
-    private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }
 
 /// <summary>A report line about one run.</summary>

@@ -86,8 +86,8 @@ public sealed class CheckCommand(
         // are missing, as their median would be partial.
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
-        foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
-            StringComparer.Ordinal).Concat(tonight.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
+        foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes)
+            .Concat(tonight.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
         if (!isCut && !check.IsUnchanged)
             check = CheckStory.Added(check, options.Accept is null ? tonight : null, seeds, run, error, budget.Token);
         Tell(check, tonight.Notes);
@@ -288,7 +288,7 @@ internal sealed class AcceptedFile(string path)
 
         foreach (string edit in Told(now.Length == 0 ? 1 : now[^1].Number)) yield return edit;
 
-        bool IsSame(int i, int j) => string.Equals(old[i].Text, now[j].Text, StringComparison.Ordinal);
+        bool IsSame(int i, int j) => old[i].Text == now[j].Text;
 
         IEnumerable<string> Told(int next)
         {
@@ -332,7 +332,7 @@ internal sealed class QuietProgram(string folder)
     private string[] Kept => !Directory.Exists(folder) ? [] :
     [
         .. Directory.EnumerateDirectories(folder).Order(StringComparer.Ordinal)
-            .Where(kept => !Path.GetFileName(kept).Contains('.', StringComparison.Ordinal)),
+            .Where(kept => !Path.GetFileName(kept).Contains('.')),
     ];
 
     /// <summary>Replaces the saved build with the running one.</summary>
@@ -378,10 +378,9 @@ internal sealed class QuietProgram(string folder)
                select Path.GetFileName(file.Name),
         ];
         foreach (string file in libraries.Where(file => File.Exists(Path.Combine(AppContext.BaseDirectory, file)))
-            .Concat([list, $"{Name}.runtimeconfig.json"]).Distinct(StringComparer.Ordinal))
+            .Concat([list, $"{Name}.runtimeconfig.json"]).Distinct())
             File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(copy, file));
     }
 
-    private static bool IsCalled(string path, string name) =>
-        string.Equals(Path.GetFileName(path), name, StringComparison.Ordinal);
+    private static bool IsCalled(string path, string name) => Path.GetFileName(path) == name;
 }

@@ -25,7 +25,7 @@ internal static class CheckNews
         (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
         MovedFigure[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not Bound.InPart)
             .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsOfWindow || one.Claim is Claim.Worse)
-            .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
+            .DistinctBy(one => one.Metric.Name)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
         string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) + NewSeedText.Clause(check)
@@ -41,7 +41,7 @@ internal static class CheckNews
             Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Origin
                 ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
-            Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}", StringComparer.Ordinal)
+            Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
             History = charts.Length > 0 ? new History(charts) : null,
             NewSeeds = check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any() ? null
@@ -125,7 +125,7 @@ internal static class CheckNews
     private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
         : check.Edits.Count > 0 ? check.Edits
         : check.Changed.Where(run => run is { IsAskedOtherwise: true, Before: not null, Now: not null })
-            .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
+            .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
 
     private static string Line(MovedFigure moved) => $"{moved.Verdict}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
@@ -134,9 +134,9 @@ internal static class CheckNews
     private static TwoNights Picture(Check check, MovedFigure moved)
     {
         ComparedRun[] runs = [.. check.Runs.Where(run => run is { Before: not null, Now: not null }
-            && run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal)
-            && run.Key.Set.Equals(moved.Set, StringComparison.Ordinal))];
-        string scenario = check.Runs.All(run => run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal))
+            && run.Key.Scenario == moved.Scenario
+            && run.Key.Set == moved.Set)];
+        string scenario = check.Runs.All(run => run.Key.Scenario == moved.Scenario)
             ? ""
             : $"{moved.Scenario}, ";
         return new TwoNights($"{moved.Verdict}: {PageNews.NameOf(moved.Metric)} "
@@ -153,7 +153,7 @@ internal static class CheckNews
 
     private static string NameOf(IReadOnlyList<ComparedRun> runs)
     {
-        string[] sets = [.. runs.Select(run => run.Key.Set).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. runs.Select(run => run.Key.Set).Distinct()];
         return $"{runs[0].Key.Scenario}, " + (sets.Length == 1 ? $"set {sets[0]}"
             : sets.Length <= MostSets ? $"sets {string.Join(", ", sets)}"
             : Invariant($"{sets.Length} sets"));

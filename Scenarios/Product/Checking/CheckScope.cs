@@ -11,13 +11,11 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
 {
     public const string Mark = "tags: ";
 
-    private readonly ILookup<string, RunLine> accepted =
-        baseline.Runs.ToLookup(run => run.Key.Origin.InFile, StringComparer.Ordinal);
+    private readonly ILookup<string, RunLine> accepted = baseline.Runs.ToLookup(run => run.Key.Origin.InFile);
 
-    private readonly ILookup<string, PlannedRun> planned =
-        plan.ToLookup(run => run.Scenario.NameInFile, StringComparer.Ordinal);
+    private readonly ILookup<string, PlannedRun> planned = plan.ToLookup(run => run.Scenario.NameInFile);
 
-    private readonly Dictionary<string, PlannedRun?> successors = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PlannedRun?> successors = [];
 
     /// <summary>The tag, unless <c>--scenario</c> narrows the check to one scenario.</summary>
     private string? Tag => selection.Scenario is null ? selection.Tag : null;
@@ -36,7 +34,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         if (selection.HasAllScenarios) return true;
         string name = NameInFile(scenario);
         if (Tag is null)
-            return ((string[])[scenario, name]).Contains(selection.Scenario, StringComparer.Ordinal);
+            return ((string[])[scenario, name]).Contains(selection.Scenario);
         if (Successor(name) is { } now) return selection.IsTagged(now.Scenario) || HadTag(name) is true;
         // Without stored tags, any deleted scenario may have had the tag.
         return HadTag(name) is not false;
@@ -66,7 +64,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
             if (HadTag(runs.Key) is not true && Tag is not null)
                 yield return $"{now.NameInFile}: note: the baseline lacks its tag '{Tag}'; after --accept, losing the "
                     + "tag fails this check";
-            foreach (string tag in (TagsOf(runs.First()) ?? []).Except(now.Tags, StringComparer.Ordinal))
+            foreach (string tag in (TagsOf(runs.First()) ?? []).Except(now.Tags))
                 yield return $"{now.NameInFile}: note: it lost the tag '{tag}', so 'check --tag {tag}' skips it, and "
                     + "fails until this is accepted";
         }
@@ -81,11 +79,10 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     private static RunLine Without(RunLine run, string tag) => run with
     {
         Plan = [.. run.Plan.Select(line =>
-            IsTags(line) ? Line(TagsOf(run)!.Except([tag], StringComparer.Ordinal)) : line)],
+            IsTags(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
     };
 
-    private bool? HadTag(string name) =>
-        accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag, StringComparer.Ordinal);
+    private bool? HadTag(string name) => accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag);
 
     /// <summary>A run of the file's scenario with this name, or of a new scenario with the same inputs; null if the
     /// scenario was deleted.</summary>

@@ -70,9 +70,9 @@ public static class CheckText
 
     /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
     private static string Dropped(Check check) => string.Concat(
-        from same in check.Runs.GroupBy(run => run.Key.Origin.InFile, StringComparer.Ordinal)
+        from same in check.Runs.GroupBy(run => run.Key.Origin.InFile)
             .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
-            .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key, StringComparer.Ordinal)
+            .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key)
         let names = same.Count() > MostLeading ? Invariant($"{same.Count()} scenarios")
             : Strings.Joined(same, "and")
         let verb = same.Count() == 1 ? "is" : "are"
@@ -86,7 +86,7 @@ public static class CheckText
     internal static string Lead(Check check, int most)
     {
         bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
-        bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario, StringComparer.Ordinal).Count() == 1;
+        bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario).Count() == 1;
         SafetyChange[] told = [.. check.Safety.DistinctBy(one => (one.Measure, one.IsRise)).Take(most)];
         string[] clauses =
         [
@@ -115,18 +115,18 @@ public static class CheckText
         bool hasLead = check.Safety.Count > 0;
         // Failures come first: a halted chain leaves few metrics to compare.
         if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsGravest(word)) is { } wrong)
-            return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong, StringComparer.Ordinal)))}";
+            return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong)))}";
         // If the headline already names a safety change, add only the other metrics that are significantly worse.
         if (hasLead)
             return Named(check.Moved.Except(check.Safety.Select(one => one.Test).OfType<MovedFigure>()).Where(IsWorse));
         int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
-            .Distinct(StringComparer.Ordinal).Count();
+            .Distinct().Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
         if (check is { Moved.Count: 0, HasScreenedChanges: true })
             return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
         // A metric that moved in several sets is named once, with its gravest verdict.
-        MovedFigure[] gravest = [.. check.Moved.GroupBy(one => one.Metric.Name, StringComparer.Ordinal)
+        MovedFigure[] gravest = [.. check.Moved.GroupBy(one => one.Metric.Name)
             .Select(sets => sets.MaxBy(one => (IsWorse(one), one.IsLikelyLoss, IsOpenPrimary(one), !IsOpen(one)))!)];
         // Improved metrics must not hide a likely loss or a primary metric without a verdict.
         string open = Named(gravest.Where(IsOpenPrimary));
@@ -149,8 +149,8 @@ public static class CheckText
 
     /// <summary>A clause per verdict that names its first metrics; empty for none.</summary>
     private static string Named(IEnumerable<MovedFigure> moved) => string.Concat(
-        from alike in moved.GroupBy(one => one.Verdict, one => one.Metric.Called, StringComparer.Ordinal)
-        let metrics = alike.Distinct(StringComparer.Ordinal).ToArray()
+        from alike in moved.GroupBy(one => one.Verdict, one => one.Metric.Called)
+        let metrics = alike.Distinct().ToArray()
         select $"; {alike.Key}: {string.Join(", ", metrics.Take(MostLeading))}"
             + (metrics.Length > MostLeading ? Invariant($" and {metrics.Length - MostLeading} more") : ""));
 
@@ -214,7 +214,7 @@ public static class CheckText
 
         // Sets with identical changes share a row.
         string[][] Rows(bool isPrimary) => [.. check.Moved.Where(one => one.IsPrimary == isPrimary).Select(RowOf)
-            .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)), StringComparer.Ordinal)
+            .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)))
             .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
                 .. alike.First()[2..]])];
     }
@@ -265,7 +265,7 @@ public static class CheckText
         ComparedRun[] recounted = [.. changed.Where(run => !run.HasParted && run.Recounted.Count > 0)];
         if (recounted.Length > 0)
         {
-            string[] metrics = [.. recounted.SelectMany(run => run.Recounted).Distinct(StringComparer.Ordinal)];
+            string[] metrics = [.. recounted.SelectMany(run => run.Recounted).Distinct()];
             const int Shown = 8;
             yield return Invariant($"metrics differ in {recounted.Length} of {Runs(all, "")} ")
                 + (recounted.Any(run => run.Before!.IsDigestOld)
@@ -299,8 +299,8 @@ public static class CheckText
     {
         before = [.. before.Select(StoredPlanText.Current)];
         now = StoredPlanText.Comparable(now, before);
-        string[] gone = [.. Words(before).Except(Words(now), StringComparer.Ordinal)];
-        string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
+        string[] gone = [.. Words(before).Except(Words(now))];
+        string[] came = [.. Words(now).Except(Words(before))];
         return (came.Length, gone.Length) switch
         {
             (0, 0) when !before.Any(IsHash) => "their inputs changed, in the file or in this release of FlowSim",
@@ -326,7 +326,7 @@ public static class CheckText
         Invariant($"{WrongRun.Text(word)} in {Runs(runs, "")}");
 
     private static IEnumerable<(string Word, int Count)> Counted(IEnumerable<string> words) =>
-        words.CountBy(word => word, StringComparer.Ordinal).Select(word => (word.Key, word.Value));
+        words.CountBy(word => word).Select(word => (word.Key, word.Value));
 
     private static string[] RowOf(MovedFigure moved)
     {

@@ -16,14 +16,14 @@ public static class CheckXml
         [
             .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
                 [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
-            .. CheckedSet.Of(check).GroupBy(set => set.Scenario, StringComparer.Ordinal).Select(scenario =>
+            .. CheckedSet.Of(check).GroupBy(set => set.Scenario).Select(scenario =>
                 Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
             .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
                     FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
                 .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
                     .DistinctBy(run => (run.Scenario, run.Set))
                     .Select(run => (run.Scenario, Test: NewSeedCase(check, run.Scenario, run.Set))))
-                .GroupBy(one => one.Scenario, one => one.Test, StringComparer.Ordinal)
+                .GroupBy(one => one.Scenario, one => one.Test)
                 .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
         ];
         using var xml = XmlWriter.Create(stream, new XmlWriterSettings

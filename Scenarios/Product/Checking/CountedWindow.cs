@@ -53,7 +53,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     /// <summary>Describes how a run's divergence window changed; null if unchanged or unknown.</summary>
     public static string? Change(ComparedRun run) => run is { Before: not null, Now: not null }
         && Of(run.Before) is { Period: var before } && Of(run.Now) is { Period: var now }
-        && !before.Equals(now, StringComparison.Ordinal)
+        && before != now
             ? $"the divergence window changed from {before} to {now}"
             : null;
 }

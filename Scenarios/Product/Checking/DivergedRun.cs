@@ -16,9 +16,8 @@ internal static class DivergedRun
     {
         bool isStored = pair.Before?.CountOf(Name) is not null && pair.Now?.CountOf(Name) is not null;
         if (isStored || CountOf(run, pair) is not { } count) return run;
-        Dictionary<string, Bounded> figures = new(run.Figures, StringComparer.Ordinal) { [Name] = count.Events };
-        Dictionary<string, RateCount> counts =
-            new(run.Counts?.AsEnumerable() ?? [], StringComparer.Ordinal) { [Name] = count };
+        Dictionary<string, Bounded> figures = new(run.Figures) { [Name] = count.Events };
+        Dictionary<string, RateCount> counts = new(run.Counts?.AsEnumerable() ?? []) { [Name] = count };
         return run with { Figures = figures, Counts = counts };
     }
 

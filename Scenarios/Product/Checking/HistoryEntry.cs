@@ -26,7 +26,7 @@ public sealed record HistoryEntry(
     /// pooled.
     /// </summary>
     private static readonly HashSet<string> Neutral =
-        new(["question", "tags", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
+        new(["question", "tags", "seeds", "decides", "margins", "limits", "tune"]);
 
     private static readonly DurationHistogram Unused = new();
 
@@ -39,7 +39,7 @@ public sealed record HistoryEntry(
             .Concat(run.Spec.Upgrade is null ? [] : WindowMetrics.Primary)
             .Concat(run.Scenario.Expectations.Select(one => one.Metric))
             .Concat(run.Spec.Upgrade is null ? run.Scenario.Criteria.Deciding.Decides : [])
-            .Distinct(StringComparer.Ordinal).Select(MetricCatalogue.Named),
+            .Distinct().Select(MetricCatalogue.Named),
     ];
 
     /// <summary>The tracked metrics that have a finite value, formatted as text.</summary>
@@ -47,7 +47,7 @@ public sealed record HistoryEntry(
         PlannedRun run, Func<MetricDefinition, Bounded?> find) => MetricsOf(run)
         .Select(metric => (metric.Name, Value: find(metric)))
         .Where(one => one.Value is { } known && double.IsFinite(known.Value))
-        .ToDictionary(one => one.Name, one => FigureWord.Of(one.Value), StringComparer.Ordinal);
+        .ToDictionary(one => one.Name, one => FigureWord.Of(one.Value));
 
     /// <summary>A run's tracked metrics, with the counts behind its rates and a mark for an unjudged schedule.
     /// </summary>
@@ -57,7 +57,7 @@ public sealed record HistoryEntry(
             from rate in MetricsOf(run)
             where RatioOfSums.HasCase(measured, rate.Name)
             select KeyValuePair.Create(rate.Name + CountWord.Suffix, CountWord.Of(measured.Counts![rate.Name])))
-            .ToDictionary(StringComparer.Ordinal);
+            .ToDictionary();
         if (!ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = Unjudged;
         return values;
     }
@@ -131,15 +131,15 @@ public sealed record HistoryEntry(
         /// runs of both checks can still be pooled.
         /// </summary>
         internal Checked After(Checked? last) =>
-            last?.SortedInputs?.Equals(SortedInputs, StringComparison.Ordinal) is true
+            last?.SortedInputs?.Equals(SortedInputs) is true
                 ? this with { Inputs = last.Inputs }
                 : this;
 
         /// <summary>What changed between two checks of the scenario; null if their runs can be pooled.</summary>
         internal string? ChangeFrom(Checked other)
         {
-            bool hasInputs = Inputs.Equals(other.Inputs, StringComparison.Ordinal);
-            return Simulator.Equals(other.Simulator, StringComparison.Ordinal) ? hasInputs ? null : "scenario"
+            bool hasInputs = Inputs == other.Inputs;
+            return Simulator == other.Simulator ? hasInputs ? null : "scenario"
                 : hasInputs ? "simulator" : "scenario and simulator";
         }
 
@@ -154,7 +154,7 @@ public sealed record HistoryEntry(
                 Sets = [.. Sets.Select(set => earlier.Find(set.Set) is { } before ? set.Over(before) : set)],
             };
 
-        internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
+        internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set == set);
 
         /// <summary>
         /// Hashes a scenario's inputs: its YAML text and each set's planned run with seed 1. The text covers settings
@@ -172,8 +172,8 @@ public sealed record HistoryEntry(
             return Tonight.HashOf(files with
             {
                 Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, .. planning])),
-                Included = files.Included.Where(one => text.Contains(one.Key, StringComparison.Ordinal))
-                    .ToDictionary(StringComparer.Ordinal),
+                Included = files.Included.Where(one => text.Contains(one.Key))
+                    .ToDictionary(),
             });
         }
 
@@ -234,9 +234,8 @@ public sealed record HistoryEntry(
             + "could not be judged.")]
         IReadOnlyDictionary<string, string> Values)
     {
-        internal bool IsScheduleUnjudged =>
-            Unjudged.Equals(Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name), StringComparison.Ordinal);
+        internal bool IsScheduleUnjudged => Unjudged == Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name);
 
-        internal bool Has(RunEvent one) => Events.Contains(one.Name, StringComparer.Ordinal);
+        internal bool Has(RunEvent one) => Events.Contains(one.Name);
     }
 }

@@ -70,10 +70,9 @@ internal sealed partial class HistoryFolder(string folder)
 
         IsNew = all.Count + notes.Count == 0;
         ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(one => one.Scenarios)
-            .OrderBy(one => one.Order).ToLookup(one => one.Scenario, StringComparer.Ordinal);
+            .OrderBy(one => one.Order).ToLookup(one => one.Scenario);
         long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
-        var merged = (all.GetValueOrDefault(night)?.Scenarios ?? []).ToDictionary(
-            one => one.Scenario, StringComparer.Ordinal);
+        var merged = (all.GetValueOrDefault(night)?.Scenarios ?? []).ToDictionary(one => one.Scenario);
         foreach (HistoryEntry.Checked one in scenarios)
             merged[one.Scenario] = one.After(earlier[one.Scenario].LastOrDefault())
                 .Over(merged.GetValueOrDefault(one.Scenario)) with

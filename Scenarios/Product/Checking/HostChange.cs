@@ -27,9 +27,9 @@ internal sealed record HostChange(string Rules, bool IsCertain)
         // Baselines of release 0.4.0 lack the line.
         if (WordsOf(before) is not [var older, .. var accepted])
             return mayBeEdited || before.HasInputsOf(now) ? null : change;
-        return rules.Except(accepted, StringComparer.Ordinal)
-            .IntersectBy(accepted.Select(NameOf), NameOf, StringComparer.Ordinal).Any()
-            ? change with { IsCertain = build.Equals(older, StringComparison.Ordinal) }
+        return rules.Except(accepted)
+            .IntersectBy(accepted.Select(NameOf), NameOf).Any()
+            ? change with { IsCertain = build == older }
             : null;
 
         static string NameOf(string rule) => rule.Split('=')[0];

@@ -83,8 +83,8 @@ internal static class NewSeedText
     [
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
             .Select(run => $"{run.Finding}\n  {run.Hint}"),
-        .. Pools(check).Where(pool => pool.Name.Equals(scenario, StringComparison.Ordinal))
-            .SelectMany(pool => pool.Rates.Where(rate => rate.Set.Equals(set, StringComparison.Ordinal))
+        .. Pools(check).Where(pool => pool.Name == scenario)
+            .SelectMany(pool => pool.Rates.Where(rate => rate.Set == set)
                 .Select(Line).Prepend(pool.Heading).Concat(pool.Notes)),
     ];
 }

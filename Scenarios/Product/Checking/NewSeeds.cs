@@ -204,7 +204,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
     private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
         IReadOnlyDictionary<string, string> values, string replay) => new(run.Key,
         new HistoryEntry.Run(run.Spec.Seed,
-            [.. events.Select(one => one.Event.Name).Distinct(StringComparer.Ordinal)], values),
+            [.. events.Select(one => one.Event.Name).Distinct()], values),
         events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(one => one.Text))}", replay);
 
     private static string TextOf(RunStall halt) => halt switch
@@ -239,9 +239,9 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         List<string> told = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
         if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true }) told.Add(RunEvent.CrashLoop.Name);
         foreach (ResultFinding finding in RunFindings.Of(measured)
-            .Where(one => !told.Contains(one.Code, StringComparer.Ordinal)))
+            .Where(one => !told.Contains(one.Code)))
         {
-            yield return (RunEvent.All.First(one => one.Name.Equals(finding.Code, StringComparison.Ordinal)),
+            yield return (RunEvent.All.First(one => one.Name == finding.Code),
                 finding.Message.TrimEnd('.'));
         }
     }

@@ -52,8 +52,7 @@ internal static class RedefinedMetrics
 
         static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
-        bool IsAmong(MetricDefinition[] metrics) =>
-            metrics.Any(one => one.Name.Equals(metric, StringComparison.Ordinal));
+        bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
     }
 
     /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>

@@ -52,7 +52,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         bool? isHalted = pair.Before?.EndsHalted is null ? HasCensoredCounts(run) : run.EndsHalted;
         return isHalted is null ? run : run with
         {
-            Figures = new Dictionary<string, Bounded>(run.Figures, StringComparer.Ordinal)
+            Figures = new Dictionary<string, Bounded>(run.Figures)
             {
                 [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
             },

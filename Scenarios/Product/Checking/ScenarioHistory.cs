@@ -33,7 +33,7 @@ internal sealed class ScenarioHistory
         [
             .. from entry in entries
                from one in entry.Scenarios
-               where one.Scenario.Equals(Name, StringComparison.Ordinal)
+               where one.Scenario == Name
                select (entry.Night, one),
         ];
         // Order is the sequence in which the checks ran. It differs from date order if an old date was checked again.
@@ -138,7 +138,7 @@ internal sealed class ScenarioHistory
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
         int unfinished = pooled.Sum(one => one.Check.Find(set.Set.Name)?.Unfinished?.Count ?? 0);
         bool expects = set.Scenario.World is null && set.Scenario.Expectations.Any(one =>
-            (one.Set ?? set.Set.Name).Equals(set.Set.Name, StringComparison.Ordinal));
+            (one.Set ?? set.Set.Name) == set.Set.Name);
         return
             from kind in RunEvent.All
             let without = Array.FindAll(all, run => !run.Has(kind))

@@ -26,7 +26,7 @@ internal sealed class Tonight(
     private readonly List<CheckedBound> bounds = [];
     private readonly List<(string Scenario, string Key, string Line)> turned = [];
     private readonly List<string> searches = [];
-    private readonly Dictionary<string, string> written = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> written = [];
     private readonly string files = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> plan = [];
     private IReadOnlyList<PlannedRun> asked = [];
@@ -51,7 +51,7 @@ internal sealed class Tonight(
                 || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
-    public IEnumerable<string> Notes => string.Equals(files, baseline.Files, StringComparison.Ordinal) ? [] :
+    public IEnumerable<string> Notes => files == baseline.Files ? [] :
         from scenario in asked.Where(planned => planned.Scenario.World is null).GroupBy(planned => planned.Scenario)
         from note in PlanNotes.Of(scenario)
         select $"{scenario.Key.Name}: note: {note}";
@@ -128,14 +128,13 @@ internal sealed class Tonight(
         ];
         // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
         ILookup<bool, string> turnedNow = turned
-            .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal))
+            .Where(one => !accepted.Turned.Contains(one.Key))
             .ToLookup(one => IsUnchanged(one.Scenario), one => one.Line);
         RunLine[] parted = [.. runs.Where(one => one.HasParted).Select(one => one.Now!)];
-        HashSet<string> screened = new(
-            file.Scenarios.Where(one => one.Strata is not null).Select(one => one.Name), StringComparer.Ordinal);
+        HashSet<string> screened = new(file.Scenarios.Where(one => one.Strata is not null).Select(one => one.Name));
         ChangeTests tests = new([.. runs.Where(one => !screened.Contains(one.Key.Scenario))],
             asked.Select(planned => planned.Scenario).Distinct()
-                .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria, StringComparer.Ordinal));
+                .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
         ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
         var check = new Check(run.File, night, accepted, runs, tests.Moved,
             [.. runs.Where(one => one.NewlyWrong.Any()).SelectMany(one => notes[one.Key])
@@ -150,14 +149,14 @@ internal sealed class Tonight(
             HasScreenedChanges = runs.Any(one => !one.IsUnchanged && screened.Contains(one.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
-            TurnedByScenario = turned.IntersectBy(turnedNow[false], one => one.Line, StringComparer.Ordinal)
-                .ToLookup(one => one.Scenario, one => one.Line, StringComparer.Ordinal),
+            TurnedByScenario = turned.IntersectBy(turnedNow[false], one => one.Line)
+                .ToLookup(one => one.Scenario, one => one.Line),
             Rejudged = [.. turnedNow[true]],
         };
         return check;
 
-        bool IsUnchanged(string scenario) => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
-            && runs.All(one => one.IsUnchanged || !one.Key.Origin.InFile.Equals(scenario, StringComparison.Ordinal));
+        bool IsUnchanged(string scenario) => accepted.Files == tonight.Files
+            && runs.All(one => one.IsUnchanged || one.Key.Origin.InFile != scenario);
     }
 
     /// <summary>Saves the results for later checks. Partial results are not saved, since they would look complete.
@@ -256,7 +255,7 @@ public sealed class Nights(string folder)
         string written = text.ToString();
         Directory.CreateDirectory(folder);
         (DateOnly Night, string Path)[] kept = Until(night);
-        if (kept.Length > 0 && string.Equals(File.ReadAllText(kept[^1].Path), written, StringComparison.Ordinal))
+        if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == written)
             return;
         NewFile.Replace(PathOf(night), stream => stream.Write(Encoding.UTF8.GetBytes(written)));
     }
@@ -274,7 +273,7 @@ public sealed class Nights(string folder)
             {
                 // If this snapshot lacks a run, keep looking for that run in older snapshots.
                 if (!open.TryGetValue(then.Key, out RunLine? now)) continue;
-                if (string.Equals(then.Digest, now.Digest, StringComparison.Ordinal)) since[then.Key] = night;
+                if (then.Digest == now.Digest) since[then.Key] = night;
                 else open.Remove(then.Key);
             }
         }

@@ -30,7 +30,7 @@ public static class WrongRun
     {
         if (OfChain(run, record) is { } word) yield return word;
         if (CutShort.IsCutShort(run, record)) yield return "cut-short";
-        foreach (string code in unmet.Select(CodeOf).Distinct(StringComparer.Ordinal)) yield return code;
+        foreach (string code in unmet.Select(CodeOf).Distinct()) yield return code;
     }
 
     /// <summary>The expectations that a run fails by itself, which excludes those with <c>than</c>.</summary>
@@ -72,8 +72,8 @@ public static class WrongRun
         "sealing-stopped" => "sealing stopped",
         "cut-short" => "the run ended before its time or before a fault",
         _ when IsMissed(word) => "missed the expected " + Uri.UnescapeDataString(word[Missed.Length..])
-            .Replace(ThanMark, " vs ", StringComparison.Ordinal)
-            .Replace("≥", " ≥ ", StringComparison.Ordinal).Replace("≤", " ≤ ", StringComparison.Ordinal),
+            .Replace(ThanMark, " vs ")
+            .Replace("≥", " ≥ ").Replace("≤", " ≤ "),
         _ => throw new FormatException($"'{word}' says nothing of a run"),
     };
 

@@ -100,7 +100,7 @@ public abstract partial class Cause
             IncidentCause.FaultyRelease when order.Playbook.IsOldSound =>
                 $"{{ act: install, image: {Rehearsal.ImageOf(order.Plan.Previous)} }}, {CleaningUp}",
             IncidentCause.RefusingVerifiers => Install(order.Inventory.Newer.Select(one => one.Version).Append(to)
-                    .Select(Rehearsal.ImageOf).Contains(guilty[0].Image, StringComparer.Ordinal)
+                    .Select(Rehearsal.ImageOf).Contains(guilty[0].Image)
                     ? order.Plan.Previous
                     : to, guilty) + $", {{ act: verify-again, of: {Named(guilty)} }}",
             IncidentCause.OfflineNodes => Install(to, guilty),
@@ -114,7 +114,7 @@ public abstract partial class Cause
 
     /// <summary>A YAML selector for the nodes of the given processes.</summary>
     protected static string Named(IEnumerable<ProcessStart> starts) =>
-        Flow(UpgradePlan.Named(starts.Select(start => start.Node).Distinct(StringComparer.Ordinal)))!;
+        Flow(UpgradePlan.Named(starts.Select(start => start.Node).Distinct()))!;
 }
 
 public sealed partial record BriefOrder

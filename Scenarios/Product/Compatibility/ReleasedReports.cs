@@ -104,7 +104,7 @@ public sealed partial class ResultsFolder
     private ScenarioOutcome Outcome(
         string scenario, ReportKind report, IReadOnlyList<Measurement> runs, params IReadOnlyList<SummaryTable> tables)
     {
-        OnRecord? on = string.Equals(Reported?.Scenario.Name, scenario, StringComparison.Ordinal) ? Reported : null;
+        OnRecord? on = Reported?.Scenario.Name == scenario ? Reported : null;
         ScenarioResult named = new()
         { Scenario = scenario, Question = "", Kind = 0, Nodes = 0, Seeds = 0, Runs = 0, PlannedRuns = 0, Sets = [] };
         return new ScenarioOutcome(named, report, runs)

@@ -44,6 +44,6 @@ public sealed partial class TrialRuns
     {
         string[] digests = [.. Make([(set, 0), .. others.Select(other => (other, 0))],
             (worlds, _) => string.Join(' ', worlds.Select(run => made[run.Id]?.Digest)))];
-        return [.. digests.Skip(1).Select(one => string.Equals(one, digests[0], StringComparison.Ordinal))];
+        return [.. digests.Skip(1).Select(one => one == digests[0])];
     }
 }

@@ -30,7 +30,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     [
         .. SavedSearch.Scenarios(file).Where(options.Selection.IsTagged)
             .Where(one => options.Selection.Scenario is not { } name
-                || OtherWorlds.Parts(name).Scenario.Equals(one.Name, StringComparison.Ordinal))
+                || OtherWorlds.Parts(name).Scenario == one.Name)
             .Select(one => (one, SavedSearch.Find(options.Out, file, one))),
     ];
 
@@ -56,7 +56,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             throw new ScenarioException(
                 $"{options.Out} has no runs of {options.File} by this build. Simulate them first: {simulate}"
                 + string.Concat(store.Files().Where(one => one.Kind == Stored.Run).Select(one => one.Build)
-                    .Except([Build.Hash], StringComparer.Ordinal).Order(StringComparer.Ordinal)
+                    .Except([Build.Hash]).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
         // A run's symptoms depend on its set's other runs.
         var trends = known.GroupBy(SampleKey.Of).ToDictionary(set => set.Key, set =>
@@ -94,8 +94,8 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         (string? scenario, string? set, ulong? seed) = options.Selection;
         string[] names = scenario is null ? [.. file.Scenarios.Select(one => one.Name)] : [scenario];
         Measurement[] selected = [.. runs.Where(run => (seed ?? run.Key.Seed) == run.Key.Seed
-                && (set is null || set.Equals(run.Key.Set, StringComparison.Ordinal))
-                && names.Intersect([run.Key.Scenario, run.Key.Origin.InFile], StringComparer.Ordinal).Any())
+                && (set is null || set == run.Key.Set)
+                && names.Intersect([run.Key.Scenario, run.Key.Origin.InFile]).Any())
             .OrderBy(run => run.Key.Scenario, StringComparer.Ordinal)];
         if (selected.Length == 0)
             throw new ScenarioException($"{options.Out} has no selected run of {options.File} by build {build}. To see "
@@ -104,7 +104,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         output.Write($"{to}: runs.parquet with {Words.Many(rows, "run")} of build {build}, "
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         foreach (Scenario screened in file.Scenarios.Where(one => one.Strata is not null
-            && selected.Any(run => run.Key.Scenario.Equals(one.Name, StringComparison.Ordinal))))
+            && selected.Any(run => run.Key.Scenario == one.Name)))
             output.Write(Screened(screened));
         return ExitCode.Ok;
     }

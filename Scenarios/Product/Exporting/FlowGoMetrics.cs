@@ -123,7 +123,7 @@ internal sealed class TransactionTimings(MetricValues values)
     private static readonly SimDuration MaxAge = SimDuration.FromSeconds(600);
 
     private readonly Dictionary<TransactionId, SimTime> received = [];
-    private readonly Dictionary<string, Queue<(SimTime At, double Seconds)>> recent = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Queue<(SimTime At, double Seconds)>> recent = [];
 
     public void Received(TransactionId transaction, SimTime now) => received.TryAdd(transaction, now);
 

@@ -16,7 +16,7 @@ public sealed class OpenMetrics(DateTime begin)
             .ToArray();
         long samples = 0;
         foreach ((int Index, ScrapedMetric Item)[] family in Scrape.Metrics.Index()
-            .GroupBy(metric => metric.Item.Family, StringComparer.Ordinal).Select(same => same.ToArray()))
+            .GroupBy(metric => metric.Item.Family).Select(same => same.ToArray()))
         {
             ScrapedMetric first = family[0].Item;
             text.Write($"# HELP {first.Family} {first.Meaning}\n# TYPE {first.Family} {first.Type}\n");
@@ -59,8 +59,7 @@ public sealed class OpenMetrics(DateTime begin)
             ? FormattableString.Invariant($",role=\"{NodesFormat.NameOf(role)}\",num=\"{number:000}\"")
             : "");
 
-    private static string Escaped(string text) => text.Replace("\\", "\\\\", StringComparison.Ordinal)
-        .Replace("\"", "\\\"", StringComparison.Ordinal).Replace("\n", "\\n", StringComparison.Ordinal);
+    private static string Escaped(string text) => text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n");
 
     /// <summary>Unix time in seconds, at Prometheus' millisecond resolution.</summary>
     private string TimeOf(SimTime at) => ((decimal)(begin - DateTime.UnixEpoch).TotalSeconds

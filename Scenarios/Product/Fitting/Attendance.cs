@@ -35,8 +35,7 @@ internal sealed class Attendance
     public Attendance(IReadOnlyList<Header> blocks)
     {
         this.blocks = blocks;
-        Leaders = [.. blocks.Select(block => block.Proposer!).Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)];
+        Leaders = [.. blocks.Select(block => block.Proposer!).Distinct().Order(StringComparer.Ordinal)];
         (Header From, Header To)[] steps = [.. blocks.Zip(blocks.Skip(1))
             .Where(step => step.Second.Height == step.First.Height + 1)];
         Views = steps.Aggregate(0UL, (sum, step) => sum + step.To.View!.Value - step.From.View!.Value);
@@ -159,7 +158,7 @@ internal sealed class Attendance
     /// <summary>Periods in which a leader proposed no block.</summary>
     private IEnumerable<(string Leader, Header From, Header Until)> Silences()
     {
-        var last = Leaders.ToDictionary(leader => leader, _ => blocks[0], StringComparer.Ordinal);
+        var last = Leaders.ToDictionary(leader => leader, _ => blocks[0]);
         foreach (Header block in blocks)
         {
             if (block.View - last[block.Proposer!].View >= LeastBetween)
@@ -214,8 +213,7 @@ internal sealed class Attendance
         const double Upper = 0.75;
         (string Leader, double Seconds)[] leaders = [.. blocks.Zip(blocks.Skip(1), blocks.Skip(2))
             .Where(three => three.Third.View == three.First.View + 2)
-            .GroupBy(three => three.Second.Proposer!, three => three.Third.Seconds - three.First.Seconds,
-                StringComparer.Ordinal)
+            .GroupBy(three => three.Second.Proposer!, three => three.Third.Seconds - three.First.Seconds)
             .Where(own => own.Count() >= Fewest).Select(own => (own.Key, At(Upper, own)))];
         if (leaders.Length < 3) yield break;
         double usual = Middle(leaders.Select(leader => leader.Seconds));
@@ -260,7 +258,7 @@ internal sealed record Absence(string? Node, int Nodes, double From, double Unti
 
     public double Seconds => Until - From;
 
-    public bool IsOf(string node) => string.Equals(Node, node, StringComparison.Ordinal);
+    public bool IsOf(string node) => Node == node;
 
     /// <summary>The fraction of a period that the outage covers.</summary>
     public double ShareOf(double from, double until) =>

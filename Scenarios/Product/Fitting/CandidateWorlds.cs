@@ -80,8 +80,7 @@ internal sealed class CandidateWorlds(
         string[][] names = [.. assumed.Select((one, i) =>
             Enumerable.Range(0, one.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
         string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
-        string[] wanted = [.. names.SelectMany(one => one).Concat(variants.Length > 0 ? [varied] : [])
-            .Distinct(StringComparer.Ordinal)];
+        string[] wanted = [.. names.SelectMany(one => one).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
         file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or Varied))]);
         (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
         return code != ExitCode.Ok ? ([], code) : (
@@ -117,8 +116,7 @@ internal sealed class CandidateWorlds(
     {
         // Suppress the notes on the plan: they would be about files that the user did not write.
         Batch batch = new(file, how, output, error, columns) { TellsPage = false, IsContinued = true, Worlds = [] };
-        PlannedRun[] chosen =
-            [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name, StringComparer.Ordinal))];
+        PlannedRun[] chosen = [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name))];
         Dictionary<(string, string), Candidate> made = [];
         foreach (PlannedRun run in chosen)
             made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
@@ -126,7 +124,7 @@ internal sealed class CandidateWorlds(
         foreach (OnRecord on in batch.Simulate(chosen, cancel))
         {
             foreach (IGrouping<string, Measurement> set in on.Runs.GroupBy(
-                run => run.Run.Set.Name, run => run.Record.Measurement, StringComparer.Ordinal))
+                run => run.Run.Set.Name, run => run.Record.Measurement))
                 made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
         }
 
@@ -159,7 +157,7 @@ internal sealed class CandidateWorlds(
                 """));
             foreach ((string set, YamlMapping parameters) in sets)
                 text.Append($"      - name: {set}\n{BlockText.Of(parameters)}".TrimEnd()
-                    .Replace("\n", "\n        ", StringComparison.Ordinal)).Append('\n');
+                    .Replace("\n", "\n        ")).Append('\n');
         }
 
         Write(path, text.ToString());
@@ -203,7 +201,7 @@ internal sealed class CandidateWorlds(
             !((YamlList)one.Find("instead")!).Items.Cast<YamlMapping>().Any(other => other.Entries.Any(IsBeside)))],
     };
 
-    private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text, StringComparer.Ordinal);
+    private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text);
 
     private static void Write(string path, string text) =>
         NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));

@@ -33,8 +33,8 @@ internal sealed class Dashboard
 
     private readonly DataUse use;
     private readonly ILookup<string, MetricSeries> series;
-    private readonly Dictionary<string, ProgressGauge> nodes = new(StringComparer.Ordinal);
-    private readonly HashSet<string> outliers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ProgressGauge> nodes = [];
+    private readonly HashSet<string> outliers = [];
 
     /// <summary>Selects the main chain's series and estimates its view rate.</summary>
     /// <param name="chain">The chain that headers name; null if they name none.</param>
@@ -45,7 +45,7 @@ internal sealed class Dashboard
         this.use = use;
         metrics.ListOthers();
         series = OfOneNetwork([.. metrics.Series.Where(IsOfMainChain).Where(HasTimes)], chain)
-            .ToLookup(one => one.Name, StringComparer.Ordinal);
+            .ToLookup(one => one.Name);
         Speed = SpeedOf(MetricSamples.View);
         if (Speed is null && Change is null) Speed = SpeedOf(MetricSamples.Height);
         else if (Speed is not null && series[MetricSamples.Height].Any())
@@ -130,7 +130,7 @@ internal sealed class Dashboard
         static string RunOf(MetricSeries one) => $"scenario {one["scenario"]}, set {one["set"]}";
         foreach (MetricSeries one in all)
         {
-            if (RunOf(one).Equals(RunOf(all[0]), StringComparison.Ordinal)) yield return one;
+            if (RunOf(one) == RunOf(all[0])) yield return one;
             else use.Ignore(IgnoredAs.OtherChain, RunOf(one), $"{one} in {RunOf(one)}: only {RunOf(all[0])} is used");
         }
     }

@@ -103,7 +103,7 @@ internal static class FitText
         string[] known = [.. fit.Figures.Select(figure => figure.Name)];
         string[] figures = [.. MetricCatalogue.All
             .Where(metric => metric is { FlowGo: not null, IsHeadline: true, IsOccasional: false }
-                && !known.Any(name => name.Contains(metric.FlowGo!, StringComparison.Ordinal))
+                && !known.Any(name => name.Contains(metric.FlowGo!))
                 && fit.Held.Runs.Any() && fit.Held.Runs.All(run => run[metric.Name] is not null))
             .Select(metric => FormattableString.Invariant($"{metric.FlowGo} {fit.Held.Runs.Average(run =>
                 run[metric.Name]!.Value):0.###} ({metric.Called}, {metric.Unit})"))];

@@ -131,7 +131,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
 
     private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
     {
-        Shape shape = WorldFormat.Fields.First(field => field.Key.Equals(key, StringComparison.Ordinal)).Shape;
+        Shape shape = WorldFormat.Fields.First(field => field.Key == key).Shape;
         return profile.With(key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
     }
 }
@@ -139,8 +139,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
 /// <summary>Reads and comments the YAML that <c>fit</c> and <c>relive</c> write.</summary>
 internal static class YamlEdit
 {
-    public static bool Is(YamlNode? node, string text) =>
-        node is YamlScalar scalar && scalar.Text.Equals(text, StringComparison.Ordinal);
+    public static bool Is(YamlNode? node, string text) => node is YamlScalar scalar && scalar.Text == text;
 
     /// <summary>A YAML comment that stays on one line, whatever a file name in it contains.</summary>
     public static string Comment(string text) =>

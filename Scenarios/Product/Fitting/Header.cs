@@ -27,7 +27,7 @@ internal sealed class HeaderList
     public const int Most = 4_000_000;
 
     private readonly List<List<Header>> files = [];
-    private readonly Dictionary<string, string> proposers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> proposers = [];
     private int count;
 
     /// <summary>The names of each <see cref="HeaderField"/> as JSON keys and columns, in order of preference.</summary>
@@ -127,7 +127,7 @@ internal static class Moment
     {
         const int Longest = 100;
         if (text.Length > Longest) return null;
-        if (text.Contains(',', StringComparison.Ordinal)) text = DecimalComma.Replace(text, "$1.");
+        if (text.Contains(',')) text = DecimalComma.Replace(text, "$1.");
         if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number))
             return double.IsFinite(number) ? OfNumber(number) : null;
         if (!text.EndsWith('Z')) text = Utc.Replace(GoZone.Replace(text, "$1"), "");

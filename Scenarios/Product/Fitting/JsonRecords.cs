@@ -17,7 +17,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     ];
 
     private static readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> Indexes = Keys.Index()
-        .ToDictionary(key => key.Item, key => key.Index, StringComparer.Ordinal)
+        .ToDictionary(key => key.Item, key => key.Index)
         .GetAlternateLookup<ReadOnlySpan<char>>();
 
     private static readonly int[][] Fields =

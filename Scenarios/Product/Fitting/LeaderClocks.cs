@@ -46,19 +46,19 @@ internal sealed class LeaderClocks
         {
             // A short interval between two blocks of one leader is plausible: they share a clock and have no network
             // delay between them.
-            if (seconds > Clamped && from.Proposer is { } own && own.Equals(to.Proposer, StringComparison.Ordinal))
+            if (seconds > Clamped && from.Proposer is { } own && own == to.Proposer)
                 continue;
             misdated.Add(from);
             misdated.Add(to);
         }
 
         ILookup<string, double> before = steps.Where(IsBetweenTwo)
-            .ToLookup(step => step.To.Proposer!, step => step.Seconds, StringComparer.Ordinal);
+            .ToLookup(step => step.To.Proposer!, step => step.Seconds);
         ILookup<string, (double Seconds, bool IsPushed)> after = steps
             .Select((step, i) => (Step: step, IsPushed: i > 0 && steps[i - 1].Seconds < soonest
                 && ReferenceEquals(steps[i - 1].To, step.From)))
             .Where(one => IsBetweenTwo(one.Step))
-            .ToLookup(one => one.Step.From.Proposer!, one => (one.Step.Seconds, one.IsPushed), StringComparer.Ordinal);
+            .ToLookup(one => one.Step.From.Proposer!, one => (one.Step.Seconds, one.IsPushed));
         foreach (IGrouping<string, (double Seconds, bool IsPushed)> leader in after.OrderBy(
             leader => leader.Key, StringComparer.Ordinal))
         {
@@ -84,7 +84,7 @@ internal sealed class LeaderClocks
     private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
     [
         .. steps.Where(step => step.Seconds > Clamped)
-            .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds, StringComparer.Ordinal)
+            .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
             .Select(own => At(0.02, [.. own.Order()])).Order(),
     ]);
 
@@ -104,7 +104,7 @@ internal sealed class LeaderClocks
 
     /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
     private static bool IsBetweenTwo((Header From, Header To, double Seconds) step) =>
-        step is { From.Proposer: { } one, To.Proposer: { } other } && !one.Equals(other, StringComparison.Ordinal)
+        step is { From.Proposer: { } one, To.Proposer: { } other } && one != other
         && (step.From.View is not { } view || step.To.View == view + 1);
 
     private static double At(double share, double[] sorted) =>

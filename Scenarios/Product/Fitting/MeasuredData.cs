@@ -30,7 +30,7 @@ internal sealed class MeasuredData
     public MeasuredData(IReadOnlyList<string> names, Func<string, Stream> open, CancellationToken cancel = default)
     {
         (metrics, pings) = (new MetricSamples(Use), new PingLog(Use));
-        foreach (string name in names.Distinct(StringComparer.Ordinal))
+        foreach (string name in names.Distinct())
         {
             try
             {

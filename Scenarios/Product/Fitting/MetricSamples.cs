@@ -65,10 +65,10 @@ internal sealed class MetricSamples(DataUse use)
 
     private const int Most = 20_000_000;
 
-    private readonly Dictionary<string, MetricSeries> known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MetricSeries> known = [];
     private readonly List<MetricSeries> series = [];
     private readonly SortedSet<string> others = new(StringComparer.Ordinal);
-    private readonly HashSet<string> distributions = new(StringComparer.Ordinal);
+    private readonly HashSet<string> distributions = [];
     private int count;
 
     public IReadOnlyList<MetricSeries> Series => series;
@@ -166,7 +166,7 @@ internal static class MetricText
     /// <summary>Reads a whole file: one scrape, several in a row, or an export with timestamps.</summary>
     public static void Read(DataFile file, MetricSamples metrics, DataUse use)
     {
-        Dictionary<string, MetricSeries?> known = new(StringComparer.Ordinal);
+        Dictionary<string, MetricSeries?> known = [];
         int number = 0;
         foreach (string line in file.Lines())
         {

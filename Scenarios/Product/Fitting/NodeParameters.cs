@@ -27,8 +27,8 @@ internal sealed record GivenParameters(
     /// <summary>The flags as given; null for none.</summary>
     internal YamlScalar? Line { get; private init; }
 
-    public bool Has(string key) => (GainNames.Contains(key, StringComparer.Ordinal) ? HasProfileGains : HasProfileFlags)
-        || Flags.Concat(Gains).Any(entry => entry.Key.Text.Equals(key, StringComparison.Ordinal));
+    public bool Has(string key) => (GainNames.Contains(key) ? HasProfileGains : HasProfileFlags)
+        || Flags.Concat(Gains).Any(entry => entry.Key.Text == key);
 
     private static IReadOnlyList<YamlEntry> FlagsOf(string text)
     {

@@ -78,8 +78,7 @@ internal sealed class ObservedChain
     public IReadOnlyList<BlockInterval> Intervals { get; }
 
     /// <summary>The distinct proposers; empty if the headers name none.</summary>
-    public IReadOnlyList<string> Proposers =>
-        [.. Blocks.Select(one => one.Proposer).OfType<string>().Distinct(StringComparer.Ordinal)];
+    public IReadOnlyList<string> Proposers => [.. Blocks.Select(one => one.Proposer).OfType<string>().Distinct()];
 
     /// <summary>Failed views (without a block) per 1,000; null if views are unknown.</summary>
     public double? Lost
@@ -206,7 +205,7 @@ internal sealed class ObservedChain
     {
         LeaderClocks clocks = new([.. Pairs]);
         notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
-        HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader), StringComparer.Ordinal);
+        HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
         if (headers.RemoveAll(one => skewed.Contains(one.Header.Proposer)) is > 0 and var own)
             ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(own, "block")}: proposer with clock skew"));
         int others = headers.RemoveAll(one => clocks.Misdated.Contains(one.Header));

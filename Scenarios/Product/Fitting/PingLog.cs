@@ -77,7 +77,7 @@ internal sealed class PingLog(DataUse use)
                 // A non-reply line with an address marks the start or end of a ping run, perhaps from another machine.
                 if (line.Length <= LongestLine && AddressIn(line) is { } named) open.Remove((file.Name, named));
             }
-            else if (line.Contains("DUP", StringComparison.Ordinal))
+            else if (line.Contains("DUP"))
                 use.Ignore(IgnoredAs.DuplicateReply, file.Name, $"{file.Name}: a duplicate reply from {host}");
             else Add(file.Name, host, time);
         }

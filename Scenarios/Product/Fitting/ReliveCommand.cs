@@ -92,7 +92,7 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         if (!File.Exists(path) || PastDays.IsAsWritten(File.ReadAllText(path))) return false;
         var list = NodeList.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
         string[] lacking = [.. leaders.Except(list.Nodes.Where(node => node is { Role: Role.Consensus, Weight: > 0 })
-            .Select(node => node.Id.Text), StringComparer.Ordinal)];
+            .Select(node => node.Id.Text))];
         if (lacking.Length == 0) return true;
         throw new ScenarioException(
             $"{path}: this edited list lacks {Words.Count(lacking.Length, "proposer")}, such as {lacking[0]}; add "
@@ -102,8 +102,8 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
     /// <summary>Renames proposers whose ids a node list would reject or misread.</summary>
     private static IReadOnlyList<Header> WithValidIds(IReadOnlyList<Header> blocks, List<string> notes)
     {
-        HashSet<string> taken = new(blocks.Select(block => block.Proposer!), StringComparer.Ordinal);
-        Dictionary<string, string> renamed = new(StringComparer.Ordinal);
+        HashSet<string> taken = new(blocks.Select(block => block.Proposer!));
+        Dictionary<string, string> renamed = [];
         foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
         {
             if (Scalars.Label.Takes(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;

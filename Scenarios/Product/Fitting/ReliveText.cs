@@ -233,7 +233,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 
     private string AwayIn(double from, double until) => Words.List(
         [.. who.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf)
-            .Distinct(StringComparer.Ordinal)]) is var names and not "nobody" ? names : "";
+            .Distinct()]) is var names and not "nobody" ? names : "";
 
     private static string NameOf(Absence absence) => absence.Node
         ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
@@ -259,13 +259,12 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 
     private static string Figure(double[] runs, string format) => runs.Length == 0 ? "-"
         : runs.Min().ToString(format, CultureInfo.InvariantCulture) is var low
-            && runs.Max().ToString(format, CultureInfo.InvariantCulture) is var high && low.Equals(high,
-                StringComparison.Ordinal) ? low : $"{low} to {high}";
+            && runs.Max().ToString(format, CultureInfo.InvariantCulture) is var high && low == high
+            ? low : $"{low} to {high}";
 
-    private static string[] SetsOf(IReadOnlyList<Measurement> runs) =>
-        [.. runs.Select(run => run.Key.Set).Distinct(StringComparer.Ordinal)];
+    private static string[] SetsOf(IReadOnlyList<Measurement> runs) => [.. runs.Select(run => run.Key.Set).Distinct()];
 
-    private static bool Is(Measurement run, string set) => run.Key.Set.Equals(set, StringComparison.Ordinal);
+    private static bool Is(Measurement run, string set) => run.Key.Set == set;
 }
 
 /// <summary>A metric that is both recorded and simulated.</summary>

@@ -82,7 +82,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             else if (isCut) IgnoreCut(first);
             else if (readRow is not null)
                 Damaged(new Place(file.Name, first, 1).Error(wrong.At is { } at
-                    ? wrong.Message.Replace($"{new Place(at.File, at.Line, at.Column)}: ", "", StringComparison.Ordinal)
+                    ? wrong.Message.Replace($"{new Place(at.File, at.Line, at.Column)}: ", "")
                     : wrong.Message));
             return;
         }
@@ -91,8 +91,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         {
             if (readRow is null) TryHeading(row, lines, first);
             else if (isCut && row[0].At.Line == first + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
-            else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text),
-                StringComparer.Ordinal)) ReadRow(row);
+            else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
         }
     }
 

@@ -15,7 +15,7 @@ internal static class Alternatives
     /// <summary>A few values, or the first and the number of others.</summary>
     public static string Of(IEnumerable<string> values)
     {
-        string[] all = [.. values.Distinct(StringComparer.Ordinal)];
+        string[] all = [.. values.Distinct()];
         return all.Length > MostListed ? FormattableString.Invariant($"{all[0]} or {all.Length - 1} other choices")
             : string.Join(" or ", all);
     }

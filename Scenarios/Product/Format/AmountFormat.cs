@@ -114,12 +114,12 @@ public static class AmountFormat
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
         var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')
-            .Equals(KeyMetricText.Heading(metric.Name), StringComparison.Ordinal)) is { } headed => Advice(headed),
+            == KeyMetricText.Heading(metric.Name)) is { } headed => Advice(headed),
         // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
         var text when MetricCatalogue.All.FirstOrDefault(metric =>
             metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
-                text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal),
-                StringComparer.Ordinal)) is { } same => Advice(same),
+                text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal)))
+                    is { } same => Advice(same),
         var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
             && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
             && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,
@@ -168,7 +168,7 @@ public static class MarginFormat
     private static Dictionary<string, Margin> Build(
         IReadOnlyList<(YamlScalar Key, (Amount Amount, Place At) Value)> rows)
     {
-        Dictionary<string, Margin> margins = new(StringComparer.Ordinal);
+        Dictionary<string, Margin> margins = [];
         foreach ((YamlScalar key, (Amount amount, Place at)) in rows)
         {
             MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(key));

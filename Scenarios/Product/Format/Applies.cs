@@ -75,7 +75,7 @@ internal static partial class Applies
         || use.Run.ParametersWith(use.Image).Any(one => one.CruiseControl.Enabled);
 
     private static bool IsTuned(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
-        .Any(range => range.Setting.Field.Key.Equals(key, StringComparison.Ordinal)) == true;
+        .Any(range => range.Setting.Field.Key == key) == true;
 
     /// <summary>Whether a node of a role has the key: any node, or for an image's key, one with that image.</summary>
     private static bool RunsOn(KeyUse use, Role role) =>

@@ -50,7 +50,7 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenChoice? 
     }
 
     private bool MayHave(NodeSpec node) => Of is null || (node.Role == (Of.Role ?? node.Role)
-        && string.Equals(node.Operator, Of.Operator?.Text ?? node.Operator, StringComparison.Ordinal)
+        && node.Operator == (Of.Operator?.Text ?? node.Operator)
         && Of.Names?.Any(name => Nearest.IsSame(name.Text, node.Name)) is not false
         && !Of.Except.Any(name => Nearest.IsSame(name.Text, node.Name)));
 }

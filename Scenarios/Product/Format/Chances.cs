@@ -22,7 +22,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
     /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
     public string? TextOf(string condition) => All.Count == 0 ? null
         : condition is JudgedThere.Calm ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
-        : All.Where(one => one.Condition.Equals(condition, StringComparison.Ordinal))
+        : All.Where(one => one.Condition == condition)
             .Select(one => $"{Scalars.Percent.TextOf(one.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
 

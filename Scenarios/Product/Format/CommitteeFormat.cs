@@ -30,7 +30,7 @@ internal static class CommitteeFormat
         // A sweep's first factor is the axis of its plot.
         CountKey? first = written[^1].Levels is [var level, ..] ? InputList.Called(level.Key.Text)!.Count : null;
         CountKey axis = varied.FirstOrDefault(one => one == first, varied[0]);
-        ILookup<string, WrittenSet> alike = written.ToLookup(LineOf, StringComparer.Ordinal);
+        ILookup<string, WrittenSet> alike = written.ToLookup(LineOf);
         return [.. written.Zip(sizes, (set, size) =>
             new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
             { Nodes = size, Varied = axis.Role })];

@@ -16,7 +16,7 @@ internal static class DecimalCommas
 
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .DistinctBy(one => one.Kind, StringComparer.Ordinal).Take(MostLists)
+            .DistinctBy(one => one.Kind).Take(MostLists)
         where IsValid(doubt.Pointed)
         from pair in doubt.Pairs
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
@@ -55,7 +55,7 @@ internal static class DecimalCommas
     /// space.
     /// </summary>
     private static YamlList Split(YamlScalar scalar) => new(scalar.At,
-        !scalar.Text.Contains(", ", StringComparison.Ordinal) ? []
+        !scalar.Text.Contains(", ") ? []
         : [.. Regex.Matches(scalar.Text, "[^, ][^,]*")
             .Select(part => new YamlScalar(scalar.At.Right(part.Index), part.Value, false, IsVerbatim: true))]);
 

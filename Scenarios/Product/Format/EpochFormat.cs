@@ -120,7 +120,7 @@ public static class LeaderFormat
         "'weighted-random', 'round-robin' or a list of consensus nodes",
         new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a leader selection rule",
             ["weighted-random", RoundRobin]),
-            (rule, node) => string.Equals(rule, RoundRobin, StringComparison.Ordinal)
+            (rule, node) => rule == RoundRobin
                 ? new WrittenLeaders(node.At, null)
                 : null),
         new MappedShape<IReadOnlyList<YamlScalar>, WrittenLeaders?>(

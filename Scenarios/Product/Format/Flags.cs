@@ -15,7 +15,7 @@ public static class Flags
     public static readonly Shape<YamlMapping> Shape = new FlagsShape();
 
     /// <summary>Flags of older flow-go releases and their successors.</summary>
-    private static readonly Dictionary<string, string> Successors = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Successors = new()
     {
         ["block-rate-delay"] = "cruise-ctl-fallback-proposal-duration",
         ["hotstuff-timeout"] = "hotstuff-min-timeout",
@@ -78,7 +78,7 @@ public static class Flags
     internal static YamlScalar? Remaining(params IEnumerable<YamlNode?> sections) =>
         sections.SelectMany(OfRoles).GroupBy(one => one.Flag).Select(same => same.Last()).ToArray() is [_, ..] all
             ? new YamlScalar(all[0].Value.At, string.Join(' ', all.Select(one => $"--{one.Flag.Name}="
-                + one.Value.Text.Replace(" ", "", StringComparison.Ordinal))), IsQuoted: true)
+                + one.Value.Text.Replace(" ", ""))), IsQuoted: true)
             : null;
 
     /// <summary>The <see cref="Notes"/> on flags with which real nodes differ from the simulated ones.</summary>
@@ -93,7 +93,7 @@ public static class Flags
     }
 
     private static string Listed(IEnumerable<string> names) =>
-        string.Join(", ", names.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));
+        string.Join(", ", names.Distinct().Select(name => $"--{name}"));
 
     private sealed class FlagsShape : Shape<YamlMapping>
     {
@@ -178,13 +178,12 @@ public static class Flags
         private void Read(ref int index)
         {
             YamlScalar word = words[index];
-            int equals = word.Text.IndexOf('=', StringComparison.Ordinal);
+            int equals = word.Text.IndexOf('=');
             string written = equals < 0 ? word.Text : word.Text[..equals];
             string name = string.Concat(written.Select(Keyboard.Plain)).TrimStart('-');
             // Chat apps turn two hyphens into a dash.
             bool isFlag = written.StartsWith("--", StringComparison.Ordinal) || written is ['–' or '—', ..];
-            Field? field = ParameterFormat.FlagFields.FirstOrDefault(
-                one => one.Key.Equals(name, StringComparison.Ordinal));
+            Field? field = ParameterFormat.FlagFields.FirstOrDefault(one => one.Key == name);
             if (field is null) RefuseSlip(word, name, isFlag);
             else if (!isFlag)
                 throw word.At.Error(
@@ -238,9 +237,9 @@ public static class Flags
                 if (name is not "stop-at-height") Unmodelled.Add(name);
                 else Warnings.Add($"--{name} is not applied; write upgrade.strategy.{StrategyFormat.StopHeight.Key}");
             }
-            else if (ParameterFormat.ConstantSettings.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
+            else if (ParameterFormat.ConstantSettings.Any(one => one.Field.Key == name))
                 Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'constants'");
-            else if (RoleSettings.Throttle.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
+            else if (RoleSettings.Throttle.Any(one => one.Field.Key == name))
                 Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'pipeline.switches', "
                     + $"or under '{SetConfigFormat.Name}' to change it during the run");
             else if (name is PipelineSwitches.WhenCertified)
@@ -271,7 +270,7 @@ public static class Flags
                 throw word.At.Error(
                     $"--{name} is a flag of older flow-go releases; write its successor --{now}, or remove it");
             string[] names = [.. ParameterFormat.FlagFields.Select(field => field.Key)];
-            if (name.Length > 100 || Namesakes.Contains(name, StringComparer.Ordinal)) return;
+            if (name.Length > 100 || Namesakes.Contains(name)) return;
             if (RoleFlag.Named(name) is not null) return;
             if (names.Any(known => Nearest.Distance(known, name) <= 2 || Nearest.IsSame(known, name))
                 || (isFlag && Regex.IsMatch(name, "^(hotstuff|cruise-?ctl)")))

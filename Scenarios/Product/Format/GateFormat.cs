@@ -50,7 +50,7 @@ internal static class GateFormat
     private static RolloutGate? Parse(string text)
     {
         if (Nearest.Same(text, Words) is { } word)
-            return Array.Find(Named, gate => gate.Word.Equals(word, StringComparison.Ordinal));
+            return Array.Find(Named, gate => gate.Word == word);
         try
         {
             return Scalars.Truth.Parse(text) ? RolloutGate.Health : null;

@@ -180,7 +180,7 @@ public static class GridFormat
 
     private static void RefuseSameNames(string what, IEnumerable<YamlScalar> names)
     {
-        HashSet<string> seen = new(StringComparer.Ordinal);
+        HashSet<string> seen = [];
         foreach (YamlScalar name in names)
         {
             if (!seen.Add(name.Text)) throw name.At.Error($"two {what} are called '{name.Text}'; rename one");

@@ -14,7 +14,7 @@ internal static class JoinedValues
         from doubt in In(scenario, false, node => node, new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
             .Take(Most)
         where !DecimalCommas.IsValid(doubt.Replaced(doubt.Value with { Text = "1 word" }))
-            && !(doubt.Value.Text.Contains(", ", StringComparison.Ordinal)
+            && !(doubt.Value.Text.Contains(", ")
                 && DecimalCommas.IsValid(doubt.Replaced(Yaml.List(doubt.Value.Text.Split(", ")))))
         select $"{doubt.Value.At}: '{doubt.Value.Text}' is read as one value, {doubt.Read}; write that, or "
             + (doubt.IsInList ? "a comma between the values" : "list several values in brackets, as under 'sweep'");
@@ -36,7 +36,7 @@ internal static class JoinedValues
     {
         if (text is not [>= '0' and <= '9' or '.', ..] || !Regex.IsMatch(text, @"[\s,]\.?[0-9]")) return null;
         if (isInList && Regex.IsMatch(text, @"^[0-9]{1,3}( [1-9][0-9]{2})+ ?\p{L}*\z"))
-            return text.Replace(" ", "", StringComparison.Ordinal);
+            return text.Replace(" ", "");
         try
         {
             (string Text, SimDuration Unit)[] terms = TypedDuration.Terms(text);

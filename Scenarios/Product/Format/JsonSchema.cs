@@ -32,7 +32,7 @@ public static class JsonSchema
     private static string TextOf(JsonNode node, string indent, bool isTable = false)
     {
         string line = node.ToJsonString(Plain), inner = indent + "  ";
-        if (!isTable && !line.Contains("\"properties\":", StringComparison.Ordinal)) return line;
+        if (!isTable && !line.Contains("\"properties\":")) return line;
         IEnumerable<string> parts = node is JsonObject members
             ? members.Select(one => $"\"{one.Key}\": {TextOf(one.Value!, inner, one.Key is "properties" or "$defs")}")
             : node.AsArray().Select(one => TextOf(one!, inner));
@@ -46,8 +46,8 @@ internal sealed class SharedSchemas
     /// <summary>Subschemas with fewer characters stay inline, where they are easier to read.</summary>
     private const int LeastLength = 200;
 
-    private readonly Dictionary<string, int> places = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> places = [];
+    private readonly Dictionary<string, string> names = [];
 
     public SharedSchemas(JsonObject whole)
     {

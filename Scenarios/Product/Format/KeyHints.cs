@@ -39,22 +39,22 @@ internal static class KeyHints
         if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
             return $"as for '{outer.Path}', {whole}";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
-        key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);
+        key = key.Replace($"{WorldFormat.Parameters.Key}.", "");
         if (IsOfQuestion(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
         InputPath[] meant = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
-            || input.Field.Synonyms.Contains(key, StringComparer.Ordinal))
+            || input.Field.Synonyms.Contains(key))
             .OrderBy(input => (input.IsCopy, input.Path.Length))];
         if (meant is [{ Refusal: { } why }, ..]) return why;
         IEnumerable<InputPath> longer = InputList.InStudies
             .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
         if (meant.Length > 0) return DidYouMean([.. meant.Where(one => one.IsCopy == meant[0].IsCopy), .. longer]);
-        return key.Length < 200 && key.Contains('.', StringComparison.Ordinal) ? OfPath(key.Split('.')) : null;
+        return key.Length < 200 && key.Contains('.') ? OfPath(key.Split('.')) : null;
     }
 
     /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
     private static string OfCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
-        input.Field == count.Field || input.Field.Key.Equals(key, StringComparison.Ordinal))]);
+        input.Field == count.Field || input.Field.Key == key)]);
 
     /// <summary>The innermost input with which a path begins; null for none.</summary>
     private static InputPath? Enclosing(string path) =>
@@ -62,8 +62,8 @@ internal static class KeyHints
 
     /// <summary>Whether a scenario has a key that holds no input.</summary>
     private static bool IsOfQuestion(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
-        .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key), StringComparer.Ordinal)
-        .Contains(key, StringComparer.Ordinal);
+        .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key))
+        .Contains(key);
 
     /// <summary>Suggests only a path that has every step of the written one, apart from slips. A shared last step does
     /// not make two keys alike.</summary>
@@ -85,9 +85,9 @@ internal static class KeyHints
         return IsAmong(steps[^1], own[^1..]) && steps[..^1].All(step => IsAmong(step, own[..^1]));
 
         // The name of another section is no slip.
-        static bool IsAmong(string step, string[] keys) => keys.Contains(step, StringComparer.Ordinal)
+        static bool IsAmong(string step, string[] keys) => keys.Contains(step)
             || (Nearest.Closest(step, keys) is not null
-                && !InputList.All.Any(other => other.Field.Key.Equals(step, StringComparison.Ordinal)));
+                && !InputList.All.Any(other => other.Field.Key == step));
     }
 
     private static string DidYouMean(InputPath[] meant) => "did you mean " + string.Join(" or ",
@@ -123,8 +123,8 @@ internal static class KeyHints
         string key = entry.Key.Text;
         if ((InputList.WhyShared(key) ?? InputList.Called(key)?.Refusal) is { } why) return why;
         if (InputList.Spelt(key) is { } name) return InputList.Called(name)!.Depth > 1 ? $"write '{name}'" : null;
-        bool isShared = InputList.All.Count(input => input.Endings.Contains(key, StringComparer.Ordinal)) > 1;
-        return key.Contains('.', StringComparison.Ordinal) || (isShared && key is not "chance") ? InSweep(key) : null;
+        bool isShared = InputList.All.Count(input => input.Endings.Contains(key)) > 1;
+        return key.Contains('.') || (isShared && key is not "chance") ? InSweep(key) : null;
     }
 
     private static string IntervalOf(YamlEntry entry) =>

@@ -59,7 +59,7 @@ public static class Choices
     {
         foreach ((string name, T value) in named)
         {
-            if (string.Equals(name, text, StringComparison.Ordinal)) return value;
+            if (name == text) return value;
         }
 
         throw new ArgumentOutOfRangeException(nameof(text));

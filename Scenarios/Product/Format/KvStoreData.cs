@@ -14,7 +14,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     public static Dictionary<string, ulong> Integers(ReadOnlySpan<byte> data)
     {
         KvStoreData reader = new(data);
-        Dictionary<string, ulong> fields = new(StringComparer.Ordinal);
+        Dictionary<string, ulong> fields = [];
         for (long left = reader.MapLength(); left > 0; left--)
         {
             string key = reader.Key();

@@ -51,7 +51,7 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     internal void Check(WrittenScenario scenario, string[] sets)
     {
         Refuse("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
-        if (Than is not null && Than.Text.Equals(Set?.Text, StringComparison.Ordinal))
+        if (Than is not null && Than.Text == Set?.Text)
             throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
         Refuse("condition", In, [CostTable.Calm, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
@@ -60,10 +60,10 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     {
         foreach (YamlScalar name in named)
         {
-            if (!all.Contains(name.Text, StringComparer.Ordinal))
+            if (!all.Contains(name.Text))
             {
                 throw name.At.Error($"there is no {what} '{name.Text}'; "
-                    + (all.Contains(JudgedThere.Calm, StringComparer.Ordinal)
+                    + (all.Contains(JudgedThere.Calm)
                         && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase)
                         ? $"write '{JudgedThere.Calm}' for the base case"
                         : Nearest.Allowed(name.Text, all)));
@@ -198,7 +198,7 @@ public sealed record Expectation(Place At, string Metric, string? Set, double? M
     internal bool HoldsIn(Scenario there)
     {
         if (!HasConditions) return there.World is null;
-        bool isCondition = there.Condition.Equals(there.World ?? JudgedThere.Calm, StringComparison.Ordinal);
+        bool isCondition = there.Condition == (there.World ?? JudgedThere.Calm);
         return isCondition && AsSetLimit.HoldsIn(there.Condition);
     }
 }

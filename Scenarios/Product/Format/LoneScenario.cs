@@ -12,7 +12,7 @@ public static class LoneScenario
     public static YamlMapping Of(InputFile file, string name) => ScenarioFormat.Section.Fields.Aggregate(
         ((YamlMapping)OldNames.Replaced(YamlText.Parse(file))).Find("scenarios")!.Each.OfType<YamlMapping>()
             .First(one => one.Find("name") is { } written
-                && string.Equals(Scalars.Name.Read(written), name, StringComparison.Ordinal)),
+                && Scalars.Name.Read(written) == name),
         (scenario, field) => scenario.Find(field.Key) is { } value && field.IsUnsetBy(value)
             ? scenario.With(field.Key, null)
             : scenario);

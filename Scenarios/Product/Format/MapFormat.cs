@@ -16,7 +16,7 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
     internal IEnumerable<WrittenSet> Cells(IReadOnlyList<WrittenSet> sets) =>
         from y in Y.Levels
         from x in X.Levels
-        let basis = sets.First(set => (x.Set ?? y.Set)?.Text.Equals(set.Name, StringComparison.Ordinal) ?? true)
+        let basis = sets.First(set => (x.Set ?? y.Set)?.Text.Equals(set.Name) ?? true)
         let values = SweepFormat.SetOf([.. X.ValueAt(x), .. Y.ValueAt(y)], At)
         let cell = SweepFactors.At(basis, values, "map")
         select cell with { Name = ScenarioMap.CellOf(x, y), Levels = [], Series = null };
@@ -98,7 +98,7 @@ public sealed record ScenarioMap(WrittenMap Text)
     {
         foreach (ParameterSet set in sets)
         {
-            if (name is null || string.Equals(set.Name, name, StringComparison.Ordinal)) return set;
+            if (name is null || set.Name == name) return set;
         }
 
         throw new ArgumentOutOfRangeException(nameof(name));
@@ -221,7 +221,7 @@ public static class AxisFormat
         List<WrittenLevel> levels = [];
         foreach (YamlScalar set in sets)
         {
-            if (levels.Exists(level => string.Equals(level.Name, set.Text, StringComparison.Ordinal)))
+            if (levels.Exists(level => level.Name == set.Text))
                 throw set.At.Error($"set '{set.Text}' is listed twice");
             levels.Add(new WrittenLevel(set.Text, set.Text, set, null, null));
         }
@@ -256,7 +256,7 @@ public static class AxisFormat
         List<YamlEntry> entries = [];
         foreach (YamlEntry entry in mapping.Entries)
         {
-            bool isChoice = string.Equals(entry.Key.Text, key, StringComparison.Ordinal);
+            bool isChoice = entry.Key.Text == key;
             entries.Add(!isChoice ? entry : entry with { Value = Added((YamlMapping)entry.Value, share) });
         }
 

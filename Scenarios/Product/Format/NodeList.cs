@@ -83,7 +83,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
 
     private static bool Names(YamlNode? node, string name) => node switch
     {
-        YamlScalar scalar => Nearest.IsSame(name, scalar.Text) && scalar.Text.Contains('#', StringComparison.Ordinal),
+        YamlScalar scalar => Nearest.IsSame(name, scalar.Text) && scalar.Text.Contains('#'),
         YamlList list => list.Items.Any(item => Names(item, name)),
         YamlMapping mapping => mapping.Entries.Any(entry => Names(entry.Value, name)),
         _ => false,
@@ -109,7 +109,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     }
 
     private static bool IsRepeated(IReadOnlyList<YamlScalar> row, IReadOnlyList<YamlScalar> header) =>
-        row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text), StringComparer.Ordinal);
+        row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text));
 
     private static int ColumnOf(IReadOnlyList<YamlScalar> header, int column)
     {
@@ -153,7 +153,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
 
         public NodeList Read()
         {
-            Dictionary<string, Place> seen = new(StringComparer.Ordinal);
+            Dictionary<string, Place> seen = [];
             YamlScalar[] operators = Operators();
             List<ListedNode> nodes = [];
             string naming = isByAddress ? "address" : "id";
@@ -209,7 +209,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
                 string name = header[i].Text;
                 if (Array.IndexOf(columns, i) >= 0 || i == stake || name.Length is 0 or > 100) continue;
                 string[] missing = [.. Columns.Where((_, column) => columns[column] < 0).Select(names => names[0])];
-                if (Columns.Take(6).Any(names => string.Equals(names[0], name, StringComparison.Ordinal)))
+                if (Columns.Take(6).Any(names => names[0] == name))
                     throw header[i].At.Error($"column '{name}' appears twice");
                 if (missing.Any(known => Nearest.Distance(known, name.ToLowerInvariant()) <= 2))
                     throw header[i].At.Error($"unknown column '{name}'; {Nearest.Allowed(name, missing)}");
@@ -262,7 +262,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
         {
             if (cell is null) return 100;
             string? plain = sign == DecimalSign.Unknown ? null : Numeral.Plain(cell.Text, sign);
-            bool isWhole = plain?.Contains('.', StringComparison.Ordinal) == false;
+            bool isWhole = plain?.Contains('.') == false;
             return (ulong)Scalars.Whole(0, MostWeight).Read(isWhole ? cell with { Text = plain! } : cell);
         }
 
@@ -285,10 +285,10 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             }
 
             Dictionary<string, string> names = written.Select(one => one.Text).Where(name => name.Length > 0)
-                .GroupBy(NameIndex.KeyOf, StringComparer.Ordinal)
-                .ToDictionary(same => same.Key, same => same.GroupBy(name => name, StringComparer.Ordinal)
+                .GroupBy(NameIndex.KeyOf)
+                .ToDictionary(same => same.Key, same => same.GroupBy(name => name)
                     .OrderByDescending(spelling => spelling.Count()).ThenBy(spelling => spelling.Key,
-                        StringComparer.Ordinal).First().Key, StringComparer.Ordinal);
+                        StringComparer.Ordinal).First().Key);
             for (int i = 0; i < written.Length; i++)
             {
                 if (written[i].Text.Length == 0) continue;
@@ -306,7 +306,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
         {
             string[] named = [.. written.Select(one => one.Text).Where(text => text.Length > 0)];
             if (named.Length == written.Length || named.Length < 2 || written[0].Text.Length == 0
-                || named.Distinct(StringComparer.Ordinal).Count() < named.Length) return;
+                || named.Distinct().Count() < named.Length) return;
             int filled = 0;
             for (int i = 1; i < written.Length; i++)
             {

@@ -38,7 +38,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
             if (Cap == VersionCap.Exact) yield return "every release has a boundary with an exact maximum version";
             if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
             if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
-            if (StrategyFormat.Kinds.First(kind => kind.Name.Equals(Strategy.Name, StringComparison.Ordinal)) is
+            if (StrategyFormat.Kinds.First(kind => kind.Name == Strategy.Name) is
                 { Ahead: not null, Condition: { } condition })
                 yield return $"each block's rules follow from '{condition.Key}'";
         }

@@ -48,7 +48,7 @@ internal static class OwnProcedureFormat
             ? new WrittenProcedure(own, at.Has(Within) ? at.Get(Within) : null, at.At)
             : null)
         {
-            KeyAdvice = entry => SettingNames.Contains(entry.Key.Text, StringComparer.Ordinal)
+            KeyAdvice = entry => SettingNames.Contains(entry.Key.Text)
                 ? $"write its settings under '{Settings!.Key}'"
                 : null,
         });
@@ -72,8 +72,7 @@ internal static class OwnProcedureFormat
     { Rows = ("blocks", Setting) };
 
     /// <summary>The names of the registered procedures' settings.</summary>
-    private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys)
-        .Distinct(StringComparer.Ordinal);
+    private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys).Distinct();
 
     private static IEnumerable<ProcedureHost> Hosts =>
         RuleRegistry.Of<IUpgradeProcedure>().Select(own => (ProcedureHost)own.Create());
@@ -101,7 +100,7 @@ internal static class OwnProcedureFormat
 
     /// <summary>The paths of the setting that a sweep's unknown parameter ends with; null for none.</summary>
     public static string? HintFor(string parameter) =>
-        parameter.Split('.')[^1] is var name && SettingNames.Contains(name, StringComparer.Ordinal)
+        parameter.Split('.')[^1] is var name && SettingNames.Contains(name)
             ? $"write 'upgrade-study.{Settings.Key}.{name}' in a study, or else 'upgrade.{Settings.Key}.{name}'"
             : null;
 

@@ -14,7 +14,7 @@ internal static class OwnSwitchesFormat
     private const string OneLimit = "FlowSim validates every block against one limit";
 
     /// <summary>Why all nodes must share a switch.</summary>
-    private static readonly Dictionary<string, string> RunWide = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> RunWide = new()
     {
         ["chunk-alpha"] = "consensus and verification nodes must compute the same chunk assignments",
         ["max-seal-per-block"] = OneLimit,
@@ -32,8 +32,7 @@ internal static class OwnSwitchesFormat
     private static readonly IReadOnlyList<Setting<PipelineSpec>> Settings =
         [Emergency, .. PipelineSwitches.All.Where(one => !RunWide.ContainsKey(one.Field.Key))];
 
-    private static readonly Dictionary<string, Role> Readers =
-        Settings.ToDictionary(one => one.Field.Key, ReaderOf, StringComparer.Ordinal);
+    private static readonly Dictionary<string, Role> Readers = Settings.ToDictionary(one => one.Field.Key, ReaderOf);
 
     public static readonly Section<YamlMapping> Section = new("a node's switches", Settings.Fields(), Checked)
     {
@@ -152,7 +151,7 @@ internal static class OwnSwitchesFormat
         foreach (Match name in Regex.Matches(FlowText.Of(line), "(?<=--)[a-z][a-z-]*"))
         {
             if (!Readers.ContainsKey(name.Value) || RoleFlag.Meant(name.Value) is not null) continue;
-            bool isLive = RoleSettings.Throttle.Any(one => one.Field.Key.Equals(name.Value, StringComparison.Ordinal));
+            bool isLive = RoleSettings.Throttle.Any(one => one.Field.Key == name.Value);
             throw line.At.Error($"flow-go has no flag --{name.Value}; write it as a key under 'switches'"
                 + (isLive ? $", or under the scenario's '{SetConfigFormat.Name}' to change it without a restart" : ""));
         }

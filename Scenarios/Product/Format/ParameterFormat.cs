@@ -144,7 +144,7 @@ public static class ParameterFormat
     /// </summary>
     public static string WithValues(string why, Parameters made) => $"{why}; here " + string.Join(" and ",
         FlagSettings.Concat(ConstantSettings)
-            .Where(setting => why.Contains(setting.Field.Key, StringComparison.Ordinal))
+            .Where(setting => why.Contains(setting.Field.Key))
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
 
     /// <summary>
@@ -159,7 +159,7 @@ public static class ParameterFormat
         foreach (Setting<Parameters> setting in all)
         {
             YamlNode? written = at.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
-            if (written is not null && string.Equals(written.At.File, at.At.File, StringComparison.Ordinal)
+            if (written is not null && written.At.File == at.At.File
                 && Refusal(setting.Copy(Parameters.Shipped, made)) is null) return written.At.Error(text);
         }
 
@@ -248,9 +248,9 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
 
         SimDuration Value(string key, YamlNode askedAt, IReadOnlyList<string> asking)
         {
-            if (string.Equals(key, EpochFormat.TargetViewTime.Key, StringComparison.Ordinal)) return targetView;
+            if (key == EpochFormat.TargetViewTime.Key) return targetView;
             RefuseUnknown(key, askedAt);
-            if (asking.Contains(key, StringComparer.Ordinal))
+            if (asking.Contains(key))
                 throw askedAt.At.Error(
                     $"'{key}' is defined in terms of itself; give one of the durations an absolute value");
             if (written.Find(key) is not { } node)
@@ -268,10 +268,10 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
         .Where(setting => setting.Field.Shape is RelativeDuration).Select(setting => setting.Field.Key)
         .Prepend(EpochFormat.TargetViewTime.Key);
 
-    private static bool IsDuration(string key) => Names.Contains(key, StringComparer.Ordinal);
+    private static bool IsDuration(string key) => Names.Contains(key);
 
     private static Setting<Parameters>? Setting(string key) => ParameterFormat.FlagSettings.FirstOrDefault(setting =>
-        string.Equals(setting.Field.Key, key, StringComparison.Ordinal));
+        setting.Field.Key == key);
 
     private static YamlScalar Plain(YamlEntry entry, SimDuration value) =>
         new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);

@@ -103,7 +103,7 @@ internal static class RareCauseFormat
             throw at.Error($"only 'event: {Orderings}' has 'allocation' and 'min-seeds'; for this event, set the runs "
                 + "with 'seeds' and 'seeds-without'", at.Has(Allocation) ? Allocation : MinSeeds);
         string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
-        Role role = NodesFormat.Roles.First(one => one.Name.Equals(name, StringComparison.Ordinal)).Role;
+        Role role = NodesFormat.Roles.First(one => one.Name == name).Role;
         CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
         return (kind, role) is (CaseKind.Restore, Role.Consensus or Role.Collection)
             ? throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "

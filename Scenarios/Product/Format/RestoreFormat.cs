@@ -62,7 +62,7 @@ internal static class RestoreFormat
     private static (SimDuration, SimDuration) ParseAge(string text)
     {
         if (WindowFormat.EndsOf(text) is not var (start, end))
-            return text.Contains("..", StringComparison.Ordinal)
+            return text.Contains("..")
                 ? throw new FormatException($"'{text}' is not {Expected}")
                 : (AgeOf(text), AgeOf(text));
         if (end.Length == 0) throw new FormatException($"the range {text} has no upper end; write for instance 1m..6m");

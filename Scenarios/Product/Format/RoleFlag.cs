@@ -91,8 +91,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
             : In(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
             ?? In(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
             ?? In(RoleSettings.SyncSettings, set.Parameters.Sync);
-        return value is null || Scalars.Short(value).Equals(Field.Default, StringComparison.Ordinal) ? null
-            : With(value);
+        return value is null || Scalars.Short(value) == Field.Default ? null : With(value);
 
         string? In<T>(IEnumerable<Setting<T>> settings, T? spec) =>
             spec is null ? null : settings.FirstOrDefault(one => one.Field == Field)?.TextIn(spec);
@@ -104,16 +103,14 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         ? With(value.Text)
         : null;
 
-    private string With(string value) =>
-        $"--{Name}={Words.FirstOrDefault(word => Meaning(word).Equals(value, StringComparison.Ordinal), value)}";
+    private string With(string value) => $"--{Name}={Words.FirstOrDefault(word => Meaning(word) == value, value)}";
 
-    public static RoleFlag? Named(string name) =>
-        All.FirstOrDefault(flag => flag.Name.Equals(name, StringComparison.Ordinal));
+    public static RoleFlag? Named(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
     /// <summary>Whether a node with this flag behaves differently from the model.</summary>
     public static bool IsUnmodelled(string name, string value) =>
         Regex.IsMatch(name, "^(gossipsub|unicast|alsp)-(?!.*tracer)")
-        || Unmodelled.Select(flag => flag.Split('=')).Any(flag => flag[0].Equals(name, StringComparison.Ordinal)
+        || Unmodelled.Select(flag => flag.Split('=')).Any(flag => flag[0] == name
             && !value.Equals(flag.ElementAtOrDefault(1), StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The flag that an unknown name probably misspells; null if none.</summary>
@@ -143,7 +140,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 
     /// <summary>An error's message without its position.</summary>
     public static string ReasonOf(ScenarioException wrong) => wrong.At is var (file, line, column)
-        ? wrong.Message.Replace($"{new Place(file, line, column)}: ", "", StringComparison.Ordinal)
+        ? wrong.Message.Replace($"{new Place(file, line, column)}: ", "")
         : wrong.Message;
 
     private static RoleFlag OfPipeline(string name, string? key = null) =>
@@ -152,8 +149,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     private static RoleFlag OfProtocol(string name, string? key = null) =>
         new(name, ["protocol"], Among(ProtocolFormat.Single, key ?? name));
 
-    private static Field Among(IEnumerable<Field> fields, string key) =>
-        fields.First(one => one.Key.Equals(key, StringComparison.Ordinal));
+    private static Field Among(IEnumerable<Field> fields, string key) => fields.First(one => one.Key == key);
 
     private object Plain(YamlNode value) => Field.Shape switch
     {

@@ -159,12 +159,11 @@ internal static class RoleSettings
             $"{key} ({Named(key).TextIn(spec)}) must not exceed {limit} ({Named(limit).TextIn(spec)})",
             Named(key).Field, Named(limit).Field);
 
-        static Setting<PipelineSpec> Named(string key) =>
-            Switches.Concat(Throttle).First(one => one.Field.Key.Equals(key, StringComparison.Ordinal));
+        static Setting<PipelineSpec> Named(string key) => Switches.Concat(Throttle).First(one => one.Field.Key == key);
     }
 
     private static IEnumerable<string> Changed<T>(IEnumerable<Setting<T>> settings, T spec, T usual, string prefix) =>
-        settings.Where(one => !one.TextIn(spec).Equals(one.TextIn(usual), StringComparison.Ordinal))
+        settings.Where(one => one.TextIn(spec) != one.TextIn(usual))
             .Select(one => $"--{prefix}{one.Field.Key}={one.TextIn(spec)}");
 
     private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, Shape<T> shape,

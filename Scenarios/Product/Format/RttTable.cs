@@ -53,7 +53,7 @@ internal sealed class RttTable
     private readonly bool isOneWay;
     private readonly List<string> notes = [];
     private readonly List<YamlScalar> regions = [];
-    private readonly Dictionary<string, int> known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> known = [];
     private readonly Dictionary<(int From, int To), List<long>> times = [];
 
     public RttTable(InputFile file)
@@ -169,7 +169,7 @@ internal sealed class RttTable
         {
             if (sheet.Rows.Skip(header + 1).Take(3).Any(row => row.Count > first && row[first].Text.Length > 0
                 && columns.Contains(KeyOf(row[first]))
-                && !string.Equals(KeyOf(row[first]), KeyOf(names[first]), StringComparison.Ordinal)))
+                && KeyOf(row[first]) != KeyOf(names[first])))
                 return Grid(header, first, columns);
         }
 
@@ -232,7 +232,7 @@ internal sealed class RttTable
 
         // The last group may have a single column.
         bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => first == 0 && row is [var corner, var only]
-            && KeyOf(corner).Equals(KeyOf(names[0]), StringComparison.Ordinal) && Sources.Contains(KeyOf(only));
+            && KeyOf(corner) == KeyOf(names[0]) && Sources.Contains(KeyOf(only));
 
         bool IsOfOtherGroup(IReadOnlyList<YamlScalar> row) =>
             first == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);

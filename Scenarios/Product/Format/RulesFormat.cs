@@ -111,11 +111,10 @@ internal static class RulesFormat
     public static string TextOf(Parameters parameters) => string.Join(", ",
         from setting in All
         let text = setting.TextIn(parameters)
-        where !text.Equals(setting.TextIn(Parameters.Shipped), StringComparison.Ordinal)
+        where text != setting.TextIn(Parameters.Shipped)
         select $"{setting.Field.Key} {text}");
 
-    private static bool Is(Setting<Parameters> setting, string key) =>
-        setting.Field.Key.Equals(key, StringComparison.Ordinal);
+    private static bool Is(Setting<Parameters> setting, string key) => setting.Field.Key == key;
 
     private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 

@@ -121,7 +121,7 @@ internal static class RunbookFormat
     {
         WrittenImage faulty = text.ImageTexts[image];
         string name = $"{faulty.Name.Text}-fixed";
-        if (text.ImageTexts.FirstOrDefault(one => one.Name.Text.Equals(name, StringComparison.Ordinal)) is { } taken)
+        if (text.ImageTexts.FirstOrDefault(one => one.Name.Text == name) is { } taken)
             throw taken.Name.At.Error($"the runbook adds an image '{name}' as the fix of the release; rename this one");
         WrittenImage fix = faulty with
         {

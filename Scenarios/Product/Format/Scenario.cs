@@ -174,7 +174,7 @@ public sealed record Scenario
     internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
 
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
-    internal bool HasChance => Chances.All.Any(one => one.Condition.Equals(Condition, StringComparison.Ordinal));
+    internal bool HasChance => Chances.All.Any(one => one.Condition == Condition);
 
     /// <summary>
     /// Names of the model variants under <c>challenge</c>, in which the comparison of the sets is repeated.
@@ -312,12 +312,11 @@ public sealed record Scenario
     private Criteria Deciding(Criteria written)
     {
         string[] names = [.. written.Decides.Select(name =>
-            name.Equals(SealingLost, StringComparison.Ordinal) && HasRunbook ? WindowMetrics.Downtime.Name
-            : name.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
+            name == SealingLost && HasRunbook ? WindowMetrics.Downtime.Name
+            : name == WindowMetrics.Halted.Name
                 && Sets.All(set => (set.Upgrade ?? Upgrade)?.CountsCriticalChunks == true) ? WindowMetrics.HaltRisk.Name
             : name)];
-        return names.SequenceEqual(written.Decides, StringComparer.Ordinal) ? written
-            : written with { Decides = [.. names.Distinct(StringComparer.Ordinal)] };
+        return names.SequenceEqual(written.Decides) ? written : written with { Decides = [.. names.Distinct()] };
     }
 
     /// <summary>Whether operators follow the runbook in some set.</summary>

@@ -260,7 +260,7 @@ public static class ScenarioFormat
             Tags = at.Or(Tags, []),
             Decides = at.Or(Decides, []),
             Criteria = new Criteria(
-                [.. at.Or(Decides, []).Select(one => PeriodMetrics.Stored(one.Text)).Distinct(StringComparer.Ordinal)],
+                [.. at.Or(Decides, []).Select(one => PeriodMetrics.Stored(one.Text)).Distinct()],
                 at.Or(Margins, Criteria.Usual.Margins))
             { Written = [.. at.Or(Decides, []).Select(metric => metric.Text)] },
             Map = at.Or(Map, null!),
@@ -333,7 +333,7 @@ public static class ScenarioFormat
 
     internal static void RefuseSameNames<T>(string what, IReadOnlyList<T> things, Func<T, YamlScalar> nameOf)
     {
-        Dictionary<string, Place> seen = new(StringComparer.Ordinal);
+        Dictionary<string, Place> seen = [];
         foreach (T thing in things)
         {
             YamlScalar name = nameOf(thing);

@@ -80,7 +80,7 @@ internal static class SetConfigFormat
 
     private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, Of, NewValues], Build)
     {
-        KeyAdvice = entry => Keys.Contains(entry.Key.Text, StringComparer.Ordinal)
+        KeyAdvice = entry => Keys.Contains(entry.Key.Text)
             ? $"write 'values: {{ {entry.Key.Text}: {FlowText.Of(entry.Value)} }}'"
             : null,
     };

@@ -190,7 +190,7 @@ internal static class SnapshotReader
     /// </summary>
     private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? older)
     {
-        Dictionary<string, ulong> store = new(StringComparer.Ordinal);
+        Dictionary<string, ulong> store = [];
         if (state.Find("KVStore")?.Named("KVStore").Find("Data") is { } data)
         {
             byte[] bytes = Bytes(data);
@@ -217,8 +217,8 @@ internal static class SnapshotReader
     private static List<SnapshotMember> MembersOf(SnapshotJson[] participants, SnapshotJson[] dynamic)
     {
         HashSet<string> ejected = new(dynamic.Where(node => node.Find("Ejected")?.Flag() == true)
-            .Select(node => node["NodeID"].Text()), StringComparer.Ordinal);
-        HashSet<string> seen = new(StringComparer.Ordinal);
+            .Select(node => node["NodeID"].Text()));
+        HashSet<string> seen = [];
         List<SnapshotMember> members = [];
         foreach (SnapshotJson node in participants)
         {
@@ -245,7 +245,7 @@ internal static class SnapshotReader
     /// <summary>A block's timestamp: RFC 3339 until 2025, then UNIX milliseconds.</summary>
     private static long SecondsOf(SnapshotJson time)
     {
-        if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-', StringComparison.Ordinal))
+        if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-'))
         {
             return time.Whole(0, LatestTime * 1000) is > LatestTime and var milliseconds
                 ? (long)(milliseconds / 1000)

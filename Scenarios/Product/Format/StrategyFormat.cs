@@ -145,8 +145,7 @@ public static class StrategyFormat
             Choices.Of("a strategy", [.. kinds.Select(kind => (kind.Name, kind))]),
             string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}"
                 + (kind.Ahead is { } ahead ? $" (not implemented in flow-go, {ahead})." : "."))), true);
-        IEnumerable<Field> keys = kinds.SelectMany(kind => kind.Keys)
-            .DistinctBy(key => key.Key, StringComparer.Ordinal);
+        IEnumerable<Field> keys = kinds.SelectMany(kind => kind.Keys).DistinctBy(key => key.Key);
         return new Section<WrittenStrategy>("a strategy", [name, .. keys], at =>
         {
             StrategyKind chosen = at.Get(name);
@@ -158,8 +157,7 @@ public static class StrategyFormat
     /// <summary>Rejects keys that belong to another strategy than the chosen one.</summary>
     private static void RefuseKeysOf(StrategyKind kind, StrategyKind chosen, Values at)
     {
-        Field[] foreign =
-            [.. kind.Keys.ExceptBy(chosen.Keys.Select(key => key.Key), key => key.Key, StringComparer.Ordinal)];
+        Field[] foreign = [.. kind.Keys.ExceptBy(chosen.Keys.Select(key => key.Key), key => key.Key)];
         if (!foreign.Any(at.Has)) return;
         string[] keys = [.. foreign.Select(key => key.Key)];
         string all = keys.Length == 1 ? keys[0] : $"{string.Join(", ", keys[..^1])} and {keys[^1]}";

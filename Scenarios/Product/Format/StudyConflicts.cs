@@ -86,24 +86,24 @@ internal static class StudyConflicts
     /// <summary>Whether the scenario has a study that forbids the key, regardless of its value.</summary>
     public static bool IsRefused(YamlMapping scenario, string key) =>
         scenario.Find(StudyFormat.Key.Key) is not null
-        && Derived.Concat(OtherQuestions).Contains(key, StringComparer.Ordinal);
+        && Derived.Concat(OtherQuestions).Contains(key);
 
     /// <summary>Whether a key can be added to a scenario without conflicting with an <c>upgrade-study</c>.</summary>
     /// <param name="scenario">The scenario as written.</param>
     /// <param name="above">The enclosing section's key; empty for the top level.</param>
     public static bool Allows(YamlMapping scenario, string above, string key) =>
         scenario.Find(StudyFormat.Key.Key) is null
-            ? !key.Equals(StudyFormat.Key.Key, StringComparison.Ordinal)
+            ? key != StudyFormat.Key.Key
                 || Derived.Concat(OtherQuestions).All(other => scenario.Find(other) is null)
             : above switch
             {
                 "" => !IsRefused(scenario, key),
                 "conditions" or "instead" => key is not "upgrade",
                 "sets" => !IsRefused(scenario, key) && key is not "epoch" && !IsCount(key),
-                "protocol" => !DerivedProtocol.Contains(key, StringComparer.Ordinal),
+                "protocol" => !DerivedProtocol.Contains(key),
                 "epoch" => key is "target-view-time",
                 "pipeline" => key is not "behaviours",
-                _ => !above.Equals(DivergenceWindowFormat.Key.Key, StringComparison.Ordinal),
+                _ => above != DivergenceWindowFormat.Key.Key,
             };
 
     /// <summary>Rejects scenario keys that conflict with its <c>upgrade-study</c>.</summary>
@@ -210,7 +210,7 @@ internal static class StudyConflicts
     };
 
     private static bool IsEmptyDerivedList(YamlEntry entry) =>
-        entry.Value is YamlList { Items.Count: 0 } && DerivedProtocol.Contains(entry.Key.Text, StringComparer.Ordinal);
+        entry.Value is YamlList { Items.Count: 0 } && DerivedProtocol.Contains(entry.Key.Text);
 
     private static void RefuseInSet(YamlMapping set)
     {

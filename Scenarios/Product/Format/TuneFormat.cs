@@ -36,14 +36,14 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
             GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(To, set));
 
     /// <summary>Whether a value lies within the searched range, even if it is not a candidate.</summary>
-    public bool Holds(string value) => Values.Contains(value, StringComparer.Ordinal)
+    public bool Holds(string value) => Values.Contains(value)
         || (TuneFormat.NumberOf(value) >= Values.Min(TuneFormat.NumberOf)
             && TuneFormat.NumberOf(value) <= Values.Max(TuneFormat.NumberOf));
 
     /// <summary>The candidate values plus a given one, sorted if numeric.</summary>
     public IReadOnlyList<string> With(string value)
     {
-        string[] all = [.. Values.Prepend(value).Distinct(StringComparer.Ordinal)];
+        string[] all = [.. Values.Prepend(value).Distinct()];
         return all.All(one => TuneFormat.NumberOf(one) is not null) ? [.. all.OrderBy(TuneFormat.NumberOf)] : all;
     }
 }
@@ -114,7 +114,7 @@ public static class TuneFormat
         if (setting.Field.Shape is RelativeDuration && RelativeDuration.Relation(written) is { By: { } by } relation)
         {
             RelativeDuration.RefuseUnknown(relation.To, written);
-            if (string.Equals(relation.To, name, StringComparison.Ordinal))
+            if (relation.To == name)
                 throw written.At.Error($"'{name}' is relative to itself; write the range as durations");
             TunedRange plain = Of(key, by);
             return plain with
@@ -126,7 +126,7 @@ public static class TuneFormat
         }
 
         string[] ends = [.. EndsOf(written).Select(end => TextOf(setting, end))];
-        TunedRange range = new(setting, key.At, [.. ends.Distinct(StringComparer.Ordinal)]) { Name = name };
+        TunedRange range = new(setting, key.At, [.. ends.Distinct()]) { Name = name };
         if (written is YamlList) return range;
         if (NumberOf(ends[0]) is not { } from || NumberOf(ends[1]) is not { } to)
             throw written.At.Error($"'{key.Text}' has no range; write its values as a list");
@@ -134,7 +134,7 @@ public static class TuneFormat
             throw written.At.Error($"the range {((YamlScalar)written).Text} is "
                 + (from == to ? "one value; write it under 'parameters'" : "reversed; write the smaller value first"));
         InputNumber last = InputNumber.Of(Yaml.Word(ends[1]))!.Value;
-        if (from != 0 && !last.Unit.Equals(InputNumber.Of(Yaml.Word(ends[0]))?.Unit, StringComparison.Ordinal))
+        if (from != 0 && last.Unit != InputNumber.Of(Yaml.Word(ends[0]))?.Unit)
             throw written.At.Error("the ends of this range have different units; write both alike");
         IEnumerable<string> steps = Between(from, to, FinestStep(input, last))
             .Select(value => TextOf(setting, new YamlScalar(written.At, (last with { Amount = value }).Text, false)));

@@ -94,7 +94,7 @@ public static class UpgradeFormat
         List<WrittenImage> images = [];
         foreach (WrittenImage image in at.Get(Images))
         {
-            if (images.Exists(other => string.Equals(other.Name.Text, image.Name.Text, StringComparison.Ordinal)))
+            if (images.Exists(other => other.Name.Text == image.Name.Text))
                 throw image.Name.At.Error($"two images are called '{image.Name.Text}'; rename one");
             images.Add(image);
         }
@@ -253,7 +253,7 @@ public static class ActFormat
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
-        new ScalarShape<SimDuration>(Time.Expected, text => text.Contains("..", StringComparison.Ordinal)
+        new ScalarShape<SimDuration>(Time.Expected, text => text.Contains("..")
             ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
                 + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
             : Time.Parse(text), () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf), "When.", true);

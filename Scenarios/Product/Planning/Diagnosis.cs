@@ -43,9 +43,9 @@ internal sealed class Diagnosis(Closure files)
 
         string[] lines =
         [
-            .. found.OrderBy(error => !string.Equals(error.At?.File, files.Root.Name, StringComparison.Ordinal))
+            .. found.OrderBy(error => error.At?.File != files.Root.Name)
                 .ThenBy(error => error.At?.File, StringComparer.Ordinal).ThenBy(error => error.At?.Line)
-                .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(StringComparer.Ordinal),
+                .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(),
         ];
         return lines.Length <= Most ? lines : [.. lines[..Most], ScenarioException.OneLine(
             FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Most}"))];
@@ -57,7 +57,7 @@ internal sealed class Diagnosis(Closure files)
         if (format.Number == 1) written = OldNames.Replaced(written);
         found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
             .Select(error => KeyHints.WithHome(error, written))
-            .DistinctBy(error => error.Message, StringComparer.Ordinal).Take(Most + 1));
+            .DistinctBy(error => error.Message).Take(Most + 1));
         if ((written as YamlMapping)?.Find("scenarios") is not { } list
             || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
         YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
@@ -136,7 +136,7 @@ internal sealed class Diagnosis(Closure files)
             }
             catch (ScenarioException error)
             {
-                if (errors.Select(known => known.Message).Contains(error.Message, StringComparer.Ordinal)) break;
+                if (errors.Select(known => known.Message).Contains(error.Message)) break;
                 errors.Add(error);
                 draft = draft.Without(error);
             }
@@ -156,8 +156,8 @@ internal sealed class Diagnosis(Closure files)
     private static string Where(Cell[] some, Cell[] all)
     {
         if (some.Length == all.Length) return "";
-        string?[] strategies = [.. some.Select(cell => cell.Strategy).Distinct(StringComparer.Ordinal)];
-        string?[] cases = [.. some.Select(cell => cell.Case).Distinct(StringComparer.Ordinal)];
+        string?[] strategies = [.. some.Select(cell => cell.Strategy).Distinct()];
+        string?[] cases = [.. some.Select(cell => cell.Case).Distinct()];
         string ofStrategies = Named("strategy", "strategies", strategies);
         string ofCases = Named("case", "cases", cases);
         return some.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"

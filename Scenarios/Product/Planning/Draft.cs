@@ -77,7 +77,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         List<YamlNode> removed = [];
         var left = (YamlMapping)Pruned(Scenario, "", 0, at, rules, removed)!;
         if (removed.Count > 0) return new Draft(left, [.. Unchecked, .. rules]);
-        return Array.Find(Skippable, one => string.Equals(one.Rule, error.Rule, StringComparison.Ordinal))
+        return Array.Find(Skippable, one => one.Rule == error.Rule)
             is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
     }
 
@@ -87,7 +87,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         foreach ((string key, string value) in Fillers)
         {
             if (Scenario.Find(key) is { } wrong ? Holds(wrong, at, []) : at == Scenario.At
-                && string.Equals(error.Lacking, key, StringComparison.Ordinal))
+                && error.Lacking == key)
                 return Scenario.With(key, Yaml.Word(value));
         }
 
@@ -153,7 +153,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static YamlMapping? WithoutParameters(YamlMapping set, Place at)
     {
         ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
-            ParameterFormat.Written.Any(field => string.Equals(field.Key, entry.Key.Text, StringComparison.Ordinal)));
+            ParameterFormat.Written.Any(field => field.Key == entry.Key.Text));
         return entries[true].Any(entry => Holds(entry.Value, at, []))
             ? set with { Entries = [.. entries[false]] } : null;
     }

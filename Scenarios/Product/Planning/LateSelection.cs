@@ -12,7 +12,7 @@ internal static class LateSelection
 {
     /// <summary>Whether a node list names operators. Otherwise each node has its own.</summary>
     public static bool HasOperators(IEnumerable<NodeSpec> nodes) =>
-        nodes.Any(node => node.TwinOf is null && !node.Operator.Equals(node.Name, StringComparison.Ordinal));
+        nodes.Any(node => node.TwinOf is null && node.Operator != node.Name);
 
     /// <summary>Whether a node's operator can be late.</summary>
     public static bool IsCandidate(WrittenLate late, NodeSpec node) =>
@@ -28,7 +28,7 @@ internal static class LateSelection
 
     /// <summary>For each set with late operators, those of whom each alone can cost the quorum.</summary>
     public static IEnumerable<LargeOperators> Large(IEnumerable<PlannedRun> runs) =>
-        runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name, StringComparer.Ordinal)
+        runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name)
             .Select(set => Large([.. set])).OfType<LargeOperators>();
 
     private static LargeOperators? Large(PlannedRun[] runs)
@@ -58,7 +58,7 @@ internal static class LateSelection
         (int Index, NodeSpec Item)[] committee =
             [.. nodes.Index().Where(node => node.Item is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null })];
         ulong total = WeightOf(committee);
-        return from own in committee.GroupBy(node => node.Item.Operator, StringComparer.Ordinal)
+        return from own in committee.GroupBy(node => node.Item.Operator)
                let absent = WeightOf(own.Where(node => isAbsent(node.Index)))
                where total - absent < Quorum.ToCertify(total)
                orderby absent descending
@@ -84,7 +84,7 @@ internal static class LateSelection
         bool hasOperators = HasOperators(nodes);
         return Enumerable.Range(0, nodes.Count).Where(node => IsCandidate(late, nodes[node]))
             .GroupBy(node => hasOperators ? default : nodes[node].Role)
-            .Select(pool => pool.GroupBy(node => nodes[node].Operator, StringComparer.Ordinal).ToArray());
+            .Select(pool => pool.GroupBy(node => nodes[node].Operator).ToArray());
     }
 
     private static int Drawn(WrittenLate late, int operators) => (int)(operators * late.Share / StudyFormat.Everything);

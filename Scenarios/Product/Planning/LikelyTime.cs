@@ -9,12 +9,12 @@ public static class LikelyTime
     /// <param name="workers">Number of concurrent runs.</param>
     public static string Text(IReadOnlyList<PlannedRun> runs, int workers)
     {
-        PlannedRun[] each = [.. runs.DistinctBy(run => run.Id, StringComparer.Ordinal)];
+        PlannedRun[] each = [.. runs.DistinctBy(run => run.Id)];
         int atOnce = Math.Min(workers, each.Sum(run => run.Weight));
         string time = Time(CpuEstimate.Seconds);
         string halted = Time(run => CpuEstimate.Seconds(run, OutageCost.Views(run)));
         return $"{time} with {Words.Count(atOnce, "worker")}"
-            + (halted.Equals(time, StringComparison.Ordinal) ? "" : $", or {halted} if every run needs a recovery")
+            + (halted == time ? "" : $", or {halted} if every run needs a recovery")
             + ": estimated from nodes and views; many timeouts or a busy machine can multiply this, and cached runs "
             + "take no time";
 

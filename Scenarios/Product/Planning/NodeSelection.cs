@@ -18,7 +18,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <exception cref="ScenarioException">A name is unknown, or no node matches.</exception>
     public static IReadOnlySet<string> NamesOf(WrittenChoice choice, Scenario scenario) =>
         new NodeSelection(scenario.Nodes, scenario.Network.Regions, null).Of(choice, "").Members.ToArray()
-            .Select(node => scenario.Nodes[node].Name).ToHashSet(StringComparer.Ordinal);
+            .Select(node => scenario.Nodes[node].Name).ToHashSet();
 
     /// <summary>Resolves a selector.</summary>
     /// <param name="purpose">Names the random stream, so that different selectors draw independently.</param>
@@ -35,7 +35,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     public NodeSet Among(WrittenChoice choice, string purpose, IReadOnlySet<int> taken)
     {
         // Without a seed, it is unknown which nodes earlier selectors drew, so no node counts as taken.
-        HashSet<string> names = new(StringComparer.Ordinal);
+        HashSet<string> names = [];
         if (luck is not null)
             foreach (int node in taken) names.Add(nodes[node].Name);
         return Of(choice, purpose, node => !names.Contains(node.Name),
@@ -136,7 +136,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             NodeSpec node = nodes[i];
             if (isAble(node) && names?.Contains(node.Name) != false && node.Role == (choice.Role ?? node.Role)
                 && node.Region == (region ?? node.Region) && except?.Contains(node.Name) != true
-                && string.Equals(node.Operator, owner ?? node.Operator, StringComparison.Ordinal))
+                && node.Operator == (owner ?? node.Operator))
                 candidates.Add(i);
         }
 
@@ -148,7 +148,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         List<string> all = [];
         foreach (NodeSpec node in nodes) all.Add(node.Name);
         NameIndex known = new(all);
-        HashSet<string> asked = new(StringComparer.Ordinal);
+        HashSet<string> asked = [];
         foreach (YamlScalar name in names)
         {
             int node = known.IndexOf(name.Text);
@@ -163,7 +163,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <summary>An operator's name as spelled in the node list.</summary>
     private string OperatorOf(YamlScalar name)
     {
-        string[] operators = [.. nodes.Select(node => node.Operator).Distinct(StringComparer.Ordinal)];
+        string[] operators = [.. nodes.Select(node => node.Operator).Distinct()];
         Array.Sort(operators, StringComparer.Ordinal);
         int found = new NameIndex(operators).IndexOf(name.Text);
         return found >= 0 ? operators[found]
@@ -197,7 +197,7 @@ internal static class Turns
     {
         foreach (int member in members)
         {
-            if (string.Equals(nodes[member].Name, name.Text, StringComparison.Ordinal)) return member;
+            if (nodes[member].Name == name.Text) return member;
         }
 
         throw name.At.Error($"there is no consensus node '{name.Text}'; "

@@ -61,8 +61,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         if (variant.World.Find(section) is not YamlMapping pipeline
             || pipeline.Find(key) is not YamlList groups) return variant;
         string[] written = [.. own.SelectMany(keys => SwitchesIn(keys.Find(section)))];
-        YamlNode[] open =
-            [.. groups.Items.Where(group => SwitchesIn(group).Except(written, StringComparer.Ordinal).Any())];
+        YamlNode[] open = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
         YamlMapping rest = pipeline.With(key, open.Length > 0 ? groups with { Items = open } : null);
         return variant with { World = variant.World.With(section, rest) };
     }
@@ -150,6 +149,5 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         throw at?.Error(problem) ?? new ScenarioException(problem);
     }
 
-    private static bool IsCalled(YamlScalar name, string? text) =>
-        string.Equals(name.Text, text, StringComparison.Ordinal);
+    private static bool IsCalled(YamlScalar name, string? text) => name.Text == text;
 }

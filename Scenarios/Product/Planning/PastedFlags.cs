@@ -106,7 +106,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         flag = flag with { Except = [.. text.Sets.Select(set => set.Name)] };
         foreach (WrittenSet set in text.Sets)
         {
-            Pasted wider = flag with { Except = [.. flag.Except.Except([set.Name], StringComparer.Ordinal)] };
+            Pasted wider = flag with { Except = [.. flag.Except.Except([set.Name])] };
             if (Tried([.. applied, wider], out _) is not null) flag = wider;
         }
 
@@ -114,7 +114,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     }
 
     /// <summary>A set that keeps the profile's or default value if a flag does not fit it.</summary>
-    private WrittenSet Exempted(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name, StringComparer.Ordinal)
+    private WrittenSet Exempted(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name)
         ? set
         : set.With(Overrides.Merged(Yaml.Mapping().Put(
             Written(flag with { Layer = OfProfile }) ?? Yaml.Word(flag.Flag.Field.Default!), flag.Path), set.Sections));

@@ -184,7 +184,7 @@ public static class Plan
             PlanRules.Refuse<PlannedRun[]>([.. runs[first..]]);
         }
 
-        foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal))
+        foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile))
             PlanRules.Refuse(new RunsOfVariants([.. variants]));
         return runs;
     }
@@ -249,10 +249,9 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     internal bool HasAllScenarios => Scenario is null && Tag is null;
 
     /// <summary>Whether runs of a scenario may match.</summary>
-    public bool IsOf(Scenario scenario) =>
-        IsTagged(scenario) && (Scenario is null || string.Equals(Scenario, scenario.Name, StringComparison.Ordinal));
+    public bool IsOf(Scenario scenario) => IsTagged(scenario) && (Scenario is null || Scenario == scenario.Name);
 
-    internal bool IsTagged(Scenario scenario) => Tag is null || scenario.Tags.Contains(Tag, StringComparer.Ordinal);
+    internal bool IsTagged(Scenario scenario) => Tag is null || scenario.Tags.Contains(Tag);
 
     /// <summary>The matching runs in plan order. Variants match only if named explicitly.</summary>
     /// <exception cref="ScenarioException">Nothing matches.</exception>
@@ -262,7 +261,7 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
             ? [.. runs.Where(run => run.Scenario.World is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
         left = Keep(Tagged(left), "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
-            arm.Set.Equals(run.Set.Name, StringComparison.Ordinal) && !arm.Set.Equals(Set, StringComparison.Ordinal))
+            arm.Set == run.Set.Name && arm.Set != Set)
             ?.Label ?? run.Set.Name);
         if (FirstSeeds is { } most)
             left = [.. left.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
@@ -274,7 +273,7 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     {
         if (Tag is null) return runs;
         if (runs.Where(run => IsTagged(run.Scenario)).ToArray() is [_, ..] kept) return kept;
-        string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct(StringComparer.Ordinal)];
+        string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct()];
         throw new ScenarioException(Scenario is not null ? $"--tag {Tag}: scenario {Scenario} does not have this tag"
             : $"--tag {Tag} matches no scenario; " + (known.Length > 0 ? Nearest.Allowed(Tag, known)
                 : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
@@ -284,10 +283,10 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         IReadOnlyList<PlannedRun> runs, string option, string? wanted, Func<PlannedRun, string> name)
     {
         if (wanted is null) return runs;
-        PlannedRun[] kept = [.. runs.Where(run => string.Equals(name(run), wanted, StringComparison.Ordinal))];
+        PlannedRun[] kept = [.. runs.Where(run => name(run) == wanted)];
         return kept.Length > 0
             ? kept
             : throw new ScenarioException($"{option} {wanted} matches no run; "
-                + Nearest.Allowed(wanted, [.. runs.Select(name).Distinct(StringComparer.Ordinal)], "flowsim plan"));
+                + Nearest.Allowed(wanted, [.. runs.Select(name).Distinct()], "flowsim plan"));
     }
 }

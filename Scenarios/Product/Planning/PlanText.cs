@@ -14,7 +14,7 @@ public static class PlanText
     /// <summary>Writes runs by scenario and set. For a model variant, only the differences are listed.</summary>
     public static void Write(TextWriter to, IReadOnlyList<PlannedRun> runs)
     {
-        Dictionary<string, string[]> told = new(StringComparer.Ordinal);
+        Dictionary<string, string[]> told = [];
         foreach (IGrouping<Scenario, PlannedRun> scenario in runs.GroupBy(run => run.Scenario))
         {
             string[] lines = LinesOf(scenario.Key, [.. scenario]);
@@ -26,7 +26,7 @@ public static class PlanText
             }
 
             to.Write(Line($"{scenario.Key.Name}: the same sets, {Runs(scenario.Sum(run => run.Weight))}"));
-            foreach (string line in lines[1..].Except(told[scenario.Key.NameInFile], StringComparer.Ordinal))
+            foreach (string line in lines[1..].Except(told[scenario.Key.NameInFile]))
                 to.Write(line + "\n");
         }
 
@@ -77,7 +77,7 @@ public static class PlanText
 
     /// <summary>The flags that have the same value in all sets; none for a single set.</summary>
     private static string[] SharedFlags(ParameterSet[] sets) => sets.Length < 2 ? []
-        : sets.Select(FlagsOf).Aggregate((shared, own) => [.. shared.Intersect(own, StringComparer.Ordinal)]);
+        : sets.Select(FlagsOf).Aggregate((shared, own) => [.. shared.Intersect(own)]);
 
     private static string[] FlagsOf(ParameterSet set) => Flags.Format(set.Parameters).Split(' ');
 
@@ -258,7 +258,7 @@ public static class PlanText
         if (set.Population is { } own && scenario.IsResized) to.Write(Line($"    nodes: {ByRole(own.Nodes)}"));
         foreach (YamlEntry entry in set.Written?.Surroundings.Entries ?? [])
             to.Write(Line($"    {entry.Key.Text}: {FlowText.Of(entry.Value)}"));
-        if (FlagsOf(set).Except(sharedFlags, StringComparer.Ordinal).ToArray() is [_, ..] flags)
+        if (FlagsOf(set).Except(sharedFlags).ToArray() is [_, ..] flags)
             to.Write($"    {string.Join(' ', flags)}\n");
         if (RoleSettings.Changed(scenario.In(set).Pipeline?.Spec, set.Parameters) is { Length: > 0 } others)
             to.Write(Line($"    {others}"));
@@ -306,7 +306,7 @@ public static class PlanText
     private static string ChangedConstants(Parameters parameters) => string.Join(", ",
         from constant in ParameterFormat.ConstantSettings
         let text = constant.TextIn(parameters)
-        where !text.Equals(constant.TextIn(Parameters.Shipped), StringComparison.Ordinal)
+        where text != constant.TextIn(Parameters.Shipped)
         select $"{constant.Field.Key} {text}");
 
     private static string Line(FormattableString text) => FormattableString.Invariant(text) + "\n";

@@ -29,7 +29,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
 
     private AnswerSubject OfStudy()
     {
-        HashSet<string> primary = new(scenario.Criteria.Decides, StringComparer.Ordinal);
+        HashSet<string> primary = new(scenario.Criteria.Decides);
         if (primary.SetEquals(WindowMetrics.PrimaryOfRules)) return AnswerSubject.Rules;
         if (scenario.Limits.Count > 0) return AnswerSubject.Risk;
         if (primary.SetEquals(WindowMetrics.PrimaryOfLiveness(hasSwitchover: true))
@@ -53,7 +53,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
     }
 
     private bool IsCompared(Scenario variant) => scenario.World is null
-        && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.World, StringComparer.Ordinal);
+        && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.World);
 
     /// <summary>Whether the release has its own processing times, consensus rules or message formats.</summary>
     private static bool HasOwnTopic(RunSpec run) =>

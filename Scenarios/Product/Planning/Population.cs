@@ -97,7 +97,7 @@ public static class Population
     private static ScenarioException Unplaceable(YamlScalar region, YamlScalar rtt, RttMatrix matrix, Closure files)
     {
         string problem = Placement.UnknownRegion(region.Text, matrix);
-        return string.Equals(region.At.File, files.Root.Name, StringComparison.Ordinal)
+        return region.At.File == files.Root.Name
             ? region.At.Error(problem)
             : rtt.At.Error($"{problem}; write network.placement for these regions");
     }

@@ -163,7 +163,7 @@ internal static class ReleasedMembers
 
     private static HashSet<string> Parse(string text)
     {
-        HashSet<string> members = new(StringComparer.Ordinal);
+        HashSet<string> members = [];
         string type = "";
         foreach (string word in text.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
         {

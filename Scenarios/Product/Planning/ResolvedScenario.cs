@@ -15,7 +15,7 @@ public sealed class ResolvedScenario
     private readonly List<NodeFault> nodeFaults = [];
     private readonly List<Liar> liars = [];
     private readonly List<Deviation> deviations = [];
-    private readonly Dictionary<string, int> occurrences = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> occurrences = [];
     private readonly NodeSelection cast;
 
     private ResolvedScenario(Scenario scenario, Luck? luck)

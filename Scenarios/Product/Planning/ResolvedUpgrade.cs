@@ -16,7 +16,7 @@ internal sealed class ResolvedUpgrade(
 {
     private const int MostAttempts = 1_000;
 
-    private readonly Dictionary<string, int> occurrences = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> occurrences = [];
     private int attempt;
     private bool hasDrawn;
 

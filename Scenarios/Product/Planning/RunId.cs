@@ -186,7 +186,7 @@ public static class CanonicalForm
 
     /// <summary>The source name of a field; a property's backing field is called &lt;Name&gt;k__BackingField.</summary>
     private static string NameOf(FieldInfo field) =>
-        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
+        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>')] : field.Name;
 
     /// <summary>Hashes a distribution's quantile table, which determines its samples.</summary>
     private static string HashOf(Quantiles quantiles)

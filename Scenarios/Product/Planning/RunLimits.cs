@@ -83,7 +83,7 @@ internal static class RunLimits
         foreach (IGrouping<Scenario, PlannedRun> own in runs.GroupBy(run => run.Scenario))
         {
             if (own.Key is not { Map: null, Grid: null } scenario) continue;
-            long sets = own.DistinctBy(run => run.Set.Name, StringComparer.Ordinal).Count();
+            long sets = own.DistinctBy(run => run.Set.Name).Count();
             int ranked = scenario.Criteria.Deciding.Decides.Count;
             long rankings = (scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count)
                 + (scenario.World is null ? (long)ranked * scenario.Conditions.Count : 0);
@@ -119,7 +119,7 @@ internal static class RunLimits
     {
         Checked(file);
         long runs = file.Scenarios.Where(scenario => selection.IsOf(scenario)
-                || string.Equals(selection.Scenario, scenario.NameInFile, StringComparison.Ordinal))
+                || selection.Scenario == scenario.NameInFile)
             .Sum(scenario => (selection.Set is null ? scenario.Sets.Count : 1L)
                 * Math.Min(scenario.Seeds.Count, selection.Seed is null ? selection.FirstSeeds ?? MostRuns : 1));
         Refuse(file.Name, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);

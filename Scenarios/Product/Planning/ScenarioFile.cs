@@ -71,8 +71,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         WrittenSize.Refuse(written, seeds.Least, others ?? [], reported, seedCount: seeds.Count);
         try
         {
-            return Of(files, format, TextsOf(written, files), seeds, others,
-                name => name.Equals(alone ?? name, StringComparison.Ordinal));
+            return Of(files, format, TextsOf(written, files), seeds, others, name => name == (alone ?? name));
         }
         catch (ScenarioException first)
         {
@@ -89,7 +88,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         YamlNode written = YamlText.Parse(files.Root);
         return Of(files, FileFormat.Of(written), [.. TextsOf(written, files).Where(text =>
-            only?.Equals(text.NameAt.Text, StringComparison.Ordinal) ?? true)], SeedChoice.None, others, _ => false);
+            only?.Equals(text.NameAt.Text) ?? true)], SeedChoice.None, others, _ => false);
     }
 
     /// <summary>Loads a file with its upgrade studies planned as in release 0.2.0.</summary>
@@ -111,7 +110,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         SeedChoice choice, IReadOnlyList<string>? others, Predicate<string>? screens = null)
     {
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
-            .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
+            .ToLookup(other => other.Scenario, other => other.World);
         List<Scenario> scenarios = [];
         IdleKeySearch search = new(files, format);
         foreach (WrittenScenario text in texts)
@@ -127,8 +126,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             var idle = search.Add(variants);
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
-            foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder),
-                StringComparer.Ordinal))
+            foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder)))
             {
                 Scenario resolved = Resolved(extended, format, files, world);
                 variants.Add(SeedScreening.Of(resolved,
@@ -309,9 +307,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Criteria = text.Criteria with
             {
                 Committees = committees,
-                Timings = sets.DistinctBy(set => set.Name, StringComparer.Ordinal).ToDictionary(
-                    set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters),
-                    StringComparer.Ordinal),
+                Timings = sets.DistinctBy(set => set.Name).ToDictionary(
+                    set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },
             Tune = text.Tune,
             Unchecked = skipped,

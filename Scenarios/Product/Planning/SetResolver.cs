@@ -12,8 +12,8 @@ internal sealed class SetResolver
     private readonly WorldLayers world;
     private readonly Closure files;
     private readonly SimDuration extension;
-    private readonly Dictionary<string, SetPopulation> populations = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SetPopulation> populations = [];
+    private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = [];
 
     public SetResolver(WrittenScenario text, Profile profile, WorldLayers world, Closure files)
     {
@@ -36,7 +36,7 @@ internal sealed class SetResolver
 
     /// <summary>The notes on the tables that the sets use.</summary>
     public IEnumerable<string> Notes => Written.SelectMany(set => NetworkOf(set).Matrix.Notes)
-        .Distinct(StringComparer.Ordinal).Concat(List?.Notes ?? []);
+        .Distinct().Concat(List?.Notes ?? []);
 
     public IReadOnlyList<ParameterSet> All(ScenarioGrid? grid)
     {
@@ -56,7 +56,7 @@ internal sealed class SetResolver
             ParameterSet own = Of(SetFormat.Section.Read(SetFormat.Default(text.At)));
             return sets.FirstOrDefault(set => set is { Swept.Count: > 0, Written.Series: null }
                 && set.Swept.Select(level => InputList.Called(level.Key.Text)!).All(input =>
-                    input.TextIn(set) is { } value && value.Equals(input.TextIn(own), StringComparison.Ordinal)))?.Name;
+                    input.TextIn(set) is { } value && value == input.TextIn(own)))?.Name;
         }
         catch (ScenarioException)
         {

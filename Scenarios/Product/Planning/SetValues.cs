@@ -28,22 +28,21 @@ internal static class SetValues
 
         YamlMapping[] own = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
         YamlMapping[] merged = [.. own.Select(keys => Overrides.Merged(inherited, keys))];
-        string[] written = [.. own.SelectMany(keys => Leaves(keys, "")).Distinct(StringComparer.Ordinal)];
+        string[] written = [.. own.SelectMany(keys => Leaves(keys, "")).Distinct()];
         (string Path, string[] Values)[] differing =
         [
             .. from path in written
                where !written.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal))
                let values = merged.Select((keys, i) => ValueAt(keys, path) ?? Derived(sets[i], path)).ToArray()
-               where values.Distinct(StringComparer.Ordinal).Skip(1).Any()
+               where values.Distinct().Skip(1).Any()
                select (path, values),
         ];
         if (differing.Length == 0) return null;
         return sets.Index().ToDictionary(set => set.Item.Name, IReadOnlyDictionary<string, string> (set) =>
-            differing.ToDictionary(key => key.Path, key => key.Values[set.Index], StringComparer.Ordinal),
-            StringComparer.Ordinal);
+            differing.ToDictionary(key => key.Path, key => key.Values[set.Index]));
 
         string Derived(WrittenSet set, string path) => path is "epoch.target-view-time"
-            && planned.FirstOrDefault(one => one.Name.Equals(set.Name, StringComparison.Ordinal)) is { } resolved
+            && planned.FirstOrDefault(one => one.Name == set.Name) is { } resolved
                 ? GoDuration.FormatFlag(resolved.Epoch.TargetView)
                 : "default";
     }

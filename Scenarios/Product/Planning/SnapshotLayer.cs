@@ -162,7 +162,7 @@ internal sealed class SnapshotLayer
         Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
         Override(WorldFormat.Nodes, Nodes);
         if (hasOwn) Compare(Section(NodesFormat.Shape, WorldFormat.Nodes, Profile.World, own), members);
-        else if (usual is not null && !ByRole(usual).Equals(members, StringComparison.Ordinal))
+        else if (usual is not null && ByRole(usual) != members)
             conflicts.Add($"members {members} vs {ByRole(usual)}");
         if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
             .DistinctBy(member => member.Weight).Count() > 1)
@@ -173,10 +173,10 @@ internal sealed class SnapshotLayer
     {
         if (written?.List is { } list)
         {
-            if (!Path.GetFileName(list.Text).Equals(Path.GetFileName(snapshot.File), StringComparison.Ordinal))
+            if (Path.GetFileName(list.Text) != Path.GetFileName(snapshot.File))
                 overridden.Add($"members in {list.Text} vs {members}");
         }
-        else if (written is not null && !ByRole(written).Equals(members, StringComparison.Ordinal))
+        else if (written is not null && ByRole(written) != members)
         {
             overridden.Add($"members {ByRole(written)} vs {members}");
         }

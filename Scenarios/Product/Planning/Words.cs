@@ -57,15 +57,14 @@ public static class Words
     {
         string kind = "";
         List<string> all = [];
-        foreach (string name in names.Distinct(StringComparer.Ordinal)
+        foreach (string name in names.Distinct()
             .OrderBy(name => name.TrimEnd([.. "0123456789"]), StringComparer.Ordinal).ThenBy(name => name.Length)
             .ThenBy(name => name, StringComparer.Ordinal))
         {
             string before = kind;
             kind = name[..(name.LastIndexOf('-') + 1)];
             string number = name[kind.Length..];
-            bool isNext = kind.Length > 0 && kind.Equals(before, StringComparison.Ordinal)
-                && number.Length > 0 && number.All(char.IsAsciiDigit);
+            bool isNext = kind.Length > 0 && kind == before && number.Length > 0 && number.All(char.IsAsciiDigit);
             all.Add(isNext ? number : name);
         }
 

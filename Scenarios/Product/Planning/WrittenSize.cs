@@ -25,7 +25,7 @@ internal static class WrittenSize
         long? memory = null, int? seedCount = null)
     {
         ILookup<string, string?> variants = others.Select(OtherWorlds.Parts).Where(other => other.World is not null)
-            .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
+            .ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
         foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Most).OfType<YamlMapping>())
@@ -49,13 +49,11 @@ internal static class WrittenSize
         IReadOnlyList<YamlNode> conditions = Under(scenario, "conditions");
         string[] named = [.. conditions.Select(one => Scalars.Called(TextOf(Find(one, "name"))))
             .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(asked.OfType<string>())
-            .Distinct(StringComparer.Ordinal)];
-        long variants = named.Count(name => name.Contains('=', StringComparison.Ordinal)
-            && Scenario.ConditionOf(name) is JudgedThere.Calm);
+            .Distinct()];
+        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is JudgedThere.Calm);
         long combined = variants * conditions.Count(one => Find(one, "chance") is { SaysNothing: false });
         // A combination may also be named itself.
-        return 1 + named.Length
-            + Math.Max(0, combined - named.Count(name => name.Contains(',', StringComparison.Ordinal)));
+        return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));
     }
 
     /// <summary>The number of parameter sets in a scenario, including generated ones.</summary>

@@ -42,7 +42,7 @@ public static class BlockText
         {
             string line = $"{head} {InLine(node, keepsQuotes: blocks is not null)}";
             string inner = indent + Step;
-            return (blocks?.Contains(key, StringComparer.Ordinal) ?? line.Length > Width ? node : null) switch
+            return (blocks?.Contains(key) ?? line.Length > Width ? node : null) switch
             {
                 YamlMapping wide when isItem => Lines(wide, $"{head} ", inner + Step, blocks),
                 YamlMapping wide => [$"{head}\n", .. Lines(wide, inner, inner, blocks)],

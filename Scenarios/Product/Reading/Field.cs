@@ -83,7 +83,7 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// key then counts as omitted, but still overrides a lower configuration layer.
     /// </summary>
     internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
-        && Unset.Contains(word, StringComparer.Ordinal) && word.Equals(Default, StringComparison.Ordinal)
+        && Unset.Contains(word) && word == Default
         && (word is not None || !shape.Takes(value));
 
     /// <summary>Whether a value is this key's empty list, which replaces the list of a lower layer.</summary>
@@ -205,7 +205,7 @@ public sealed class Values(YamlMapping mapping)
         {
             foreach (Field field in fields)
             {
-                if (string.Equals(field.Key, entry.Key.Text, StringComparison.Ordinal)) entries.Add(entry);
+                if (field.Key == entry.Key.Text) entries.Add(entry);
             }
         }
 
@@ -219,7 +219,7 @@ public sealed class Values(YamlMapping mapping)
         foreach (Field field in about)
         {
             if (mapping.Find(field.Key) is { } node
-                && string.Equals(node.At.File, mapping.At.File, StringComparison.Ordinal))
+                && node.At.File == mapping.At.File)
                 return node.At.Error(message);
         }
 

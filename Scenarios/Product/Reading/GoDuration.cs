@@ -113,7 +113,7 @@ public static class GoDuration
             "" => throw NoUnit(text),
             _ => throw new FormatException($"'{unit}' in '{text}' is not a time unit; "
                 + (Meant(unit) is { } meant
-                    ? $"write {text.Replace(unit, meant, StringComparison.Ordinal)}"
+                    ? $"write {text.Replace(unit, meant)}"
                     : Nearest.Allowed(unit, Units))),
         };
     }
@@ -150,7 +150,7 @@ public static class GoDuration
     internal static FormatException NoUnit(string text) => new($"'{text}' has no unit; write "
         + Regex.Match(text, @"(\p{L}+)\P{L}*\z").Groups[1].Value switch
         {
-            "" => text.Contains('.', StringComparison.Ordinal) ? $"{text}s" : $"{text}ms or {text}s",
+            "" => text.Contains('.') ? $"{text}s" : $"{text}ms or {text}s",
             ['w' or 'W', ..] => $"{text}d",
             ['d' or 'D', ..] => $"{text}h",
             var unit => text + Meant(unit) switch { "h" => "m", "m" => "s", "s" => "ms", "ms" => "us", _ => "ns" },

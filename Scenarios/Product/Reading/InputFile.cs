@@ -67,7 +67,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
 
     /// <summary>An I/O error's message, with the file named as the user wrote it.</summary>
     public static string Reason(Exception failed, string path, string name) =>
-        OneLine(failed.Message.Replace(Path.GetFullPath(path), name, StringComparison.Ordinal));
+        OneLine(failed.Message.Replace(Path.GetFullPath(path), name));
 
     /// <summary>Decodes UTF-8, or UTF-16 with a byte-order mark.</summary>
     /// <exception cref="ScenarioException">The bytes are not such text.</exception>
@@ -153,9 +153,8 @@ public sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<s
 /// <summary>A scenario file and every file it references.</summary>
 public sealed class Closure
 {
-    private readonly Dictionary<string, byte[]> included = new(StringComparer.Ordinal);
-    private readonly IReadOnlyDictionary<string, byte[]> packed =
-        new Dictionary<string, byte[]>(StringComparer.Ordinal);
+    private readonly Dictionary<string, byte[]> included = [];
+    private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
     private readonly string folder;
     private readonly string shownFolder;
 
@@ -241,7 +240,7 @@ public static class Accents
         foreach (char letter in text)
         {
             int at = composed.Length > 0 && Marks.TryGetValue(letter, out (string Letters, string Composed) mark)
-                ? mark.Letters.IndexOf(composed[^1], StringComparison.Ordinal)
+                ? mark.Letters.IndexOf(composed[^1])
                 : -1;
             if (at < 0) composed.Append(letter);
             else composed[^1] = Marks[letter].Composed[at];
@@ -283,6 +282,6 @@ public static class Keyboard
         _ => char.IsWhiteSpace(sign) ? ' ' : sign,
     };
 
-    private static bool IsQuoted(string text) => text.Length > 1 && Quotes.Contains(text[0], StringComparison.Ordinal)
-        && Quotes.Contains(text[^1], StringComparison.Ordinal);
+    private static bool IsQuoted(string text) => text.Length > 1 && Quotes.Contains(text[0])
+        && Quotes.Contains(text[^1]);
 }

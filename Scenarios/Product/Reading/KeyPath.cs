@@ -16,8 +16,7 @@ internal static class KeyPath
         Field? field = null;
         foreach (string key in path.Split('.'))
         {
-            field = FieldsIn(field?.Shape ?? section)
-                .FirstOrDefault(one => one.Key.Equals(key, StringComparison.Ordinal));
+            field = FieldsIn(field?.Shape ?? section).FirstOrDefault(one => one.Key == key);
             if (field is null) break;
         }
 

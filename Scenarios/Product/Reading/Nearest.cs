@@ -30,16 +30,16 @@ public static class Nearest
     /// </summary>
     public static bool IsSame(string a, string b) =>
         a.Length <= LongestName && b.Length <= LongestName
-        && string.Equals(Letters(a), Letters(b), StringComparison.Ordinal);
+        && Letters(a) == Letters(b);
 
     /// <summary>The unique word that matches, ignoring case and punctuation; null if there is none, or
     /// several.</summary>
     public static string? Same(string written, IReadOnlyList<string> words)
     {
-        if (words.Contains(written, StringComparer.Ordinal)) return written;
+        if (words.Contains(written)) return written;
         if (written.Length > LongestName) return null;
         string letters = Letters(written);
-        string[] same = [.. words.Where(word => string.Equals(Letters(word), letters, StringComparison.Ordinal))];
+        string[] same = [.. words.Where(word => Letters(word) == letters)];
         return letters.Length > 0 && same is [var only] ? only : null;
     }
 
@@ -82,7 +82,7 @@ public static class Nearest
 
     /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
     private static int Unshared(string written, string other) =>
-        written.Split('-').Except(other.Split('-'), StringComparer.Ordinal).Sum(word => word.Length) is > 0 and var own
+        written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var own
             ? own
             : written.Length;
 
@@ -91,7 +91,7 @@ public static class Nearest
 
     private static double Shared(string[] a, string[] b)
     {
-        int shared = a.Intersect(b, StringComparer.Ordinal).Count();
+        int shared = a.Intersect(b).Count();
         return shared == 1 && a.Length > 1 && b.Length > 1 ? 0 : 2.0 * shared / (a.Length + b.Length);
     }
 
@@ -129,7 +129,7 @@ public static class Nearest
 /// <summary>Looks up names, ignoring differences in case and spacing.</summary>
 public sealed class NameIndex
 {
-    private readonly Dictionary<string, int> exact = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> exact = [];
     private readonly string[] names;
 
     public NameIndex(IReadOnlyList<string> names)
@@ -140,8 +140,8 @@ public sealed class NameIndex
 
     /// <summary>If two names differ only in case or spacing, each can be found only by its exact spelling.</summary>
     private Dictionary<string, int> Alike => field ??= Enumerable.Range(0, names.Length)
-        .GroupBy(index => KeyOf(names[index]), StringComparer.Ordinal)
-        .ToDictionary(same => same.Key, same => same.Count() == 1 ? same.First() : -1, StringComparer.Ordinal);
+        .GroupBy(index => KeyOf(names[index]))
+        .ToDictionary(same => same.Key, same => same.Count() == 1 ? same.First() : -1);
 
     /// <summary>The index of a name, or -1.</summary>
     public int IndexOf(string written) =>

@@ -30,7 +30,7 @@ public static class Numeral
     /// <summary>Whether a text is only digits with at most one inner point: the common case in large tables.</summary>
     public static bool IsPlain(string text)
     {
-        int point = text.IndexOf('.', StringComparison.Ordinal);
+        int point = text.IndexOf('.');
         return point != 0 && point != text.Length - 1 && text.Length > 0
             && !text.AsSpan(0, point < 0 ? text.Length : point).ContainsAnyExceptInRange('0', '9')
             && !text.AsSpan(point + 1).ContainsAnyExceptInRange('0', '9');
@@ -42,7 +42,7 @@ public static class Numeral
     {
         if (sign is DecimalSign.Typed or DecimalSign.Point && IsPlain(text)) return text;
         if (Whole.Match(Keyboard.Typed(text)) is not { Success: true, Groups: var parts }) return null;
-        string digits = parts[2].Value.Replace("_", "", StringComparison.Ordinal);
+        string digits = parts[2].Value.Replace("_", "");
         if (Spaced.IsMatch(digits)) digits = Without(Without(digits, ' '), '\'');
         // Scientific notation has no thousands separators.
         if (parts[3].Success && sign == DecimalSign.Unknown) sign = DecimalSign.Typed;
@@ -73,9 +73,9 @@ public static class Numeral
         if (last < 0) return digits;
         (string whole, string decimals) = (digits[..last], digits[(last + 1)..]);
         char other = digits[last] is '.' ? ',' : '.';
-        if (whole.Contains(digits[last], StringComparison.Ordinal))
+        if (whole.Contains(digits[last]))
             return IsGrouped(digits, digits[last]) ? Without(digits, digits[last]) : null;
-        if (whole.Contains(other, StringComparison.Ordinal))
+        if (whole.Contains(other))
             return IsGrouped(whole, other) ? $"{Without(whole, other)}.{decimals}" : null;
         string number = $"{(whole.Length == 0 ? "0" : whole)}.{decimals}";
         if (!IsUnclear(whole, decimals)) return number;
@@ -96,8 +96,7 @@ public static class Numeral
         digits.Split(by) is [{ Length: >= 1 and <= 3 }, .. var groups] && groups.All(group =>
             group.Length == 3 && group.All(char.IsAsciiDigit));
 
-    private static string Without(string text, char sign) =>
-        text.Replace(sign.ToString(), "", StringComparison.Ordinal);
+    private static string Without(string text, char sign) => text.Replace(sign.ToString(), "");
 }
 
 /// <summary>A family of units, with all their spellings.</summary>

@@ -236,7 +236,7 @@ public static class Scalars
             _ => (text, 1),
         };
         // In a whole number a comma cannot be a decimal separator; a point is ambiguous.
-        string? plain = Numeral.Plain(number, number.Contains(',', StringComparison.Ordinal)
+        string? plain = Numeral.Plain(number, number.Contains(',')
             ? DecimalSign.Point
             : times > 1 ? DecimalSign.Typed : DecimalSign.Unknown);
         if (plain is null || !decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture,
@@ -295,7 +295,7 @@ public static class Scalars
         {
             char small = char.ToLowerInvariant(letter);
             bool isJoint = Keyboard.Plain(letter) is '-' or '_' or '.' or ' ' or '/';
-            name.Append(!isJoint || joints.Contains(small, StringComparison.Ordinal) ? small : '-');
+            name.Append(!isJoint || joints.Contains(small) ? small : '-');
         }
 
         return name.ToString();

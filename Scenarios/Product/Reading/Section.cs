@@ -129,7 +129,7 @@ public sealed class Section<T>(
         if (!isComplete) yield break;
         foreach (ScenarioException missing in Missing(Said(mapping)))
         {
-            if (!unknown.Select(entry => MeantBy(entry.Key.Text)).Contains(missing.Lacking, StringComparer.Ordinal))
+            if (!unknown.Select(entry => MeantBy(entry.Key.Text)).Contains(missing.Lacking))
                 yield return missing;
         }
 
@@ -257,8 +257,7 @@ public sealed class Section<T>(
                 [new YamlEntry(new YamlScalar(node.At, field.Key, false), value)]))))
             .Where(one => Takes(one.Guess)).DistinctBy(one => one.field)];
         // A free-text key, such as a region, accepts any word. So prefer to suggest keys with restricted values.
-        (Field, YamlNode Guess)[] known = [.. taken.Where(one =>
-            !string.Equals(one.Field.Shape.Allowed, one.Field.Shape.Expected, StringComparison.Ordinal))];
+        (Field, YamlNode Guess)[] known = [.. taken.Where(one => one.Field.Shape.Allowed != one.Field.Shape.Expected)];
         return (known.Length > 0 ? known : taken).Select(one => one.Guess);
     }
 
@@ -266,7 +265,7 @@ public sealed class Section<T>(
     {
         foreach (Field field in fields)
         {
-            if (string.Equals(field.Key, key.Text, StringComparison.Ordinal)) return field;
+            if (field.Key == key.Text) return field;
         }
 
         return Others?.FieldOf(key.Text);
@@ -290,13 +289,13 @@ public sealed class Section<T>(
 
     /// <summary>The first of the mutually exclusive keys under which <c>key</c> may be nested.</summary>
     private Field? ChoiceWith(string key) => exactlyOne.FirstOrDefault(choice =>
-        choice.Shape.Fields.Any(field => string.Equals(field.Key, key, StringComparison.Ordinal)));
+        choice.Shape.Fields.Any(field => field.Key == key));
 
     private bool IsChoice(string key)
     {
         foreach (Field field in exactlyOne)
         {
-            if (string.Equals(field.Key, key, StringComparison.Ordinal)) return true;
+            if (field.Key == key) return true;
         }
 
         return false;

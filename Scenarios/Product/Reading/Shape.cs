@@ -89,7 +89,7 @@ public abstract class Shape
         string[] meant =
         [
             .. Guesses(node).Where(Takes).Select(guess => Pointed(guess).InOneLine).OfType<string>()
-                .Distinct(StringComparer.Ordinal),
+                .Distinct(),
         ];
         return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
     }
@@ -164,7 +164,7 @@ public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
         }
         catch (FormatException e)
         {
-            throw node.At.Error(e.Message + (!scalar.IsQuoted && scalar.Text.IndexOf('#', StringComparison.Ordinal) > 0
+            throw node.At.Error(e.Message + (!scalar.IsQuoted && scalar.Text.IndexOf('#') > 0
                 ? "; if # starts a comment, put a space before it"
                 : ""));
         }
@@ -223,7 +223,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
     protected override IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList or YamlScalar { SaysNothing: true } => [],
-        YamlScalar { Text: var text } scalar when text.Contains(',', StringComparison.Ordinal) =>
+        YamlScalar { Text: var text } scalar when text.Contains(',') =>
         [
             new YamlList(node.At, [node]),
             new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)

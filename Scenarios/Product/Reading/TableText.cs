@@ -41,7 +41,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         else if (AroundJson.Replace(file.Text, "") is var bare
             && Regex.IsMatch(bare, """\A\s*(\[\s*)?\{\s*"[^"]*"\s*:"""))
             rows = JsonRows.Of(file with { Text = bare });
-        else if (file.Text.Contains("NodeInfo(", StringComparison.Ordinal)) rows = CadenceRows.Of(file);
+        else if (file.Text.Contains("NodeInfo(")) rows = CadenceRows.Of(file);
         else
         {
             separator = SeparatorOf(file.Text);
@@ -97,7 +97,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         /// <summary>Whether every row of a Markdown table begins with a bar.</summary>
         private readonly bool isFramed = separator is "|" && file.Text
             .Split(['\r', '\n'], StringSplitOptions.TrimEntries)
-            .All(one => one is ['|' or '#', ..] || !one.Contains('|', StringComparison.Ordinal));
+            .All(one => one is ['|' or '#', ..] || !one.Contains('|'));
 
         private int at;
         private int line = 1;
@@ -315,7 +315,7 @@ internal static class JsonRows
 
     private static void AddTable(List<List<YamlScalar>> rows, YamlMapping[] records, IReadOnlyList<YamlEntry> beside)
     {
-        Dictionary<string, int> columns = new(StringComparer.Ordinal);
+        Dictionary<string, int> columns = [];
         List<YamlScalar> header = [];
         List<List<YamlScalar>> table = [header];
         foreach (YamlMapping record in records)

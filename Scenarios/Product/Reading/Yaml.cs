@@ -39,7 +39,7 @@ internal static class Yaml
     /// </summary>
     public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
-        bool IsIt(YamlEntry entry) => string.Equals(entry.Key.Text, key, StringComparison.Ordinal);
+        bool IsIt(YamlEntry entry) => entry.Key.Text == key;
         return mapping with
         {
             Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !IsIt(entry))]

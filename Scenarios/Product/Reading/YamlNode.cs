@@ -95,7 +95,7 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
     {
         foreach (YamlEntry entry in Entries)
         {
-            if (string.Equals(entry.Key.Text, key, StringComparison.Ordinal)) return entry.Value;
+            if (entry.Key.Text == key) return entry.Value;
         }
 
         return null;
@@ -103,7 +103,7 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
 
     public void RefuseDuplicates()
     {
-        Dictionary<string, Place> seen = new(StringComparer.Ordinal);
+        Dictionary<string, Place> seen = [];
         foreach (YamlEntry entry in Entries)
         {
             if (!seen.TryAdd(entry.Key.Text, entry.Key.At))
@@ -178,12 +178,12 @@ public static class Home
                 from field in one.Section.Fields
                 where Nearest.IsSame(field.Key, key) && isAllowed(one.Key, field.Key)
                 select (one.Path, field.Key)];
-            string[] homes = [.. found.Select(one => one.Path).Distinct(StringComparer.Ordinal)];
+            string[] homes = [.. found.Select(one => one.Path).Distinct()];
             if (homes.Length > MostNamed) return null;
             if (homes.Length > 0)
             {
                 string place = homes is [""] ? "directly under the scenario" : $"under {string.Join(" or ", homes)}";
-                return string.Equals(found[0].Key, key, StringComparison.Ordinal)
+                return found[0].Key == key
                     ? place
                     : $"{place}, as '{found[0].Key}'";
             }

@@ -13,7 +13,7 @@ public sealed class YamlText
 
     private readonly string file;
     private readonly Parser parser;
-    private readonly Dictionary<string, YamlNode> anchors = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, YamlNode> anchors = [];
     private int depth;
     private int merged;
 
@@ -100,7 +100,7 @@ public sealed class YamlText
         bool isSpaced = items.Skip(1).Where((item, before) => !IsBeside(items[before], item)).Any();
         // No valid list repeats a number. So [1,1, 1,3], which repeats 1, must mean 1.1 and 1.3.
         bool repeats = isSpaced && items.OfType<YamlScalar>().Where(item => IsNumber(item.Text))
-            .CountBy(item => item.Text, StringComparer.Ordinal).Any(same => same.Value > 1);
+            .CountBy(item => item.Text).Any(same => same.Value > 1);
         for (int i = 1; i < items.Count; i++)
         {
             if (items[i - 1] is YamlScalar left && items[i] is YamlScalar right && IsBeside(left, right)
@@ -245,7 +245,7 @@ public static class YamlMistake
     /// <summary>A warning if YAML truncated an unquoted text at a # that is probably not a comment.</summary>
     public static IEnumerable<string> CutAt(InputFile input, Place text)
     {
-        if (!string.Equals(text.File, input.Name, StringComparison.Ordinal)) yield break;
+        if (text.File != input.Name) yield break;
         Match cut = Regex.Match(LineOf(input, text), @"^[^'""].* (#[^\s#].*)\z");
         if (cut.Success)
             yield return $"{text}: YAML treats '{cut.Groups[1]}' as a comment and drops it from this text; put the "
@@ -270,7 +270,7 @@ public static class YamlMistake
     /// </summary>
     internal static (string Whole, string Decimals)? PairAt(InputFile input, (string File, int Line, int Column)? at)
     {
-        if (at is not { } place || !string.Equals(place.File, input.Name, StringComparison.Ordinal)) return null;
+        if (at is not { } place || place.File != input.Name) return null;
         string line = LineOf(input, new Place(place.File, place.Line, 1));
         MatchCollection pairs =
             Regex.Matches(line, @"(?<=[\[ ,])((?:[-+]|[0-9][^\s,]*\.\.)?[0-9]+),([0-9][^\s,\]]*)");

@@ -157,7 +157,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     {
         int next = 0;
         JsonArray figures = new([.. metrics.Select(metric =>
-            next < values.Count && metric.Equals(values[next].Name, StringComparison.Ordinal)
+            next < values.Count && metric == values[next].Name
                 ? Figure(values[next++])
                 : false)]);
         return next == values.Count ? figures

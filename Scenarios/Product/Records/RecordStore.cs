@@ -46,8 +46,8 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         RecordStore store = In(results, _ => { });
         if (wanted.All(store.Has)) return;
         StoredFile[] others = [.. store.Files().Where(file => file is { Kind: Stored.Run, IsNewer: false }
-            && !file.Build.Equals(Build.Hash, StringComparison.Ordinal))];
-        string[] programs = [.. others.Select(file => Build.ShortOf(file.Build)).Distinct(StringComparer.Ordinal)];
+            && file.Build != Build.Hash)];
+        string[] programs = [.. others.Select(file => Build.ShortOf(file.Build)).Distinct()];
         if (programs.Length == 0) return;
         string whose = programs.Length == 1 ? $"flowsim build {programs[0]}"
             : FormattableString.Invariant($"{programs.Length} other builds");
@@ -97,7 +97,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         try
         {
             RunRecord record = RecordText.Read(bytes, key);
-            if (string.Equals(record.Id, id, StringComparison.Ordinal)) return record;
+            if (record.Id == id) return record;
         }
         catch (InvalidDataException)
         {
@@ -112,7 +112,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     /// </summary>
     internal void PlanShard(ScenarioFile file, IReadOnlyList<PlannedRun> runs)
     {
-        names = runs.ToLookup(run => run.Id, run => run.Key, StringComparer.Ordinal);
+        names = runs.ToLookup(run => run.Id, run => run.Key);
         packed.Plans = StoredPlan.Of(file, runs);
     }
 
@@ -240,7 +240,7 @@ public sealed class RunNames(string results)
     public void Keep(string table)
     {
         if (!File.Exists(table) || File.ReadLines(table).Skip(1).All(line =>
-            line.Contains(Build.Name, StringComparison.Ordinal))) return;
+            line.Contains(Build.Name))) return;
         HashSet<(string, RunKey)> known = [.. Read(kept)];
         (string Digest, RunKey Key)[] more = [.. Read(table).Where(known.Add)];
         if (more.Length == 0) return;
@@ -264,7 +264,7 @@ public sealed class RunNames(string results)
         {
             using StreamReader text = new(table);
             using CsvReader csv = new(text, CultureInfo.InvariantCulture);
-            if (!csv.Read() || !csv.ReadHeader() || Columns.Except(csv.HeaderRecord!, StringComparer.Ordinal).Any())
+            if (!csv.Read() || !csv.ReadHeader() || Columns.Except(csv.HeaderRecord!).Any())
                 return names;
             while (csv.Read())
             {

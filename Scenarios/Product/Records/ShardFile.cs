@@ -32,8 +32,8 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     /// <summary>This build's shard files that contain any of the given runs.</summary>
     public static IReadOnlyList<ShardFile> With(string folder, IEnumerable<string> ids)
     {
-        HashSet<string> wanted = new(ids, StringComparer.Ordinal);
-        return [.. In(folder).Where(file => file.Build.Equals(Scenarios.Build.Hash, StringComparison.Ordinal)
+        HashSet<string> wanted = new(ids);
+        return [.. In(folder).Where(file => file.Build == Scenarios.Build.Hash
             && file.Entries(_ => { }).Any(entry => wanted.Contains(entry.Words[0])))];
     }
 
@@ -107,7 +107,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
         try
         {
             return LinesOf(Path, offset).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault() is [_, _] words
-                && words[0].Equals(id, StringComparison.Ordinal) ? RunOf(words, format) : null;
+                && words[0] == id ? RunOf(words, format) : null;
         }
         catch (Exception gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
         {

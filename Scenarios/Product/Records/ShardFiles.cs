@@ -66,7 +66,7 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
         foreach (ShardFile file in ShardFile.In(folder))
         {
             if (file.Problem is { } problem) damaged(problem);
-            if (!file.Build.Equals(Build.Hash, StringComparison.Ordinal)) continue;
+            if (file.Build != Build.Hash) continue;
             RecordStore.MarkUsed(file.Path);
             foreach ((string[] words, long offset, PackedRun format) in file.Entries(damaged))
             {

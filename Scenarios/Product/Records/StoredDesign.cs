@@ -19,8 +19,8 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     {
         PlannedRun[] runs = scenario.DivergenceWindow is null ? Plan.OnePerSet(scenario) : [];
         IEnumerable<Scenario> joint = file.Scenarios.Where(one => scenario.World is null
-            && one.NameInFile.Equals(scenario.Name, StringComparison.Ordinal)
-            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.World, StringComparer.Ordinal));
+            && one.NameInFile == scenario.Name
+            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.World));
         return new StoredDesign(
             scenario.Strata is { BySeed: var screened } ? [.. scenario.Seeds.Where(screened.ContainsKey)]
                 : scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null,

@@ -32,7 +32,7 @@ internal static partial class StoredFormat
     public static bool IsNewer(byte[] bytes, params string[] formats) =>
         Parts(Encoding.ASCII.GetString(bytes, 0, int.Min(bytes.Length, HeadBytes))) is var (name, version)
         && formats.Any(format => Parts(format) is var (known, latest)
-            && known.Equals(name, StringComparison.Ordinal) && version > latest);
+            && known == name && version > latest);
 
     private static (string Name, int Version)? Parts(string text) => Name().Match(text) is { Success: true } format
         ? (format.Groups["name"].Value, int.Parse(format.Groups["version"].Value, CultureInfo.InvariantCulture))

@@ -23,17 +23,17 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// <summary>A plan for each scenario that has some of the runs.</summary>
     public static StoredPlan[] Of(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
     [
-        .. runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal)
+        .. runs.GroupBy(run => run.Scenario.NameInFile)
             .Select(own => Of(file, own.Key, own.Select(run => (run.Id, run.Key)), isSearch)),
     ];
 
     public static StoredPlan Of(
         ScenarioFile file, string name, IEnumerable<(string Id, RunKey Key)> runs, bool isSearch)
     {
-        Scenario[] variants = [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
+        Scenario[] variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
         SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
         foreach ((string mention, byte[] bytes) in file.Files.Pack().Included) included.Add(mention, bytes);
-        if (variants[0].Profile is var profile && Profile.BuiltIn.Contains(profile, StringComparer.Ordinal))
+        if (variants[0].Profile is var profile && Profile.BuiltIn.Contains(profile))
             included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
         PackedFiles files = new(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
         string[] inputs =
@@ -43,10 +43,10 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
             .. OwnRules.In(variants).Select(rule => rule.Code),
         ];
         return new StoredPlan(Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs))), name, files,
-            variants.ToDictionary(one => one.Name, one => StoredDesign.Of(file, one), StringComparer.Ordinal),
+            variants.ToDictionary(one => one.Name, one => StoredDesign.Of(file, one)),
             runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
                     + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
-                .ToHashSet(StringComparer.Ordinal), isSearch);
+                .ToHashSet(), isSearch);
     }
 
     /// <summary>Parses what <see cref="Bytes"/> wrote.</summary>
@@ -58,7 +58,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         {
             // Git and file transfers may change or add line endings.
             if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [Format, var check, var json]
-                && check.Equals(Hash(Encoding.ASCII.GetBytes(json)), StringComparison.Ordinal)
+                && check == Hash(Encoding.ASCII.GetBytes(json))
                 && JsonSerializer.Deserialize(json, PlanJson.Default.StoredPlan) is { } plan) return plan;
         }
         catch (JsonException)
@@ -104,7 +104,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
 
     /// <summary>Whether a file that has the scenario has it as it was planned, apart from comments.</summary>
     public bool IsOf(ScenarioFile file) => TextOf(file.Files.Root, Name)
-            .Equals(TextOf(Closure.Unpack(Files).Root, Name), StringComparison.Ordinal)
+            == TextOf(Closure.Unpack(Files).Root, Name)
         && file.Files.Pack().Included.All(one =>
             Files.Included.GetValueOrDefault(one.Key, one.Value).AsSpan().SequenceEqual(one.Value));
 

@@ -52,7 +52,7 @@ public sealed class RecoverCommand(
         {
             bool isAway = on.Scenario.World is not null;
             foreach (IGrouping<string, Measurement> set in on.Measured.GroupBy(
-                run => run.Key.Set, StringComparer.Ordinal))
+                run => run.Key.Set))
             {
                 if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean) viewSeconds[(set.Key, isAway)] = mean;
                 // No view time was measured: with unequal weights, one offline node can stall the committee.

@@ -206,7 +206,7 @@ public sealed record RecoverInput
         }
 
         string[] usable = [.. ProfileFile.BuiltIn.Where(one => HasEpochs(BuiltIn(one)))];
-        return usable.Contains(name, StringComparer.Ordinal) ? BuiltIn(name) : throw new ScenarioException(
+        return usable.Contains(name) ? BuiltIn(name) : throw new ScenarioException(
             $"--profile: '{name}' is not a profile with a protocol section; {Nearest.Allowed(name, usable)}");
 
         static ProfileFile BuiltIn(string name) => ProfileFile.Read(InputFile.BuiltIn("Profiles", $"{name}.yaml"));

@@ -48,7 +48,7 @@ internal static class RecoveryRules
         int collectors = snapshot.Active(Role.Collection);
         if (collectors > 0 && snapshot.Clusters is { } clusters && collectors < clusters)
             problems.Add(FormattableString.Invariant($"{clusters} clusters cannot be formed from {collectors} nodes"));
-        HashSet<string> holders = new(snapshot.BeaconHolders, StringComparer.Ordinal);
+        HashSet<string> holders = new(snapshot.BeaconHolders);
         int kept = snapshot.Members.Count(
             member => member is { Role: Role.Consensus, IsActive: true } && holders.Contains(member.Id));
         int needed = EpochValidity.RandomBeaconSafetyThreshold(holders.Count);

@@ -25,7 +25,7 @@ public sealed record ChangedFigure(string Name, string? Older, string? Newer)
 
     /// <summary>The differences between two run records, ignoring fields that the older build never writes.</summary>
     internal static IReadOnlyList<ChangedFigure> KnownToBoth(string older, byte[] newer) =>
-        Between(older, newer, member => Occasional.Contains(member, StringComparer.Ordinal));
+        Between(older, newer, member => Occasional.Contains(member));
 
     public override string ToString() =>
         $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
@@ -42,20 +42,20 @@ public sealed record ChangedFigure(string Name, string? Older, string? Newer)
             (older?.ValueKind, newer?.ValueKind) switch
             {
                 (JsonValueKind.Object, JsonValueKind.Object) => Names(older!.Value)
-                    .Union(Names(newer!.Value).Where(countsIfNew), StringComparer.Ordinal)
+                    .Union(Names(newer!.Value).Where(countsIfNew))
                     .SelectMany(member =>
                         In(Below(name, member), Member(older.Value, member), Member(newer.Value, member))),
                 (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
                     .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
                     .SelectMany(i => In(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
                         Item(newer.Value, i))).Take(1),
-                _ when string.Equals(older?.GetRawText(), newer?.GetRawText(), StringComparison.Ordinal) => [],
+                _ when older?.GetRawText() == newer?.GetRawText() => [],
                 _ => [new ChangedFigure(name, older?.GetRawText(), newer?.GetRawText())],
             };
     }
 
     private static IEnumerable<string> Names(JsonElement of) =>
-        of.EnumerateObject().Select(member => member.Name).Except(NoFigures, StringComparer.Ordinal);
+        of.EnumerateObject().Select(member => member.Name).Except(NoFigures);
 
     private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
 

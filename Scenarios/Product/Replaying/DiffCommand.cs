@@ -67,7 +67,7 @@ public sealed record OlderProgram(string Name, string Path)
     internal OlderProgram Identified()
     {
         using OlderAnswer version = new(this, ["--version"]);
-        return version.Next()?.Contains(BuildWithOldDigests, StringComparison.Ordinal) == true
+        return version.Next()?.Contains(BuildWithOldDigests) == true
             ? this with { HasOldDigests = true }
             : this;
     }
@@ -144,7 +144,7 @@ public sealed class OlderAnswer : IDisposable
         return process.ExitCode switch
         {
             ExitCode.Ok => null,
-            ExitCode.BadInput when said.Result.Contains($"unknown verb '{Trail.Verb}'", StringComparison.Ordinal) =>
+            ExitCode.BadInput when said.Result.Contains($"unknown verb '{Trail.Verb}'") =>
                 throw new ScenarioException($"--older: {program.Name} is too old to be compared; "
                     + "use a build that has 'flowsim diff'"),
             ExitCode.BadInput => throw new ScenarioException($"--older: {program.Name} failed: {said.Result.Trim()}"),
@@ -190,7 +190,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         bool hasParted = false;
         RunRecord? record = new Trail(run).Views(mark =>
         {
-            hasParted = !string.Equals(answer.Next(), mark.ToString(), StringComparison.Ordinal);
+            hasParted = answer.Next() != mark.ToString();
             if (!hasParted) agreed = mark;
             return !hasParted;
         }, cancel);

@@ -47,7 +47,7 @@ internal sealed class DivergenceMarks : IProbe
         observer?.On(in entry);
         while (due.TryPeek(out DivergenceCase? one) && (observer is not null || one.Divergence!.At < entry.At
             || (one.Divergence.At == entry.At
-                && string.Equals(one.Node, spec.Nodes[entry.Node.Index].Name, StringComparison.Ordinal))))
+                && one.Node == spec.Nodes[entry.Node.Index].Name)))
         {
             marks.Add((highest, due.Dequeue()));
             if (range.Contains(highest)) RunTimeline.Write(text, one.Divergence!.At, highest, Line(one));
@@ -67,7 +67,7 @@ internal sealed class DivergenceMarks : IProbe
             text.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
         foreach (DivergenceCase one in (log?.Cases ?? []).Where(one => one.IsStuck && IsShown(one))
-            .DistinctBy(one => one.Node, StringComparer.Ordinal))
+            .DistinctBy(one => one.Node))
         {
             text.Write(FormattableString.Invariant(
                 $"STUCK {one.Node}: no work since {one.Idle!.Value.From.TotalSeconds:0.#} s {CaseOf(one)}\n"));
@@ -82,7 +82,7 @@ internal sealed class DivergenceMarks : IProbe
         $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
         + CaseOf(one);
 
-    private bool IsShown(DivergenceCase one) => node is null || string.Equals(node, one.Node, StringComparison.Ordinal);
+    private bool IsShown(DivergenceCase one) => node is null || node == one.Node;
 
     private static string CaseOf(DivergenceCase one) => FormattableString.Invariant(
         $"(case: {Strings.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");

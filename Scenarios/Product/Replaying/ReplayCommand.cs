@@ -171,7 +171,7 @@ public sealed class OneRun(PlannedRun run, string results)
         var records = RecordStore.In(results, line => error.Write(line + "\n"));
         if (records.Find(Run) is not { } record)
             return $"digest {digest}; this run is not cached in {results}";
-        if (string.Equals(record.Digest, digest, StringComparison.Ordinal))
+        if (record.Digest == digest)
             return $"digest {digest} matches the cached run";
         UnrepeatableRules.Check(Run, [record], cancel);
         throw new InvariantViolation(
@@ -180,7 +180,7 @@ public sealed class OneRun(PlannedRun run, string results)
 
     private static void Ask(List<string> add, string option, IEnumerable<string> values)
     {
-        string[] distinct = [.. values.Distinct(StringComparer.Ordinal)];
+        string[] distinct = [.. values.Distinct()];
         if (distinct.Length < 2) return;
         const int Shown = 8;
         string more = distinct.Length > Shown ? ", …" : "";

@@ -136,10 +136,10 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
     public IEnumerable<string> Since(ViewStory older)
     {
         // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
-        int same = older.Deeds.Zip(Deeds).TakeWhile(pair => Same(pair.First.Digest, pair.Second.Digest)).Count();
+        int same = older.Deeds.Zip(Deeds).TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
         int first = Math.Max(same - 1, 0);
         int named = first;
-        while (named < older.Deeds.Count && named < Deeds.Count && Same(older.Deeds[named].Name, Deeds[named].Name))
+        while (named < older.Deeds.Count && named < Deeds.Count && older.Deeds[named].Name == Deeds[named].Name)
             named++;
         if (named < older.Deeds.Count && named < Deeds.Count)
         {
@@ -149,15 +149,13 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
         else
             yield return $"same event, different content:  {Deeds[first].Name}";
         yield return "";
-        if (older.Deeds.Zip(Deeds).Take(first).Any(pair => !Same(pair.First.Name, pair.Second.Name)))
+        if (older.Deeds.Zip(Deeds).Take(first).Any(pair => pair.First.Name != pair.Second.Name))
             yield return "The two builds word their output differently, so lines may differ in wording only.";
-        yield return Sentences.SequenceEqual(older.Sentences, StringComparer.Ordinal)
+        yield return Sentences.SequenceEqual(older.Sentences)
             ? "Both builds explain the view the same way:"
             : "Explanation of the view (- older build only, + this build only):";
         foreach (string line in LineDifference.Of(older.Sentences, Sentences)) yield return line;
     }
-
-    private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }
 
 /// <summary>A line-based diff of two texts.</summary>
@@ -171,7 +169,7 @@ public static class LineDifference
         int j = 0;
         while (i < older.Count || j < newer.Count)
         {
-            if (i < older.Count && j < newer.Count && Same(older[i], newer[j]))
+            if (i < older.Count && j < newer.Count && older[i] == newer[j])
             {
                 yield return $"  {older[i++]}";
                 j++;
@@ -190,13 +188,11 @@ public static class LineDifference
         for (int i = older.Count - 1; i >= 0; i--)
         {
             for (int j = newer.Count - 1; j >= 0; j--)
-                shared[i, j] = Same(older[i], newer[j])
+                shared[i, j] = older[i] == newer[j]
                     ? shared[i + 1, j + 1] + 1
                     : Math.Max(shared[i + 1, j], shared[i, j + 1]);
         }
 
         return shared;
     }
-
-    private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }

@@ -41,13 +41,13 @@ public sealed partial class Batch(
     {
         // With a single scenario, the final summary prints the explain commands instead.
         TellsExample = !HasSummary || runs.Any(run =>
-            !run.Scenario.NameInFile.Equals(runs[0].Scenario.NameInFile, StringComparison.Ordinal)),
+            run.Scenario.NameInFile != runs[0].Scenario.NameInFile),
     };
 
     internal ResultsFolder Folder => field ??= new ResultsFolder(options.Out, line => error.Write(line + "\n"),
         options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
     {
-        FilesOf = name => file.Scenarios.First(one => one.Name.Equals(name, StringComparison.Ordinal)) is var one
+        FilesOf = name => file.Scenarios.First(one => one.Name == name) is var one
             ? one.Format.CsvFiles(one) : null!,
     };
 
@@ -133,9 +133,9 @@ public sealed partial class Batch(
         }
 
         if (early is not null)
-            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal).SelectMany(own => own)];
+            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile).SelectMany(own => own)];
         ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
-            .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
+            .ToLookup(scenario => scenario.NameInFile);
         IEnumerable<Scenario> scenarios = chosen.Select(run => run.Scenario).Distinct();
         ScenarioQueue? queue = early is null ? null : new ScenarioQueue(scenarios, Plan, runs);
         return Attempt(() => Execute(Folder.Records, queue, Early, cancel)) && IsReported
@@ -163,7 +163,7 @@ public sealed partial class Batch(
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
             Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
-                .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true),
+                .Contains(run.Scenario.World) ?? true),
     ];
 
     /// <summary>The runs with which expectations compare the given ones.</summary>
@@ -235,8 +235,8 @@ public sealed partial class Batch(
 
     private void StorePlans()
     {
-        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
-        string[] names = [.. runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal)];
+        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name);
+        string[] names = [.. runs.Select(run => run.Scenario.Name).Distinct()];
         foreach (string name in names) new NameFiles(options.Out).Write(name, planned[name]);
         new PlanFiles(options.Out, Build.Hash)
             .Write(StoredPlan.Of(file, names.SelectMany(name => planned[name]), isSearch: Searched is not null));

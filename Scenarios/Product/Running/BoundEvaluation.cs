@@ -62,7 +62,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     }
 
     private static IEnumerable<string> SetsOf(RunsThere there) => there.Runs.Select(run => run.Key)
-        .Concat(there.Violations).Select(run => run.Set).Distinct(StringComparer.Ordinal);
+        .Concat(there.Violations).Select(run => run.Set).Distinct();
 
     private BoundResult[] InOrder(Func<OnRecord, IEnumerable<BoundResult>> judge) =>
     [
@@ -73,7 +73,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
-        Requirement? lacking = there.Runs.Where(one => one.Run.Set.Name.Equals(bound.Set, StringComparison.Ordinal))
+        Requirement? lacking = there.Runs.Where(one => one.Run.Set.Name == bound.Set)
             .Select(one => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, one.Run.Spec)).FirstOrDefault();
         return bound with { Requires = lacking?.Text };
     }
@@ -96,7 +96,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     private ResultProblem ProblemOf(BoundResult bound)
     {
         RunKey[] runs = [.. bound.Check.Failing.Select(run => run.Key)];
-        bool isMain = bound.Condition.Equals(records.Scenario.Condition, StringComparison.Ordinal);
+        bool isMain = bound.Condition == records.Scenario.Condition;
         return new ResultProblem(ProblemKind.ExpectationMissed, runs.Length, bound.Runs)
         {
             Set = bound.Set,

@@ -15,7 +15,7 @@ public static class GridReport
     {
         WrittenGrid text = grid.Text;
         var bySet = on.Runs.Where(run => !CutShort.TellsNothing(run.Run, run.Record))
-            .ToLookup(run => run.Run.Set.Name, run => run.Record.Measurement, StringComparer.Ordinal);
+            .ToLookup(run => run.Run.Set.Name, run => run.Record.Measurement);
         GridCase[] cases = [.. text.Cases.Select(one => new GridCase(
             one.Name.Text, one.Class, one.Of is { } of ? NodeSelection.NamesOf(of, on.Scenario) : null))];
         List<GridCell> cells = [];
@@ -59,8 +59,7 @@ public static class GridReport
             }
         }
 
-        GridLayer LayerOf(string one) =>
-            text.Cases.First(layer => string.Equals(layer.Name.Text, one, StringComparison.Ordinal));
+        GridLayer LayerOf(string one) => text.Cases.First(layer => layer.Name.Text == one);
     }
 }
 
@@ -69,7 +68,7 @@ public static class MapReport
 {
     public static MapStudy Of(OnRecord on, ScenarioMap map)
     {
-        var byCell = on.Runs.ToLookup(run => run.Run.Set.Name, System.StringComparer.Ordinal);
+        var byCell = on.Runs.ToLookup(run => run.Run.Set.Name);
         List<MapCell> cells = [];
         foreach (WrittenLevel y in map.Text.Y.Levels)
         {

@@ -88,7 +88,7 @@ public sealed class CompareCommand(
                 $"{run.File}: no scenario has two parameter sets. Add one under 'sets', or use 'flowsim run'");
         PlannedRun[] runs = [.. chosen.Where(planned =>
             sets.TryGetValue(planned.Scenario, out IReadOnlyList<string>? names)
-            && names.Contains(planned.Set.Name, StringComparer.Ordinal))];
+            && names.Contains(planned.Set.Name))];
         RunLimits.RefuseRanking(runs);
         int? next = null;
         foreach (OnRecord all in batch.Simulate(runs, cancel))
@@ -131,7 +131,7 @@ public sealed class CompareCommand(
     {
         foreach (string than in scenario.Limits.Select(limit => limit.AsSetLimit)
             .SelectMany(limit => sets.Where(limit.AppliesTo).Select(limit.ReferenceOf)).OfType<string>()
-            .Except(sets, StringComparer.Ordinal))
+            .Except(sets))
             error.Write($"note: a limit compares with set {than} and cannot be checked; add it to --sets\n");
         error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "
             + "raises the false-positive rate\n");
@@ -158,7 +158,7 @@ public sealed class CompareCommand(
             Rates = on.IsStudy ? (outcome.Result with { Divergence = all.Divergence }, all.Measured)
                 : Evaluation.Framed(all, StudyKind.Divergence).Rates,
             Shown = compare is { Metrics: null, IsAll: false } ? null
-                : metric => metrics?.Contains(metric.Name, StringComparer.Ordinal) ?? listed.Contains(metric),
+                : metric => metrics?.Contains(metric.Name) ?? listed.Contains(metric),
             Remark = compare.MostSeeds is null ? "" : FormattableString.Invariant(
                 $"{state} Used {judged.Study.Seeds} seeds, up to seed {all.Scenario.Seeds.Max()}; ")
                 + "write them under 'seeds' to keep them.\n",
@@ -169,7 +169,7 @@ public sealed class CompareCommand(
     private static OnRecord Ordered(OnRecord all, IReadOnlyList<string> sets) => all with
     {
         Runs = [.. sets.SelectMany(set => all.Runs.Where(on =>
-            string.Equals(on.Run.Set.Name, set, StringComparison.Ordinal)))],
+            on.Run.Set.Name == set))],
         Planned = all.Planned / all.Scenario.Sets.Count * sets.Count,
         Others = [.. all.Others.Select(other => Ordered(other, sets))],
     };
@@ -193,13 +193,12 @@ public sealed class CompareCommand(
         names.Insert(0, baseline);
         return names;
 
-        string NameOf(string label) =>
-            scenario.Arms.FirstOrDefault(arm => arm.Label.Equals(label, StringComparison.Ordinal))?.Set ?? label;
+        string NameOf(string label) => scenario.Arms.FirstOrDefault(arm => arm.Label == label)?.Set ?? label;
     }
 
     private static void RefuseUnknown(string option, string name, Scenario scenario, string[] all)
     {
-        if (!all.Contains(name, StringComparer.Ordinal))
+        if (!all.Contains(name))
             throw new ScenarioException($"{option}: scenario {scenario.Name} has no set '{name}'; "
                 + $"{Nearest.Allowed(name, all)}; --scenario picks a scenario");
     }
@@ -207,7 +206,7 @@ public sealed class CompareCommand(
     private static void RefuseUnknown(string metric)
     {
         string[] all = [.. MetricCatalogue.WithPeriods.Select(known => known.Name)];
-        if (!all.Contains(metric, StringComparer.Ordinal))
+        if (!all.Contains(metric))
             throw new ScenarioException(
                 $"--metrics: there is no metric '{metric}'; {Nearest.Allowed(metric, all, "flowsim schema")}");
     }

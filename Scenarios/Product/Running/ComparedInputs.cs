@@ -20,7 +20,7 @@ internal static class ComparedInputs
             && File.Exists(reports.PathOf(Report))
             && File.ReadLines(reports.PathOf(Report))
                 .FirstOrDefault(line => line.StartsWith(Lead, StringComparison.Ordinal)) is { } mark
-            && !mark.Equals(LineOf(on.Scenario), StringComparison.Ordinal))
+            && mark != LineOf(on.Scenario))
             reports.Delete(Report, "compare.csv", "compare.png", "compare.svg");
     }
 

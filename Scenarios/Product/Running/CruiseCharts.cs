@@ -32,7 +32,7 @@ internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
         [
             .. from set in sets
                from one in there.Runs
-               where one.Run.Set.Name.Equals(set, StringComparison.Ordinal) && seeds.Contains(one.Run.Spec.Seed)
+               where one.Run.Set.Name == set && seeds.Contains(one.Run.Spec.Seed)
                let run = one.Record.Measurement
                let whole = run.Views.Rows.Count > 0 ? null : there.Find?.Invoke(one.Run)
                select (run with { Views = whole?.Measurement.Views ?? run.Views }, (RunSpec?)one.Run.Spec),

@@ -17,16 +17,15 @@ internal static class DivergenceEvaluation
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
     {
         var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
-            .GroupBy(run => run.Run.Set.Name + VariantOf(run.Run, planned[0].Scenario), StringComparer.Ordinal)
+            .GroupBy(run => run.Run.Set.Name + VariantOf(run.Run, planned[0].Scenario))
             .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
         // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
-            : $"{CellOf(set.First().Run)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
-            StringComparer.Ordinal).ToArray();
+            : $"{CellOf(set.First().Run)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}").ToArray();
         int[] parts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
-            CellOf(set.First().Run)[part]).Distinct(StringComparer.Ordinal).Skip(1).Any())];
+            CellOf(set.First().Run)[part]).Distinct().Skip(1).Any())];
         ArmRuns[] arms =
         [
             .. sets.Select(set => new ArmRuns(NameOf(set.First().Run) + VariantOf(set.First().Run, scenario),
@@ -73,7 +72,7 @@ internal static class DivergenceEvaluation
     }
 
     private static string SweptCellOf(PlannedRun run) =>
-        run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal)) is { } own
+        run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
             ? string.Join('+', own.Factors.Select(level => level.Text))
             : SweepFormat.NameOf(run.Set.Swept);
 
@@ -94,13 +93,13 @@ internal static class DivergenceEvaluation
     public static string[] AssumptionsOf(PlannedRun[] runs, string opening)
     {
         Image[] images = [.. runs.SelectMany(RealImages)];
-        IEnumerable<string> conditions = runs.SelectMany(ConditionsOf).Distinct(StringComparer.Ordinal);
+        IEnumerable<string> conditions = runs.SelectMany(ConditionsOf).Distinct();
         string? rules = Shares(images.SelectMany(image => image.Behaviours)
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
         if (images.SelectMany(image => image.Behaviours).Any(entry => entry.Behaviour.ChangesSystemChunk))
             rules += ", and every system chunk where 'system-chunk' is set";
         string[] bugs = [.. images.SelectMany(image => image.Bugs)
-            .GroupBy(BugFormat.EffectText, bug => (bug.ChancePerBillion, bug.Difference), StringComparer.Ordinal)
+            .GroupBy(BugFormat.EffectText, bug => (bug.ChancePerBillion, bug.Difference))
             .Select(effect => $"a bug that {effect.Key} on {Shares(effect)}")];
         return rules is null && bugs is []
             ? ["No image has other rules or a bug."]

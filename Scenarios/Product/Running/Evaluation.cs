@@ -42,7 +42,7 @@ internal static class Evaluation
         AnswerSubject? subject = on.Scenario.Subject?.Value;
         string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
-        string[] added = comparesLatencies ? [.. PriceText.Latencies.Except(named, StringComparer.Ordinal)] : [];
+        string[] added = comparesLatencies ? [.. PriceText.Latencies.Except(named)] : [];
         ScenarioResult sets = SetEvaluation.Of(judged, [.. named, .. added]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
@@ -53,7 +53,7 @@ internal static class Evaluation
             PlannedSubject = subject,
             // Released estimates keep their places in result.json.
             Estimates = [.. sets.Estimates.OrderBy(one =>
-                (RunPeriods.Has(one.Metric), added.Contains(one.Metric, StringComparer.Ordinal)))],
+                (RunPeriods.Has(one.Metric), added.Contains(one.Metric)))],
             Descriptions = frame.Descriptions,
             SetValues = frame.SetValues,
             LargeOperators = frame.LargeOperators,
@@ -87,8 +87,8 @@ internal static class Evaluation
             result = SetEvaluation.WithArms(result, judged, [.. on.Scenario.Arms.Select(arm => arm with
             {
                 IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
-                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null
-                    && !frame.SetsWithRules.Contains(arm.Set, StringComparer.Ordinal),
+                    rates.Set == arm.Set)?.Drawback is null
+                    && !frame.SetsWithRules.Contains(arm.Set),
             })]);
         }
 
@@ -142,7 +142,7 @@ internal static class Evaluation
         if (on.Scenario.OrderingArms.Count > 0)
         {
             LimitationsResult table = LimitationsEvaluation.Of(on, grid);
-            ShownBy? example = table.Mechanisms.First(one => one.Name.Equals(table.Subject, StringComparison.Ordinal))
+            ShownBy? example = table.Mechanisms.First(one => one.Name == table.Subject)
                 .Orderings.MaxBy(one => one.Outcome)?.Run;
             return framed with
             {
@@ -208,7 +208,7 @@ internal static class Evaluation
                 .Select(there => there.Runs.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
-                there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags, StringComparer.Ordinal),
+                there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
                 (there, one) => $"Under '{there.Scenario.World}': {one}"))],
             SetsWithRules = RuleEvaluation.Sets(on),
             SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
@@ -230,9 +230,9 @@ internal static class Evaluation
         IEnumerable<OnRecord> variants = on.In(on.Scenario.Conditions).Concat(on.In(on.Scenario.Challenge)
             .Where(there => there.Scenario.VariantLayers.Above.Any(one => one.Study is not null)));
         PlannedRun[] scripted = on.IsStudy ? [] : [.. on.Runs.Select(run => run.Run)
-            .DistinctBy(run => run.Set.Name, StringComparer.Ordinal).Where(run => run.Spec.Upgrade is not null)];
+            .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
         return ScenarioPremises.Of(on.Scenario,
-            [.. variants.Select(there => there.Scenario).DistinctBy(there => there.Name, StringComparer.Ordinal)],
+            [.. variants.Select(there => there.Scenario).DistinctBy(there => there.Name)],
             scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
     }
 

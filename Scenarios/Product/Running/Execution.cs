@@ -70,7 +70,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         CancellationToken cancel)
     {
         SavedSearch.Note(runs);
-        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
+        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
         PlannedRun[] toSimulate =
             [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
@@ -156,7 +156,7 @@ public static class QueueDifference
     /// <param name="repeated">The record from the other queue.</param>
     public static Failure? Between(PlannedRun run, RunRecord made, RunRecord repeated)
     {
-        if (string.Equals(made.Digest, repeated.Digest, StringComparison.Ordinal)
+        if (made.Digest == repeated.Digest
             && made.Checkpoints.SequenceEqual(repeated.Checkpoints))
         {
             string[] moved = [.. made.Measurement.Values.Except(repeated.Measurement.Values)
@@ -189,8 +189,7 @@ public sealed partial class RunWork(
     /// <summary>Identifies this type of work in a <see cref="WorkOrder"/>.</summary>
     public const string Kind = "runs";
 
-    private readonly Dictionary<string, PlannedRun> byId =
-        runs.DistinctBy(run => run.Id, StringComparer.Ordinal).ToDictionary(run => run.Id, StringComparer.Ordinal);
+    private readonly Dictionary<string, PlannedRun> byId = runs.DistinctBy(run => run.Id).ToDictionary(run => run.Id);
 
     /// <summary>The file from which a worker plans its runs; null if the runs were passed in.</summary>
     private ScenarioFile? File { get; init; }
@@ -239,10 +238,10 @@ public sealed partial class RunWork(
 
     private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
     {
-        Scenario scenario = file.Scenarios.First(one => one.Name.Equals(key.Scenario, StringComparison.Ordinal));
-        ParameterSet set = scenario.Sets.First(one => one.Name.Equals(key.Set, StringComparison.Ordinal));
+        Scenario scenario = file.Scenarios.First(one => one.Name == key.Scenario);
+        ParameterSet set = scenario.Sets.First(one => one.Name == key.Set);
         PlannedRun run = Plan.BySeed(scenario, set, isWatched)(key.Seed);
-        return run.Id.Equals(id, StringComparison.Ordinal)
+        return run.Id == id
             ? run
             : throw new InvalidOperationException($"a worker planned {run.Name} differently");
     }

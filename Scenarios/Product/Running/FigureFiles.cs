@@ -95,8 +95,7 @@ internal sealed class FigureFiles
         if (outcome.Rates.Result is not { } all || RiskChart.Of(all) is not { } chart) return null;
         IEnumerable<string> rates =
             RiskCurve.Of(all.Divergence!).Select(curve => Notation.ChunkRate.Text(curve.ChunksPerSecond).Text);
-        return new(chart)
-        { Notes = [$"The formula takes {string.Join(", ", rates.Distinct(StringComparer.Ordinal))}."] };
+        return new(chart) { Notes = [$"The formula takes {string.Join(", ", rates.Distinct())}."] };
     }
 
     private Picture? Differences()
@@ -125,8 +124,8 @@ internal sealed class FigureFiles
     {
         IEnumerable<string> remarks =
             from condition in result.Conditions.Where(_ => result.Conditions.Count > 1)
-            where !told.Contains(BugTable.Heading(result, condition), StringComparer.Ordinal)
-            from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition), StringComparer.Ordinal)
+            where !told.Contains(BugTable.Heading(result, condition))
+            from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition))
             where same.Key.Length > 0
             let sets = OverrideText.Named(same.Select(set => Series.LabelOf(result, set)))
             select $"⚠ {sets}{Digits.Under(condition, result)}: {same.Key}.";

@@ -54,7 +54,7 @@ internal sealed class InputSensitivity
             if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
             {
                 reversals.AddRange(Reversals(name, assumed, there).Where(one => !varied.Cancelled
-                    .IntersectBy([one.Set, one.Reference], escape => escape.Set, StringComparer.Ordinal).Any()));
+                    .IntersectBy([one.Set, one.Reference], escape => escape.Set).Any()));
             }
         }
 
@@ -98,7 +98,7 @@ internal sealed class InputSensitivity
     /// can halt sealing without a diverged execution node.
     /// </summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
-        && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
+        && scenario.Decides.All(metric => metric.Text == WindowMetrics.Diverged.Name)
         && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
 
     /// <summary>The analysis for an upgrade study; null for other scenarios.</summary>
@@ -115,7 +115,7 @@ internal sealed class InputSensitivity
     {
         IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;
         double?[] shares = [.. scenario.Sets.Select((set, arm) =>
-            assumed.FirstOrDefault(one => one.Set.Equals(set.Name, StringComparison.Ordinal)) is { } estimate
+            assumed.FirstOrDefault(one => one.Set == set.Name) is { } estimate
                 ? ScheduleEstimator.Of(study, arm, estimate.Schedules)?.Share
                 : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
         return shares.Contains(null) ? null : [.. shares.OfType<double>()];

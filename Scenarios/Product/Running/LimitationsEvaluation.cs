@@ -25,7 +25,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
             (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
         on.Scenario.StudyAssumptions)
-    { MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0], StringComparer.Ordinal) };
+    { MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]) };
 
     private MechanismResult Of(OrderingArm arm)
     {
@@ -100,5 +100,5 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private static ShownBy Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 
     private IReadOnlyList<Measurement> RunsOf(string one) => grid.Cell(name,
-        grid.Cases.First(other => other.Name.Equals(one, StringComparison.Ordinal)), grid.Sensitivities[0]).Measured;
+        grid.Cases.First(other => other.Name == one), grid.Sensitivities[0]).Measured;
 }

@@ -10,8 +10,7 @@ internal static class LiveChangeSearch
 {
     public static IEnumerable<ResultProblem> Of(OnRecord records) => records.Runs
         .Where(one => one.Run.Spec.LiveChanges.Count > 0)
-        .GroupBy(one => records.IsStudy ? one.Run.Set.Name : ProblemSearch.GroupOf(records.Scenario, one.Run.Set.Name),
-            StringComparer.Ordinal)
+        .GroupBy(one => records.IsStudy ? one.Run.Set.Name : ProblemSearch.GroupOf(records.Scenario, one.Run.Set.Name))
         .SelectMany(set => Partial([.. set.Select(one => one.Record.Measurement)]).Concat(Late([.. set]))
             .Select(problem => problem with { Set = set.Key }));
 
@@ -34,7 +33,7 @@ internal static class LiveChangeSearch
     private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) => runs
         .SelectMany(one => LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1),
             (one, change) => (one.Run.Key, Detail: LiveChangeRules.TooLate(change)))
-        .GroupBy(one => one.Detail, one => one.Key, StringComparer.Ordinal)
+        .GroupBy(one => one.Detail, one => one.Key)
         .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key));
 
     private static ResultProblem Problem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>

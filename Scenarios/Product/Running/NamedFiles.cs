@@ -19,12 +19,12 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
             outcome.IsOfVariants ? [] : Existing(figures));
 
-        string[] Existing(IEnumerable<string> names) => [.. names.Intersect(found, StringComparer.Ordinal)];
+        string[] Existing(IEnumerable<string> names) => [.. names.Intersect(found)];
     }
 
     /// <summary>The files of several scenarios, as seen from the folder above theirs.</summary>
     public static NamedFiles Above(IReadOnlyList<NamedFiles> all) => new(Path.GetDirectoryName(all[^1].Folder)!,
-        [.. all.SelectMany(one => one.Data, (_, name) => $"*/{name}").Distinct(StringComparer.Ordinal)],
+        [.. all.SelectMany(one => one.Data, (_, name) => $"*/{name}").Distinct()],
         [.. all.SelectMany(one => one.Figures, (one, name) => $"{Path.GetFileName(one.Folder)}/{name}")]);
 
     /// <summary>For instance <c>all-runs.csv, estimates.csv; figures: decides.png and 7 more</c>.</summary>

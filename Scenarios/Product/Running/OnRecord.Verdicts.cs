@@ -75,7 +75,7 @@ public sealed partial record OnRecord
     /// </summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {
-        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],
+        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])],
     };
 
     /// <summary>The comparison of sets in this model variant alone.</summary>

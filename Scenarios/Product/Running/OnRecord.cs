@@ -173,7 +173,7 @@ public sealed partial record OnRecord(
                 : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], runs),
         }).WithVariants(plan);
 
-        bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name, StringComparer.Ordinal);
+        bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name);
     }
 
     /// <summary>
@@ -208,11 +208,11 @@ public sealed partial record OnRecord(
     internal IEnumerable<CancelledOverride> Cancelled =>
         (from there in Others.Prepend(this)
          from one in there.Scenario.World is null ? [] : there.Scenario.Cancelled
-         where there.Runs.Any(run => run.Run.Set.Name.Equals(one.Set, StringComparison.Ordinal))
+         where there.Runs.Any(run => run.Run.Set.Name == one.Set)
          select one with
          {
              IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
-                 .Contains(one.Variant, StringComparer.Ordinal),
+                 .Contains(one.Variant),
          }).Distinct();
 
     /// <summary>Reads a run's whole record again.</summary>
@@ -223,7 +223,7 @@ public sealed partial record OnRecord(
 
     /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
     internal IReadOnlyList<string> Violated => [.. Failures.Where(done => done.Failure!.IsResult)
-        .Select(done => done.Run.Set.Name).Distinct(StringComparer.Ordinal)];
+        .Select(done => done.Run.Set.Name).Distinct()];
 
     /// <summary>The runs that this command requested; null for all.</summary>
     public IReadOnlySet<RunKey>? Asked { get; init; }
@@ -238,7 +238,7 @@ public sealed partial record OnRecord(
     internal OnRecord WithReference(string set)
     {
         HashSet<RunKey> own = [.. Runs.Select(run => run.Run.Key), .. Failures.Select(done => done.Run.Key)];
-        return Whole?.Only(run => own.Contains(run) || run.Set.Equals(set, StringComparison.Ordinal)) ?? this;
+        return Whole?.Only(run => own.Contains(run) || run.Set == set) ?? this;
     }
 
     private OnRecord Only(Func<RunKey, bool> isWanted) => this with
@@ -258,7 +258,7 @@ public sealed partial record OnRecord(
 
     /// <summary>The metrics named in the scenario's expectations.</summary>
     public IReadOnlySet<string> ExpectedMetrics => Scenario.Expectations.Select(expectation => expectation.Metric)
-        .ToHashSet(StringComparer.Ordinal);
+        .ToHashSet();
 
     /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
     public bool HasViews => Runs.Any(run => run.Record.Measurement.Views.Rows.Count > 0);
@@ -294,13 +294,13 @@ public sealed partial record OnRecord(
     public SummaryTable WithLength(SummaryTable table)
     {
         string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)
-            .Intersect(table.Rows.Select(row => row[0]), StringComparer.Ordinal)];
+            .Intersect(table.Rows.Select(row => row[0]))];
         string[] length = extremes.Length > 0 ? [LengthNote(extremes)] : [];
         return table with { Notes = [.. table.Notes, .. length] };
     }
 
     internal IEnumerable<OnRecord> In(IReadOnlyList<string> worlds) =>
-        Others.Where(other => worlds.Contains(other.Scenario.World, StringComparer.Ordinal));
+        Others.Where(other => worlds.Contains(other.Scenario.World));
 
     private string LengthNote(string[] extremes)
     {

@@ -34,12 +34,12 @@ internal static class OverloadSearch
                },
         ];
         return records.Scenario is { Map: null, Grid: null, Arms.Count: 0 } ? trends : trends.Concat(OfStages(records)
-            .Where(stage => !trends.Any(trend => string.Equals(trend.Set, stage.Set, StringComparison.Ordinal))));
+            .Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
     }
 
     private static IEnumerable<ResultProblem> OfStages(OnRecord records) =>
         from cell in records.Measured.Where(run => run.ForkedSince is null)
-            .GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+            .GroupBy(run => run.Key.Set)
         from stage in StageLoads.All
         let loads = cell.Select(run => run[stage.Name]).OfType<double>().ToArray()
         let median = Median.Of(loads, stage.Unit)?.Value

@@ -16,11 +16,11 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="repeat">The common arguments of the commands that repeat a run.</param>
 public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repeat) : IExporter
 {
-    private readonly Dictionary<string, PageBlock> made = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PageBlock> made = [];
 
     private readonly List<(JudgedStudy, IReadOnlyList<Measurement>)> judged = [];
 
-    private readonly HashSet<string> searches = new(StringComparer.Ordinal);
+    private readonly HashSet<string> searches = [];
 
     /// <summary>The comparisons made by this command, with their runs.</summary>
     public IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Judged => judged;
@@ -76,14 +76,13 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// <param name="before">The existing sections. Those of scenarios that have since changed are dropped.</param>
     public IEnumerable<PageBlock> Beside(IEnumerable<PageBlock> before)
     {
-        ILookup<string, PageBlock> old = before.ToLookup(block => block.Scenario, StringComparer.Ordinal);
+        ILookup<string, PageBlock> old = before.ToLookup(block => block.Scenario);
         IReadOnlyList<PlannedRun> all = FilePlan ?? plan;
         return all.Select(run => run.Scenario).Distinct().Select(scenario =>
             old[scenario.Name].FirstOrDefault(block => searches.Contains(block.Key))
                 ?? made.GetValueOrDefault(scenario.Name)
-                ?? old[scenario.Name].FirstOrDefault(block => SavedKeys.Contains(block.Key, StringComparer.Ordinal)
-                    || block.Key.Equals(KeyOf(scenario, all.Where(run => run.Scenario == scenario)),
-                        StringComparison.Ordinal)))
+                ?? old[scenario.Name].FirstOrDefault(block => SavedKeys.Contains(block.Key)
+                    || block.Key == KeyOf(scenario, all.Where(run => run.Scenario == scenario))))
             .OfType<PageBlock>();
     }
 
@@ -121,7 +120,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private static Software? ReplayOf(ScenarioOutcome outcome, RunKey[] counted)
     {
         PlayedRuns runs = new(outcome);
-        var cells = outcome.On?.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell, StringComparer.Ordinal);
+        var cells = outcome.On?.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell);
         return outcome switch
         {
             { Map: not null } => runs.Panel(counted, ["cell"], set => [set]),
@@ -153,7 +152,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     {
         string[] lines =
         [
-            scenario.Question, .. scenario.Criteria.Decides.Union(scenario.Criteria.Written, StringComparer.Ordinal),
+            scenario.Question, .. scenario.Criteria.Decides.Union(scenario.Criteria.Written),
             $"{scenario.DivergenceWindow?.From.Nanoseconds}",
             $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
             .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),

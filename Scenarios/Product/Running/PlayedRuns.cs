@@ -45,9 +45,9 @@ internal sealed class PlayedRuns
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (ranked.Length == 0) return null;
-        string[] sets = [.. own.Select(run => run.Key.Set).Distinct(StringComparer.Ordinal)];
+        string[] sets = [.. own.Select(run => run.Key.Set).Distinct()];
         RunKey[] keys = [.. ranked.Select(run => run.Key)];
-        RunKey[] worst = [.. keys.DistinctBy(key => key.Set, StringComparer.Ordinal)];
+        RunKey[] worst = [.. keys.DistinctBy(key => key.Set)];
         ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long bytes = 0;
@@ -84,13 +84,13 @@ internal sealed class PlayedRuns
     {
         (OnRecord on, PlannedRun plan, Measurement run) = all[key];
         if (hasCourse) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
-        var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set.Equals(key.Set, StringComparison.Ordinal));
+        var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set == key.Set);
         return new PlayedRun(run, hasCourse ? plan.Spec : null)
         {
             Label = arm?.Name,
             IsInFlowGo = result.IsInFlowGo(key.Set)
                 && result.Limitations?.Mechanisms.Any(one => one.InFlowGo is FlowGoSupport.No
-                    && one.Name.Equals(result.Limitations.MechanismOf[key.Set], StringComparison.Ordinal)) is not true,
+                    && one.Name == result.Limitations.MechanismOf[key.Set]) is not true,
         };
     }
 }

@@ -31,11 +31,11 @@ internal static class ProblemSearch
         IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> asked)
     {
         HashSet<RunKey> keys = [.. asked.Select(run => run.Key)];
-        var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set), StringComparer.Ordinal);
+        var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set));
         foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name))
-            .Distinct(StringComparer.Ordinal))
+            .Distinct())
         {
-            string[] ended = [.. broken.Where(run => Same(GroupOf(scenario, run.Set), set)).Select(run => run.What)];
+            string[] ended = [.. broken.Where(run => GroupOf(scenario, run.Set) == set).Select(run => run.What)];
             int all = bySet[set].Count() + ended.Length;
             if (ended.Length > 0)
             {
@@ -64,7 +64,7 @@ internal static class ProblemSearch
 
     /// <summary>Forks and halts by set, of runs whose scenario is unknown.</summary>
     public static IEnumerable<ResultProblem> OfUnplanned(IReadOnlyList<Measurement> runs) =>
-        from set in runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+        from set in runs.GroupBy(run => run.Key.Set)
         from kind in set.SelectMany(HaltsOf).GroupBy(halt => halt.Kind)
         orderby kind.Key
         select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
@@ -90,7 +90,7 @@ internal static class ProblemSearch
         IEnumerable<ResultProblem> Where(
             ProblemKind kind, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo) =>
             from set in records.Runs.Where(run => counts(run.Run))
-                .GroupBy(run => GroupOf(records.Scenario, run.Run.Set.Name), StringComparer.Ordinal)
+                .GroupBy(run => GroupOf(records.Scenario, run.Run.Set.Name))
             let early = set.Where(run => isSo(run.Run, run.Record)).ToArray()
             where early.Length > 0
             select new ResultProblem(kind, early.Length, set.Count())
@@ -106,7 +106,7 @@ internal static class ProblemSearch
     private static IEnumerable<ResultProblem> In(OnRecord records, DivergenceResult? divergence)
     {
         ILookup<string?, RunKey> violated = records.Failures.Where(done => done.Failure!.IsResult)
-            .Select(done => done.Run.Key).ToLookup(run => GroupOf(records.Scenario, run.Set), StringComparer.Ordinal);
+            .Select(done => done.Run.Key).ToLookup(run => GroupOf(records.Scenario, run.Set));
         ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
             [.. records.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
@@ -116,7 +116,7 @@ internal static class ProblemSearch
                 Affected = [.. violated[one.Set]],
                 IsUnselected = !violated[one.Set].Any(run => IsAsked(records, run)),
             })];
-        DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
+        DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == records.Scenario.Name) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
         // stall that began during a rollout.
         return
@@ -125,7 +125,7 @@ internal static class ProblemSearch
             .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
             .. OverloadSearch.Of(records, arms), .. LiveChangeSearch.Of(records),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
-                || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
+                || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
         ];
     }
 
@@ -145,7 +145,7 @@ internal static class ProblemSearch
 
         IEnumerable<ResultProblem> Of(
             ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
-            from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set), StringComparer.Ordinal)
+            from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set))
             let times = set.Where(run => since(run) is not null)
                 .Select(run => RunClock.RealTime(run, since(run)!.Value)).ToArray()
             where times.Length > 0
@@ -161,7 +161,7 @@ internal static class ProblemSearch
     /// </summary>
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
         from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
-            .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)
+            .GroupBy(run => GroupOf(records.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
             run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0).ToArray()
         where diverged.Length > 0
@@ -174,7 +174,7 @@ internal static class ProblemSearch
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
-        let failing = records.Measured.Where(run => Same(run.Key.Set, arm.Set)
+        let failing = records.Measured.Where(run => run.Key.Set == arm.Set
             && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.IsMissed(records.Scenario, [run])).ToArray()
         select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
@@ -220,7 +220,7 @@ internal static class ProblemSearch
             return "consensus nodes crashed because the sealing stall filled their pools of candidate seals";
         if (kind is ProblemKind.SealingStall)
         {
-            Scenario own = scenario.In(scenario.Sets.First(set => Same(set.Name, runs[0].Key.Set)));
+            Scenario own = scenario.In(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
             return "emergency sealing was " + PipelineSwitches.EmergencyText(own.Pipeline!, own.Upgrade);
         }
 
@@ -244,6 +244,4 @@ internal static class ProblemSearch
     private static bool IsAsked(OnRecord records, RunKey run) => records.Asked?.Contains(run) ?? true;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
-
-    private static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
 }

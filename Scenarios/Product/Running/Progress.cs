@@ -53,7 +53,7 @@ public sealed class Progress : IDisposable
         TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null, bool isQuiet = false)
     {
         stages = byScenario is not { Count: > 0 } ? [new Stage(null, total)]
-            : [.. byScenario.CountBy(run => run.Scenario.NameInFile, StringComparer.Ordinal)
+            : [.. byScenario.CountBy(run => run.Scenario.NameInFile)
                 .Select(scenario => new Stage(scenario.Key, scenario.Value))];
         this.clock = clock;
         pipe = isQuiet ? new ProgressThrottle(clock) { First = Seldom } : new ProgressThrottle(clock);
@@ -132,8 +132,7 @@ public sealed class Progress : IDisposable
 
     private void Count(FinishedRun run)
     {
-        Stage own = stages.First(stage =>
-            stage.Scenario?.Equals(run.Run.Scenario.NameInFile, StringComparison.Ordinal) ?? true);
+        Stage own = stages.First(stage => stage.Scenario?.Equals(run.Run.Scenario.NameInFile) ?? true);
         own.Done++;
         if (!run.IsReused) own.Simulated++;
         while (current < stages.Length - 1 && stages[current].Done >= stages[current].Runs)

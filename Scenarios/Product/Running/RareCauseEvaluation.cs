@@ -40,7 +40,7 @@ internal static class RareCauseEvaluation
                 sample with { Scope = sample.Scope with { Stratum = part.Stratum, LostNodes = part.Lost } }))],
             RareCause = risks is null ? null : risks with
             {
-                IsTruncated = on.Runs.DistinctBy(run => run.Run.Set.Name, StringComparer.Ordinal)
+                IsTruncated = on.Runs.DistinctBy(run => run.Run.Set.Name)
                     .Any(run => ExceedsWindow(cause, run.Run)),
             },
         };

@@ -57,7 +57,7 @@ public sealed record ReportPlace(string Newest, string Own)
         }
 
         string own = Numbered(newest, owner) ?? newest;
-        foreach (string folder in new[] { newest, own }.Distinct(StringComparer.Ordinal))
+        foreach (string folder in new[] { newest, own }.Distinct())
             Sign(folder, OwnerOf(root, scenarioFile));
         return new ReportPlace(newest, own);
     }

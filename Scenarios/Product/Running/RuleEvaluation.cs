@@ -49,7 +49,7 @@ internal static class RuleEvaluation
     /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
     public static string[] Sets(OnRecord records) =>
     [
-        .. records.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name, StringComparer.Ordinal)
+        .. records.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
                 || run.Spec.SwitchesOf(Role.Verification).Any(own => own.Verification.StartsWhenCertified))
             .Select(run => run.Set.Name),
@@ -62,7 +62,7 @@ internal static class RuleEvaluation
     {
         RuleRollout[] all =
         [
-            .. from set in records.Runs.GroupBy(one => one.Run.Set.Name, StringComparer.Ordinal)
+            .. from set in records.Runs.GroupBy(one => one.Run.Set.Name)
                let spec = set.First().Run.Spec
                where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
                    && spec.Upgrade!.Strategy.Spork is null
@@ -90,7 +90,7 @@ internal static class RuleEvaluation
     {
         ConsensusRules?[] used = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)
             .Where(image => run.Starts.Any(start => start.Role is Role.Consensus
-                && start.Image.Equals(image.First.Name, StringComparison.Ordinal)))
+                && start.Image == image.First.Name))
             .Select(image => image.Second.Rules).Distinct()];
         return used.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null })
             .Concat(used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>()).Distinct().Skip(1).Any();

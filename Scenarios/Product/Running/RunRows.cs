@@ -56,7 +56,7 @@ internal static class RunRows
     {
         ILookup<string, FactorLevel> levels = LevelsIn(scenario)
             .SelectMany(set => set.Levels, (set, level) => (set.Name, level))
-            .ToLookup(one => one.Name, one => one.level, StringComparer.Ordinal);
+            .ToLookup(one => one.Name, one => one.level);
         return set => [.. levels[set]];
     }
 
@@ -81,7 +81,7 @@ internal static class RunRows
     private static FactorLevel OfAxis(WrittenAxis axis, WrittenLevel level) => axis.IsSets
         ? new FactorLevel(axis.Name, level.Label, null)
         : axis.Input is { } input ? SweepFactors.LevelOf(new(input, level.Value!)) with { Factor = axis.Name }
-        : Level(axis.Name, level.Label.Replace(" ", "", StringComparison.Ordinal));
+        : Level(axis.Name, level.Label.Replace(" ", ""));
 
     private static IEnumerable<(string, FactorLevel[])> OfCells(Scenario scenario, params string[] factors) =>
         scenario.Sets.Select(set => (set.Name, factors.Zip(set.Cell, (factor, part) =>
@@ -91,7 +91,6 @@ internal static class RunRows
     {
         if (chances.All.Count == 0) return null;
         if (condition is JudgedThere.Calm) return chances.Rest / 1e6;
-        return chances.All.Where(one => one.Condition.Equals(condition, StringComparison.Ordinal))
-            .Max(one => (double?)(one.Share / 1e6));
+        return chances.All.Where(one => one.Condition == condition).Max(one => (double?)(one.Share / 1e6));
     }
 }

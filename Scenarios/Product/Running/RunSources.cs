@@ -65,7 +65,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// </summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
-    private readonly ConcurrentDictionary<string, Kept> kept = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Kept> kept = new();
     private long uses;
     private int simulated;
 
@@ -99,7 +99,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         }
 
         // Simulate a run only once if several parameter sets share it.
-        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
+        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
         {
             PlannedRun first = distinct[i].First();

@@ -39,47 +39,45 @@ internal sealed class SameRuns
 
     /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
     public static SameRuns[] Of(IEnumerable<(PlannedRun Run, RunRecord Record)> runs) =>
-        [.. runs.GroupBy(one => one.Run.Set.Name, StringComparer.Ordinal).Select(set => new SameRuns(set))];
+        [.. runs.GroupBy(one => one.Run.Set.Name).Select(set => new SameRuns(set))];
 
     /// <summary>Marks the runs of each set that cannot differ from an earlier one, for the paired tests.</summary>
     public static List<(PlannedRun, RunRecord)> Marked(List<(PlannedRun Run, RunRecord Record)> runs)
     {
         var twins = (
-            from same in Of(runs).GroupBy(set => set.Digests, StringComparer.Ordinal)
+            from same in Of(runs).GroupBy(set => set.Digests)
             from set in same.Skip(1)
             let first = same.TakeWhile(other => other != set)
                 .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
             where first is not null
-            select (set.Set, Twin: first.Set)).ToDictionary(StringComparer.Ordinal);
+            select (set.Set, Twin: first.Set)).ToDictionary();
         return [.. runs.Select(one => !twins.TryGetValue(one.Run.Set.Name, out string? twin) ? one
             : (one.Run, one.Record with { Measurement = one.Record.Measurement with { Twin = twin } }))];
     }
 
     /// <summary>Whether every seed has the same trace and the same metrics in both.</summary>
-    public bool Repeats(SameRuns other) => Digests.Equals(other.Digests, StringComparison.Ordinal)
+    public bool Repeats(SameRuns other) => Digests == other.Digests
         && runs.Zip(other.runs).All(pair => pair.First.Run.Spec.Seed == pair.Second.Run.Spec.Seed
             && ValuesOf(pair.First.Record).SequenceEqual(ValuesOf(pair.Second.Record)));
 
     /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in idle keys.
     /// </summary>
     public bool MustRepeat(SameRuns other) =>
-        (runs.Zip(other.runs).All(pair => Same(pair.First.Run.Asked, pair.Second.Run.Asked))
-            && inputs.Value is { } drawn && Same(drawn, other.inputs.Value))
+        (runs.Zip(other.runs).All(pair => pair.First.Run.Asked == pair.Second.Run.Asked)
+            && inputs.Value is { } drawn && drawn == other.inputs.Value)
         || DiffersInIdleKeys(other);
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] KeysVersus(SameRuns other) =>
         Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var own)
         && all.TryGetValue(other.Set, out var theirs)
-            ? [.. own.Keys.Where(key => !Same(own[key], theirs[key]))]
+            ? [.. own.Keys.Where(key => own[key] != theirs[key])]
             : [];
-
-    private static bool Same(string? one, string? other) => string.Equals(one, other, StringComparison.Ordinal);
 
     /// <summary>The run's own values. Expected downtime is left out, as it can include other conditions' runs.
     /// </summary>
     private static IEnumerable<MetricValue> ValuesOf(RunRecord record) =>
-        record.Measurement.Values.Where(value => !Same(value.Name, WindowMetrics.Downtime.Name));
+        record.Measurement.Values.Where(value => value.Name != WindowMetrics.Downtime.Name);
 
     private static string? TroublesOf(PlannedRun run) =>
         (run.Set.Troubles ?? run.Scenario.Troubles) is { } all ? FlowText.Of(all.Keys) : null;
@@ -87,9 +85,9 @@ internal sealed class SameRuns
     private bool DiffersInIdleKeys(SameRuns other)
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
-        if (!Same(TroublesOf(runs[0].Run), TroublesOf(other.runs[0].Run))) return false;
+        if (TroublesOf(runs[0].Run) != TroublesOf(other.runs[0].Run)) return false;
         if (IdleDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
-        if (Same(Set, other.Set) || Scenario.Map is not null) return false;
+        if (Set == other.Set || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.
         IReadOnlyList<IdleKey> idle = Scenario.IdleKeys?.Value ?? [];
         return KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));

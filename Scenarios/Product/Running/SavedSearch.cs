@@ -41,7 +41,7 @@ internal sealed record SavedSearch(
     public static int Record(
         RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
     {
-        HashSet<string> ids = Used.Value = new HashSet<string>(StringComparer.Ordinal);
+        HashSet<string> ids = Used.Value = new HashSet<string>();
         int code;
         try
         {
@@ -56,7 +56,7 @@ internal sealed record SavedSearch(
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         string page = $"{folder.FolderOf(options.File)}.html";
         string? key = PageBlock.In(File.Exists(page) ? File.ReadAllText(page) : "")
-            .FirstOrDefault(block => block.Scenario.Equals(scenario.Name, StringComparison.Ordinal))?.Key;
+            .FirstOrDefault(block => block.Scenario == scenario.Name)?.Key;
         string[] lines = [Head(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
         folder.Write(options.File, $"{scenario.Name}-search.txt",
             stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
@@ -76,7 +76,7 @@ internal sealed record SavedSearch(
         if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
         string path = System.IO.Path.Combine(folder, $"{scenario.Name}-search.txt");
         if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
-            || !head.Equals(Head(file, scenario), StringComparison.Ordinal)
+            || head != Head(file, scenario)
             || !ids.All(id => id.Length == 64 && id.All(char.IsAsciiHexDigitLower))) return null;
         try
         {

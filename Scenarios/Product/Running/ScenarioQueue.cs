@@ -15,12 +15,10 @@ internal sealed class ScenarioQueue(
     private readonly Lock gate = new();
     private readonly Queue<Scenario> waiting = new(scenarios);
 
-    private readonly ILookup<string, string> ids =
-        plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id, StringComparer.Ordinal);
+    private readonly ILookup<string, string> ids = plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id);
 
     /// <summary>The number of unfinished runs per run id.</summary>
-    private readonly Dictionary<string, int> unfinished =
-        new(due.CountBy(run => run.Id, StringComparer.Ordinal), StringComparer.Ordinal);
+    private readonly Dictionary<string, int> unfinished = new(due.CountBy(run => run.Id));
 
     /// <summary>The run ids that the first waiting scenario may still need.</summary>
     private Queue<string>? awaited;

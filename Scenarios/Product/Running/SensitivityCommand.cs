@@ -146,13 +146,11 @@ internal sealed class VariedWorlds
         worlds.AddRange(Of(scenario.Assumed).Concat(more));
         Unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
             .Select(world => world.Name).Where(world => !Fits(file, scenario, world))];
-        worlds.RemoveAll(world => Unfit.Contains(world.Name, StringComparer.Ordinal));
+        worlds.RemoveAll(world => Unfit.Contains(world.Name));
         ScenarioFile varied = file.With(scenario, Names);
-        ILookup<string, string> runs = Plan.Of(varied)
-            .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
-        bool IsSame(string world) =>
-            runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
-        NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name, StringComparer.Ordinal)
+        ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
+        bool IsSame(string world) => runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name]);
+        NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name)
             .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
@@ -171,7 +169,7 @@ internal sealed class VariedWorlds
             all.NotVaried = [.. all.NotVaried, .. inputs.Unused];
             all.Inputs = inputs.Result with
             {
-                Simulated = [.. inputs.Result.Simulated.Intersect(all.Names, StringComparer.Ordinal)],
+                Simulated = [.. inputs.Result.Simulated.Intersect(all.Names)],
             };
             return all;
         }
@@ -261,8 +259,7 @@ internal sealed class VariedWorlds
     /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
     /// key.
     /// </summary>
-    public bool IsOfInput(string? world) =>
-        world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
+    public bool IsOfInput(string? world) => world?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
 
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
@@ -288,7 +285,7 @@ internal sealed class VariedWorlds
             foreach ((string end, IReadOnlyList<AnswerThere> otherwise) in answer.Extremes)
             {
                 string name = OtherWorlds.NameOf(otherwise.Select(world => (world.Assumption, world.Instead)));
-                if (Names.Contains(name, StringComparer.Ordinal)) continue;
+                if (Names.Contains(name)) continue;
                 worlds.Add((name, VariedAnswer.Together, end + of));
                 combined.Add(new CombinedVariant(end + of, name.Split(',')));
             }
@@ -300,7 +297,7 @@ internal sealed class VariedWorlds
     [
         .. from world in worlds
            from other in made.Others
-           where string.Equals(other.Scenario.World, world.Name, StringComparison.Ordinal)
+           where other.Scenario.World == world.Name
            select new OtherRuns(world.Assumption, world.Instead, other.Comparable),
     ], made.Scenario.Criteria);
 }

@@ -14,7 +14,7 @@ internal static class SharedDisturbances
     public static List<(PlannedRun, RunRecord)> Marked(List<(PlannedRun Run, RunRecord Record)> runs)
     {
         if (!runs.Exists(one => one.Record.Measurement.IsDisturbed)) return runs;
-        Dictionary<string, string> plans = new(StringComparer.Ordinal);
+        Dictionary<string, string> plans = [];
         bool comparesRecovery = runs[0].Run.Scenario.NamedMetrics.Contains(Recovery.Time)
             && runs.Exists(one => one.Record.Measurement.Periods is { HasNewRecovery: true });
         return [.. runs.Select(one =>

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
-    private readonly Dictionary<string, RunKey?> examples = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RunKey?> examples = [];
 
     /// <summary>Whether each result is printed as its answer, without the details.</summary>
     public bool IsShort { get; init; }

@@ -22,15 +22,15 @@ internal sealed class UnchangedSearch
     private UnchangedSearch(OnRecord on)
     {
         scenario = on.Scenario;
-        sets = [.. on.Runs.Select(one => one.Run.Set.Name).Distinct(StringComparer.Ordinal)];
+        sets = [.. on.Runs.Select(one => one.Run.Set.Name).Distinct()];
         worlds =
         [
             .. on.Others.Where(there => there.Runs.Count > 0).Prepend(on).Select(there => (there.Scenario.Origin.Parts,
-                SameRuns.Of(there.Runs).ToDictionary(set => set.Set, StringComparer.Ordinal))),
+                SameRuns.Of(there.Runs).ToDictionary(set => set.Set))),
         ];
         levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
-            : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1, StringComparer.Ordinal)
-            .ToDictionary(StringComparer.Ordinal);
+            : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
+            .ToDictionary();
     }
 
     public static UnchangedRuns Of(OnRecord on)
@@ -47,12 +47,10 @@ internal sealed class UnchangedSearch
                 && search.sets.Skip(1).All(set => Repeat(search.Pairs(set, search.sets[0]))),
             NoVariantDiffers = parts.Length > 0 && variants.Length == parts.Length,
             IdleVariants = [.. on.Others.Select(there => there.Scenario.Origin)
-                .Where(name => name.Parts.All(part => variants.Any(one => Same(one.Name, part.Text))))
+                .Where(name => name.Parts.All(part => variants.Any(one => one.Name == part.Text)))
                 .Select(name => name.Variant!)],
         };
     }
-
-    private static bool Same(string one, string other) => one.Equals(other, StringComparison.Ordinal);
 
     private static bool Repeat((SameRuns Own, SameRuns Reference)[] pairs) =>
         pairs.Length > 0 && pairs.All(pair => pair.Own.Repeats(pair.Reference));
@@ -77,9 +75,9 @@ internal sealed class UnchangedSearch
     /// </summary>
     private IEnumerable<UnchangedInput> Sets()
     {
-        ILookup<string, string> alike = sets.ToLookup(set => worlds[0].Sets[set].Digests, StringComparer.Ordinal);
-        return sets.Select(set => alike[worlds[0].Sets[set].Digests].TakeWhile(other => !Same(other, set))
-            .Where(other => Same(other, sets[0]) || (levels[set].Length > 0 && Differing(set, other).Length <= 1))
+        ILookup<string, string> alike = sets.ToLookup(set => worlds[0].Sets[set].Digests);
+        return sets.Select(set => alike[worlds[0].Sets[set].Digests].TakeWhile(other => other != set)
+            .Where(other => other == sets[0] || (levels[set].Length > 0 && Differing(set, other).Length <= 1))
             .Select(other => Found(VariedKind.Set, set, other, Pairs(set, other)))
             .FirstOrDefault(found => found is not null)).OfType<UnchangedInput>();
     }
@@ -89,7 +87,7 @@ internal sealed class UnchangedSearch
     private IEnumerable<UnchangedInput> Levels() =>
         from factor in levels[sets[0]].Index()
         let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
-        from cells in sets.Except(first, StringComparer.Ordinal).GroupBy(set => levels[set][factor.Index])
+        from cells in sets.Except(first).GroupBy(set => levels[set][factor.Index])
         let pairs = cells.SelectMany(cell => first.Where(other => Differing(cell, other).Length == 1)
             .SelectMany(other => Pairs(cell, other))).ToArray()
         select Found(VariedKind.Level, $"{cells.Key.Factor} {cells.Key.Text}", factor.Item.Text, pairs) into found
@@ -119,5 +117,5 @@ internal sealed class UnchangedSearch
     private bool IsWritten(VariantPart part) =>
         scenario.Conditions.Concat(scenario.Challenge).SelectMany(VariantPart.Decode).Contains(part)
         || scenario.Assumed.Any(one => !InputFile.IsBuiltIn(one.Name.At.File)
-            && Same(part.Name, one.Name.Text));
+            && part.Name == one.Name.Text);
 }

@@ -28,7 +28,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
             : PlannedWindow.Of([.. records.Runs.Select(run => run.Run)]));
 
     public IEnumerable<ResultProblem> Problems() => records.Runs
-        .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name), StringComparer.Ordinal)
+        .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
         .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, one) => one with { Set = set.Key });
 
     private IEnumerable<ResultProblem> DueBack((PlannedRun Run, RunRecord Record)[] runs)
@@ -93,7 +93,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
     private IEnumerable<ResultProblem> TooLate((PlannedRun Run, RunRecord Record)[] runs) =>
         from same in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
                 .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
-            .GroupBy(one => one.sentence, one => one.Key, StringComparer.Ordinal)
+            .GroupBy(one => one.sentence, one => one.Key)
         select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
         {
             Example = same.First(),

@@ -58,7 +58,7 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
     /// sign is inside single quotes, where appending two quotes prevents the expansion without affecting the shell.
     /// </summary>
     private static string KubernetesCommand(ShardedStudy study) => FormattableString.Invariant(
-        $"{study.Program} run {study.Words} ").Replace("$", "$''", StringComparison.Ordinal)
+        $"{study.Program} run {study.Words} ").Replace("$", "$''")
         + FormattableString.Invariant($"--shard \"$((JOB_COMPLETION_INDEX + 1))/{study.Parts}\" --workers 1");
 
     private static string Kubernetes(ShardedStudy study) => $$"""

@@ -65,7 +65,7 @@ public sealed class ShardedStudy
     internal IEnumerable<(int Index, PlannedRun Run)> Distinct => Plan.All.DistinctBy(one => RunId.Short(one.Run.Id));
 
     /// <summary>The estimated CPU time of all runs.</summary>
-    private double Seconds => LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
+    private double Seconds => LikelyTime.Seconds(Sample.DistinctBy(run => run.Id));
 
     /// <summary>
     /// The shard numbers of the given runs, ascending. A scenario variant's run shares the shard of its base-case run.
@@ -98,7 +98,7 @@ public sealed class ShardedStudy
         int[] counts =
         [
             .. ShardFile.In(Path.Combine(options.Out, RecordStore.Name))
-                .Where(file => file.Build.Equals(Build.Hash, StringComparison.Ordinal)).GroupBy(file => file.Count)
+                .Where(file => file.Build == Build.Hash).GroupBy(file => file.Count)
                 .Where(HasAnyRun).Select(files => files.Key),
         ];
         return counts.Length < 2 ? counts.Cast<int?>().FirstOrDefault() : throw new ScenarioException(

@@ -106,5 +106,5 @@ public static class Beginning
             .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
             .Select(one => one.With("set", null));
 
-    private static bool Is(string text, string other) => string.Equals(text, other, StringComparison.Ordinal);
+    private static bool Is(string text, string other) => text == other;
 }

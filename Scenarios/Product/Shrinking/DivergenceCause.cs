@@ -50,7 +50,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         {
             foreach (DivergenceCase diverged in CasesOf(attempt).Where(one => Of(one) == this))
             {
-                YamlMapping[] acts = [.. all.Where(one => one.Node.Equals(diverged.Node, StringComparison.Ordinal)
+                YamlMapping[] acts = [.. all.Where(one => one.Node == diverged.Node
                     && one.BeganAt <= diverged.BeganAt).Select(one => ActOf(one, attempt)).OfType<YamlMapping>()
                     .TakeLast(count)];
                 yield return attempt.Scenario.With("upgrade", upgrade
@@ -70,7 +70,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {
         ProcessStart? ended = attempt.Ending.Record!.Measurement.Starts.LastOrDefault(start =>
-            start.Node.Equals(one.Node, StringComparison.Ordinal) && start.EndedAtSeconds <= one.BeganAt.TotalSeconds);
+            start.Node == one.Node && start.EndedAtSeconds <= one.BeganAt.TotalSeconds);
         if (ended is null || (one.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
         long at = long.Max(1, (long)ended.EndedAtSeconds);
         YamlMapping act = Yaml.Mapping(("act", one.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),

@@ -19,10 +19,10 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <param name="seams">Hooks for tests to inject bugs.</param>
 public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken cancel)
 {
-    private readonly Dictionary<string, Ending> known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Ending> known = [];
 
     /// <summary>Runs that exceeded an event budget, with that budget.</summary>
-    private readonly Dictionary<string, long> dear = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> dear = [];
 
     /// <summary>The number of runs simulated so far.</summary>
     public int Runs { get; private set; }

@@ -64,7 +64,7 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> ConsensusAlone(YamlMapping scenario)
     {
         string profile = ((YamlScalar)scenario.Find("profile")!).Text;
-        if (PlainProfiles.Contains(profile, StringComparer.Ordinal)) return [];
+        if (PlainProfiles.Contains(profile)) return [];
         YamlMapping alone = scenario.Reworded((path, text) => OtherRoles.IsMatch(path) ? "0" : text)
             .With("pipeline", null).With("protocol", null);
         return PlainProfiles.OrderBy(other => Nearest.Distance(other, profile))

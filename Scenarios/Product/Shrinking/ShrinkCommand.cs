@@ -166,7 +166,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     private Likeness likeness = new(first);
     private readonly bool isBroken = first.Symptom is Symptom.Broke;
     private readonly long patience = MostTimesDearer * first.Ending.Events;
-    private readonly HashSet<string> tried = new(StringComparer.Ordinal) { first.Text };
+    private readonly HashSet<string> tried = new() { first.Text };
 
     /// <summary>The smallest run so far.</summary>
     public Attempt Best { get; private set; } = first;

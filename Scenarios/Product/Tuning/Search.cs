@@ -7,11 +7,11 @@ public sealed class Point(IReadOnlyList<int> levels) : IEquatable<Point>
 
     public IReadOnlyList<int> Levels { get; } = levels;
 
-    public bool Equals(Point? other) => string.Equals(name, other?.name, StringComparison.Ordinal);
+    public bool Equals(Point? other) => name == other?.name;
 
     public override bool Equals(object? obj) => Equals(obj as Point);
 
-    public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(name);
+    public override int GetHashCode() => name.GetHashCode();
 
     public override string ToString() => name;
 }

@@ -62,7 +62,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         judged = judged.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
-        if (!Same(judged.Study.Sets[0], today.Name)) return result with { Kind = StudyKind.Tune };
+        if (judged.Study.Sets[0] != today.Name) return result with { Kind = StudyKind.Tune };
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
@@ -72,7 +72,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
-            Proposals = [.. tune.Proposals.Select(one => !chosen.Contains(one.Set, StringComparer.Ordinal) ? one
+            Proposals = [.. tune.Proposals.Select(one => !chosen.Contains(one.Set) ? one
                 : one with
                 {
                     WorstStep = PointOf(one.Set) is { } point ? WorstStep(point, judged) : null,
@@ -125,7 +125,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// <summary>The changes in the searched inputs that are no consensus parameters.</summary>
     private IEnumerable<ChangedParameter> OtherChanges(ParameterSet set, ParameterSet today) =>
         from range in tuned.Scenario.Tune!.Ranges
-        where range.Input.Setting is null && !Same(range.ValueIn(set), range.ValueIn(today))
+        where range.Input.Setting is null && range.ValueIn(set) != range.ValueIn(today)
         select new ChangedParameter(range.Input.Flag ?? range.Name, range.ValueIn(set), range.ValueIn(today),
             range.NeedsRelease)
         { IsFlag = range.IsFlag };
@@ -135,11 +135,11 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         from setting in settings
         let change = new ChangedParameter(setting.Field.Key, setting.TextIn(set.Parameters),
             setting.TextIn(today.Parameters), !ParameterFormat.FlagSettings.Contains(setting))
-        where !Same(change.Value, change.Today)
+        where change.Value != change.Today
         select change;
 
     /// <summary>The search-space point of a proposed set; null for a set that the user listed.</summary>
-    private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
+    private Point? PointOf(string set) => found.FirstOrDefault(one => one.Name == set).Set;
 
     /// <summary>
     /// Simulates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
@@ -152,8 +152,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
         PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
-            (run.Scenario.World is not { } world || variants.Contains(world, StringComparer.Ordinal))
-            && sets.Contains(run.Set.Name, StringComparer.Ordinal)
+            (run.Scenario.World is not { } world || variants.Contains(world))
+            && sets.Contains(run.Set.Name)
             && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
@@ -181,11 +181,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             from aim in tuned.Scenario.Criteria.Deciding.Decides.Index()
             let margins = there.Zip(all[0], (one, other) => one.Aims[aim.Index] - other.Aims[aim.Index]).Average()
             orderby isOut descending, margins descending
-            let margin = judged.Metrics.First(one => Same(one.Metric.Name, aim.Item)).Margin
+            let margin = judged.Metrics.First(one => one.Metric.Name == aim.Item).Margin
             let isMeasured = there.Concat(all[0]).All(trial => trial.IsMeasured)
             select new ParameterStep(steps[i].Parameter, steps[i].Value, aim.Item,
                 isMeasured ? margins * (margin > 0 ? margin : 1) : null, Seeds, margins <= 1, isOut)).First();
     }
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

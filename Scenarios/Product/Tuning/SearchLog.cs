@@ -16,7 +16,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     private readonly List<RunRow> rows = [];
 
     /// <summary>The candidates' names by their values, as each batch of trials numbers its own sets.</summary>
-    private readonly Dictionary<string, string> names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> names = [];
 
     /// <summary>Each run once, in the first stage that used it.</summary>
     public IReadOnlyList<RunRow> Rows => [.. rows.DistinctBy(row => row.Key)];
@@ -33,7 +33,7 @@ internal sealed class SearchLog(TunedScenario tuned)
                     .Where(same => same.Skip(1).Any()),
             ];
             bool areSame = compared.All(same => same.All(row =>
-                row.Run?.Digest is { } digest && digest.Equals(same.First().Run?.Digest, StringComparison.Ordinal)));
+                row.Run?.Digest is { } digest && digest == same.First().Run?.Digest));
             return areSame && compared.Length > 0 ? compared.DistinctBy(same => same.Key.Seed).Count() : null;
         }
     }
@@ -58,7 +58,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     /// <summary>Adds the runs of a scenario with the proposals.</summary>
     public void Add(string phase, OnRecord on)
     {
-        var levels = on.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf, StringComparer.Ordinal);
+        var levels = on.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf);
         rows.AddRange(RunRows.Of(on, null, set => levels[set]).Select(row => row with { Phase = phase }));
     }
 
@@ -67,7 +67,7 @@ internal sealed class SearchLog(TunedScenario tuned)
 
     private string NameOf(ParameterSet set, FactorLevel[] levels)
     {
-        if (tuned.Scenario.Sets.Any(own => own.Name.Equals(set.Name, StringComparison.Ordinal))) return set.Name;
+        if (tuned.Scenario.Sets.Any(own => own.Name == set.Name)) return set.Name;
         string values = string.Join(' ', levels.Select(level => level.Text));
         if (!names.ContainsKey(values)) names[values] = tuned.NamesOf("tried").ElementAt(names.Count);
         return names[values];

@@ -29,7 +29,7 @@ public sealed partial class TrialRuns
     private readonly Func<int, ulong> seedOf;
     private readonly MetricDefinition[] aims;
     private readonly Dictionary<(Point Set, int Seed), Trial> known = [];
-    private readonly Dictionary<string, (string Digest, Measurement Measurement)?> made = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string Digest, Measurement Measurement)?> made = [];
 
     /// <param name="options">The cache location and the number of workers.</param>
     /// <param name="firstSeed">The seed with index 0 in the search.</param>
@@ -79,10 +79,10 @@ public sealed partial class TrialRuns
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
         // Also simulate the baseline set and the sets that `limits` compare with; these runs are mostly cached.
         string[] others = [.. tuned.Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
-            .Append(tuned.Scenario.Sets[0].Name).Distinct(StringComparer.Ordinal)];
+            .Append(tuned.Scenario.Sets[0].Name).Distinct()];
         Simulate(file, [.. wanted.Concat(others.SelectMany(set => seeds.Select(seed => (set, seed))))
             .SelectMany(one => plan[one]).Where(run => !made.ContainsKey(run.Id))
-            .DistinctBy(run => run.Id, StringComparer.Ordinal)]);
+            .DistinctBy(run => run.Id)]);
         return [.. asked.Select(one => read(
             [.. plan[(NameOf(Array.IndexOf(sets, one.Set)), seedOf(one.Seed))]],
             (set, world) => made[plan[(set, seedOf(one.Seed))].First(run => run.Scenario == world).Id]?.Measurement))];

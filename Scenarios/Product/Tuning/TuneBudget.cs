@@ -72,7 +72,7 @@ public sealed record TuneBudget(Scenario Scenario)
     /// run with every seed of the search.
     /// </summary>
     internal int References => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
-        .Except([Scenario.Sets[0].Name], StringComparer.Ordinal).Count();
+        .Except([Scenario.Sets[0].Name]).Count();
 
     /// <summary>
     /// The number of trials in the search's smallest generation, including those of the reference sets named in the
@@ -113,8 +113,8 @@ public sealed record TuneBudget(Scenario Scenario)
     /// <param name="plan">The file's plan; its first set is timed once in each condition and variant.</param>
     public string Time(IReadOnlyList<PlannedRun> plan, int workers)
     {
-        PlannedRun[] each = [.. plan.Where(run => run.Set.Name.Equals(Scenario.Sets[0].Name, StringComparison.Ordinal)
-            && run.Scenario.NameInFile.Equals(Scenario.Name, StringComparison.Ordinal)
+        PlannedRun[] each = [.. plan.Where(run => run.Set.Name == Scenario.Sets[0].Name
+            && run.Scenario.NameInFile == Scenario.Name
             && run.Spec.Seed == Scenario.Seeds[0])];
         Make(each[0]);
         long begun = Stopwatch.GetTimestamp();

@@ -86,8 +86,7 @@ public sealed partial class TunedScenario
     internal bool ChangesMoreThanParameters(string set)
     {
         int at = Scenario.Sets.Select(one => one.Name).ToList().IndexOf(set);
-        return at > 0 && !string.Equals(Rest(ScenarioFormat.Section.Read(written).Sets[at]), Rest(home),
-            StringComparison.Ordinal);
+        return at > 0 && Rest(ScenarioFormat.Section.Read(written).Sets[at]) != Rest(home);
 
         string Rest(WrittenSet one) => LoneScenario.TextOf(parameters.Where(tuned => tuned.Range.Input.Setting is null)
             .Aggregate(
@@ -112,7 +111,7 @@ public sealed partial class TunedScenario
     /// <summary>Unused names for generated sets: <c>tuned-1</c>, <c>tuned-2</c> and so on.</summary>
     public IEnumerable<string> NamesOf(string kind) => Enumerable.Range(1, int.MaxValue)
         .Select(number => FormattableString.Invariant($"{kind}-{number}"))
-        .Except(Scenario.Sets.Select(set => set.Name), StringComparer.Ordinal);
+        .Except(Scenario.Sets.Select(set => set.Name));
 
     /// <summary>Whether a set changes a flow-go constant, which needs a release.</summary>
     internal bool NeedsRelease(Point set) =>
@@ -122,7 +121,7 @@ public sealed partial class TunedScenario
         from at in Enumerable.Range(0, parameters.Count)
         let inRange = parameters[at].Values.Where(parameters[at].Range.Holds).ToArray()
         where inRange.Length > 2 && set.Levels[at] != Space.Home.Levels[at]
-            && ((string[])[inRange[0], inRange[^1]]).Contains(ValueOf(set, at), StringComparer.Ordinal)
+            && ((string[])[inRange[0], inRange[^1]]).Contains(ValueOf(set, at))
         select at;
 
     /// <summary>Adds a set's sections other than its name and parameters.</summary>

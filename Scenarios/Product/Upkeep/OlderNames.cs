@@ -15,7 +15,7 @@ internal sealed class OlderNames
     private readonly string results;
     private readonly StoredBuild build;
     private readonly StoredScenarioFiles files;
-    private readonly Dictionary<string, List<RunKey>> names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<RunKey>> names = [];
     private readonly Dictionary<RunKey, HashSet<string>> digests = [];
     private readonly List<string> sets;
 
@@ -29,8 +29,8 @@ internal sealed class OlderNames
             .Order(StringComparer.Ordinal).Concat(files.Owners.Select(Baseline.PathOf).Where(File.Exists));
         (string Digest, RunKey Key)[] known = [.. new RunNames(results).All()
             .Concat(baselines.SelectMany(Nights.RunsOf).Select(run => (run.Digest, run.Key))).Distinct()];
-        sets = [.. known.Select(one => one.Key.Set).Distinct(StringComparer.Ordinal)];
-        ILookup<string, RunKey> byDigest = known.ToLookup(one => one.Digest, one => one.Key, StringComparer.Ordinal);
+        sets = [.. known.Select(one => one.Key.Set).Distinct()];
+        ILookup<string, RunKey> byDigest = known.ToLookup(one => one.Digest, one => one.Key);
         foreach (RunRecord record in build.Records)
         {
             foreach (RunKey key in record.IsNamed ? [record.Measurement.Key] : byDigest[record.Digest])
@@ -92,8 +92,8 @@ internal sealed class OlderNames
 
     /// <summary>Whether a scenario of this name has a <c>tune</c> section.</summary>
     public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
-        .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal))
-        || build.Plans.Any(plan => plan.IsSearch && plan.Name.Equals(scenario, StringComparison.Ordinal));
+        .Any(one => one.Tune is not null && one.Name == scenario)
+        || build.Plans.Any(plan => plan.IsSearch && plan.Name == scenario);
 
     /// <summary>
     /// Whether the runs are the stratified sample of a <c>rare-cause</c> study, judging by the scenario file, its
@@ -105,7 +105,7 @@ internal sealed class OlderNames
             .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
 
     private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
-        .FirstOrDefault(one => one.Name.Equals(OtherWorlds.Parts(name).Scenario, StringComparison.Ordinal));
+        .FirstOrDefault(one => one.Name == OtherWorlds.Parts(name).Scenario);
 
     /// <summary>Whether a scenario name is safe as a folder name. It may come from an untrusted bundle.</summary>
     public static bool IsFolderName(string scenario) =>
@@ -117,9 +117,9 @@ internal sealed class OlderNames
         if (!names.TryGetValue(record.Id, out List<RunKey>? own)) names.Add(record.Id, own = []);
         if (!own.Contains(key)) own.Add(key);
         if (!digests.TryGetValue(key, out HashSet<string>? runs))
-            digests.Add(key, runs = new HashSet<string>(StringComparer.Ordinal));
+            digests.Add(key, runs = new HashSet<string>());
         runs.Add(record.Digest);
-        if (!sets.Contains(key.Set, StringComparer.Ordinal)) sets.Add(key.Set);
+        if (!sets.Contains(key.Set)) sets.Add(key.Set);
     }
 
     /// <summary>
@@ -129,10 +129,10 @@ internal sealed class OlderNames
     private void AddConsistent(IEnumerable<(RunRecord Record, RunKey Key)> source)
     {
         foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
-            source.GroupBy(one => one.Key.Scenario, StringComparer.Ordinal))
+            source.GroupBy(one => one.Key.Scenario))
         {
             if (scenario.GroupBy(one => one.Key, one => one.Record.Digest).Any(run =>
-                run.Distinct(StringComparer.Ordinal).Count() > 1
+                run.Distinct().Count() > 1
                 || digests.GetValueOrDefault(run.Key)?.Contains(run.First()) == false)) continue;
             foreach ((RunRecord record, RunKey key) in scenario) Add(record, key);
         }

@@ -34,7 +34,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         IReadOnlyList<PlannedRun> written = Plan.Of(read);
         PlannedRun[] own = [.. written.Concat(searches.SelectMany(one => one.Runs)).DistinctBy(run => run.Key)];
         string[] trials = [.. searches.SelectMany(one => one.RunIds)];
-        string[] plan = [.. own.Select(run => run.Id).Union(trials, StringComparer.Ordinal)];
+        string[] plan = [.. own.Select(run => run.Id).Union(trials)];
         (string Id, string Digest, RunKey Key)[] named =
         [
             .. from run in own
@@ -42,8 +42,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
                where record is not null
                select (run.Id, record.Digest, run.Key),
         ];
-        string[] made = [.. named.Select(run => run.Id)
-            .Union(trials.Where(id => store.Find(id, default) is not null), StringComparer.Ordinal)];
+        string[] made = [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, default) is not null))];
         string[] records = [.. made.Select(store.PathOf)
             .Concat(plan.Select(store.ViolationPathOf)).Where(File.Exists)
             .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
@@ -122,8 +121,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         while (files.Any(one => Path.GetRelativePath(top, one.Path).StartsWith(up, StringComparison.Ordinal)))
             top = Path.GetDirectoryName(top)!;
         string NameOf(string path) => Slashed(Path.GetRelativePath(top, path));
-        return (NameOf(scenario), [.. files.DistinctBy(one => one.Path, StringComparer.Ordinal)
-            .Select(one => (NameOf(one.Path), one.Read))]);
+        return (NameOf(scenario), [.. files.DistinctBy(one => one.Path).Select(one => (NameOf(one.Path), one.Read))]);
     }
 
     private static Func<byte[]> Reader(string path) => () => File.ReadAllBytes(path);

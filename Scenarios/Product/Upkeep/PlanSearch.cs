@@ -8,9 +8,8 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <param name="name">The scenario's name in its file.</param>
 internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, OlderNames names, string name)
 {
-    private readonly HashSet<string?> taken = new(StringComparer.Ordinal);
-    private readonly List<StoredPlan> plans =
-        [.. build.Plans.Where(plan => plan.Name.Equals(name, StringComparison.Ordinal))];
+    private readonly HashSet<string?> taken = [];
+    private readonly List<StoredPlan> plans = [.. build.Plans.Where(plan => plan.Name == name)];
 
     /// <summary>
     /// The likeliest remaining version that has some of the runs; null if none does. A later candidate replaces a match
@@ -19,8 +18,8 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
     /// <param name="named">Stored runs of the scenario, in the base case and in any variants.</param>
     public StoredScenario? Next(IReadOnlyList<Measurement> named)
     {
-        HashSet<string?> wanted = new(named.Select(run => run.Digest), StringComparer.Ordinal);
-        (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, new(StringComparer.Ordinal), false);
+        HashSet<string?> wanted = new(named.Select(run => run.Digest));
+        (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, [], false);
         foreach (ScenarioFile file in files.All.Where(one => !taken.Contains(one.Name) && Has(one)))
         {
             foreach (StoredPlan plan in plans.Where(plan => plan.IsOf(file))) OfferStored(plan, file.Name);
@@ -51,7 +50,7 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
 
         void Offer(IEnumerable<string> digests, Func<StoredScenario> load, bool winsTie)
         {
-            HashSet<string> own = new(digests.Where(wanted.Contains), StringComparer.Ordinal);
+            HashSet<string> own = new(digests.Where(wanted.Contains));
             if ((winsTie ? own.IsSupersetOf(covered) : own.IsProperSupersetOf(covered))
                 && StoredScenarioFiles.OrNothing(load) is { } scenario) (best, covered) = (scenario, own);
         }
@@ -59,16 +58,15 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
 
     /// <summary>Whether a file that has not been used yet has a set of this name in the scenario.</summary>
     public bool HasFileWith(string set) => files.All.Where(file => !taken.Contains(file.Name))
-        .SelectMany(file => file.Scenarios).Where(one => one.Name.Equals(name, StringComparison.Ordinal))
-        .Any(one => one.Sets.Any(own => own.Name.Equals(set, StringComparison.Ordinal)));
+        .SelectMany(file => file.Scenarios).Where(one => one.Name == name)
+        .Any(one => one.Sets.Any(own => own.Name == set));
 
-    private bool Has(ScenarioFile file) => file.Scenarios.Any(one => one.Name.Equals(name, StringComparison.Ordinal));
+    private bool Has(ScenarioFile file) => file.Scenarios.Any(one => one.Name == name);
 
     private StoredScenario PlannedAgain(ScenarioFile file, IReadOnlyList<Measurement> named)
     {
         // 'sensitivity' and 'robustness' simulate variants that the file does not list.
-        string[] others = [.. named.Select(run => run.Key.Scenario)
-            .Except(file.Scenarios.Select(one => one.Name), StringComparer.Ordinal)];
+        string[] others = [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(one => one.Name))];
         ScenarioFile whole = others.Length > 0 ? files.With(file, others) ?? file : file;
         return new StoredScenario(build, whole, name, named, plan => names.WithOwnRules(file, plan))
         {

@@ -100,7 +100,7 @@ public sealed class RecordsCommand(
         ], []);
 
     private string? WhyKept(ProgramRecords program, DateTime recent) =>
-        program.Build.Equals(Build.Hash, StringComparison.Ordinal) ? "this build"
+        program.Build == Build.Hash ? "this build"
         : keep.Any(program.IsNamed) ? "--keep"
         : program.Files.Any(file => file.IsNewer) ? "newer format"
         : program.UsedAt > recent ? "used within a day"

@@ -34,7 +34,7 @@ internal sealed class StoredBuild
 
         Copies = copies;
         // If a run is also in a shard file, prefer its standalone record, which has the per-view data.
-        Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(one => one.Id, StringComparer.Ordinal)];
+        Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(one => one.Id)];
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
         foreach (string path in new PlanFiles(results, hash).Paths)
             AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
@@ -85,7 +85,7 @@ internal sealed class StoredBuild
         {
             foreach (StoredPlan part in read())
             {
-                if (plans.Find(plan => plan.Key.Equals(part.Key, StringComparison.Ordinal)) is { } known)
+                if (plans.Find(plan => plan.Key == part.Key) is { } known)
                     known.Add(part);
                 else plans.Add(part);
             }

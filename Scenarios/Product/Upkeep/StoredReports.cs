@@ -24,11 +24,11 @@ internal sealed class StoredReports(
     private const string Origin = "records";
 
     private readonly List<ReportFolder> written = [];
-    private readonly HashSet<string?> reported = new(StringComparer.Ordinal);
+    private readonly HashSet<string?> reported = [];
 
     /// <summary>The digests of the runs that are stored only in shard files.</summary>
     private readonly HashSet<string?> packed =
-        new(build.Records.Where(record => record.IsPacked).Select(record => record.Digest), StringComparer.Ordinal);
+        new(build.Records.Where(record => record.IsPacked).Select(record => record.Digest));
 
     public string Folder { get; } = Path.Combine(results, $"by-{Build.ShortOf(build.Hash)}");
 
@@ -52,7 +52,7 @@ internal sealed class StoredReports(
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
             ? same with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
             : run)];
-        Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
+        Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario)
             .OrderBy(variant => variant.Key, StringComparer.Ordinal).Select(variant => variant.ToArray())];
         if (version.Number > 1)
             output.Write($"\nOther runs are also called {variants[0][0].Key.Scenario}, but have other inputs. Their "
@@ -92,7 +92,7 @@ internal sealed class StoredReports(
     private void WriteAnswer(ScenarioOutcome own, StoredVersion version, Dictionary<RunKey, Measurement> evaluated)
     {
         (string name, StoredScenario scenario) = (own.Result.Scenario, version.Scenario!);
-        Measurement[] runs = [.. version.Runs.Where(run => run.Key.Scenario.Equals(name, StringComparison.Ordinal))];
+        Measurement[] runs = [.. version.Runs.Where(run => run.Key.Scenario == name)];
         bool hasOtherSeeds = !runs.All(run => evaluated.ContainsKey(run.Key));
         (NotStored Gap, bool IsSo)[] ofAnswer =
         [
@@ -222,7 +222,7 @@ internal sealed class StoredReports(
 
     private void TellFailures()
     {
-        foreach (string warning in written.SelectMany(one => one.Warnings).Distinct(StringComparer.Ordinal))
+        foreach (string warning in written.SelectMany(one => one.Warnings).Distinct())
             error.Write(warning + "\n");
         HasFailed |= written.Exists(one => one.HasFailed);
         written.Clear();

@@ -28,7 +28,7 @@ internal sealed class StoredScenario
     {
         RunLimits.RefusePlan(file);
         (this.build, this.file) = (build, file);
-        variants = [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
+        variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
         // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
         ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
         if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
@@ -72,7 +72,7 @@ internal sealed class StoredScenario
     public OnRecord Runs => field ??= OnRecord.Of(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
             .Concat(variants[0].Challenge.SelectMany(one.Chances.WorldsUnder))
-            .Contains(one.World, StringComparer.Ordinal)),
+            .Contains(one.World)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
@@ -105,14 +105,14 @@ internal sealed class StoredScenario
     }
 
     /// <summary>Whether the scenario has the named parameter set.</summary>
-    public bool Has(string set) => variants[0].Sets.Any(one => one.Name.Equals(set, StringComparison.Ordinal));
+    public bool Has(string set) => variants[0].Sets.Any(one => one.Name == set);
 
     /// <summary>The time compression of the scenario and its variants; null for none.</summary>
     public TimeCompression? Compression => variants[0].Compression;
 
     private Measurement? UnderOtherSeed(RunKey key) =>
-        Array.Find(variants, one => one.Name.Equals(key.Scenario, StringComparison.Ordinal)) is { } scenario
-        && scenario.Sets.FirstOrDefault(set => set.Name.Equals(key.Set, StringComparison.Ordinal)) is { } own
+        Array.Find(variants, one => one.Name == key.Scenario) is { } scenario
+        && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } own
         && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, own, isWatched: true)(key.Seed)) is { } run
         && build.RecordOf(build.IdsOf(run)) is { } record
             ? record.Measurement with { Key = key }

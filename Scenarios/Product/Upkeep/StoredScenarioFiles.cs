@@ -20,13 +20,12 @@ internal sealed class StoredScenarioFiles
     public StoredScenarioFiles(string results, StoredBuild build, string? given)
     {
         (this.results, hash, isOfRelease020) = (results, build.Hash, build.IsRelease020);
-        Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath)
-            .Distinct(StringComparer.Ordinal)];
+        Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath).Distinct()];
         Given = given is null ? null : Read(new Closure(given), []);
         files =
         [
             .. Owners.Concat(CopyPaths(results)).Concat(given is null ? NearbyPaths(results) : [])
-                .Distinct(StringComparer.Ordinal).Skip(given is null ? 0 : 1)
+                .Distinct().Skip(given is null ? 0 : 1)
                 .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => Read(new Closure(path), [])))),
         ];
     }
@@ -59,11 +58,11 @@ internal sealed class StoredScenarioFiles
     /// </summary>
     public bool IsUnedited(ScenarioFile file, string scenario) =>
         Bundles(results).Any(one => Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes))
-            .Equals(one.Bundle.Sums.GetValueOrDefault(one.Bundle.Scenario), StringComparison.Ordinal))
+            == one.Bundle.Sums.GetValueOrDefault(one.Bundle.Scenario))
         || (File.GetLastWriteTimeUtc(file.Name)
                 <= File.GetLastWriteTimeUtc(new NameFiles(results).PathOf(hash, scenario))
-            && OfOwners.Where(owner => owner.Scenarios.Any(one => one.Name.Equals(scenario, StringComparison.Ordinal)))
-                .ToArray() is [var only] && only.Name.Equals(file.Name, StringComparison.Ordinal));
+            && OfOwners.Where(owner => owner.Scenarios.Any(one => one.Name == scenario))
+                .ToArray() is [var only] && only.Name == file.Name);
 
     /// <summary>
     /// Returns null if reading fails. A scenario file may be gone or broken by now; the runs are shown without it.
@@ -92,7 +91,7 @@ internal sealed class StoredScenarioFiles
         {
             string path = Path.Combine(top, Bundle.Name);
             if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle
-                && Path.GetFullPath(bundle.Results, top).Equals(whole, StringComparison.Ordinal))
+                && Path.GetFullPath(bundle.Results, top) == whole)
                 yield return (top, bundle);
         }
     }

@@ -14,7 +14,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
 
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
-        names.Named.GroupBy(run => run.Key.Origin.InFile, StringComparer.Ordinal)
+        names.Named.GroupBy(run => run.Key.Origin.InFile)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => Of(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 
@@ -37,7 +37,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
                 scenario, versions.Count + 1));
             // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
             // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
-            ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
+            ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key);
             renamed.UnionWith(left.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
             left = [.. left.Where(run =>
                 !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];
@@ -48,7 +48,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
         // If the remaining runs belong to sets that were edited or removed later, report them together with the other
         // sets' runs, unless the scenario has a map or an upgrade.
         if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
-            && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set), StringComparer.Ordinal)
+            && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set))
                 .Any())
             (versions, left) = ([], named);
         versions.Add(new StoredVersion([.. left.DistinctBy(run => run.Key)

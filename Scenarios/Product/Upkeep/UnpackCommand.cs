@@ -60,7 +60,7 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         if (names.FirstOrDefault(LeadsOut) is { } outside)
             throw Wrong($"'{outside}' points outside the bundle's folder; do not trust this file");
         if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)
-            || names.Count(one => one.Equals(name, StringComparison.Ordinal)) != 1) is { } odd)
+            || names.Count(one => one == name) != 1) is { } odd)
             throw Wrong($"'{odd}' is missing, or not listed in {Bundle.Name}; get a new copy");
         if (!bundle.Sums.ContainsKey(bundle.Scenario))
             throw Wrong($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");
@@ -73,8 +73,8 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     private void Extract(ZipArchiveEntry entry, Bundle bundle, string folder)
     {
         byte[] bytes = BytesOf(entry);
-        if (entry.FullName is not Bundle.Name && !bundle.Sums[entry.FullName].Equals(
-            Convert.ToHexStringLower(SHA256.HashData(bytes)), StringComparison.Ordinal))
+        if (entry.FullName is not Bundle.Name && bundle.Sums[entry.FullName]
+            != Convert.ToHexStringLower(SHA256.HashData(bytes)))
             throw Wrong($"'{entry.FullName}' is damaged; get a new copy");
         string path = Path.Combine(folder, entry.FullName);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -102,9 +102,8 @@ public sealed class UnpackCommand(string zip, TextWriter output)
 
     private void Tell(Bundle bundle, string folder)
     {
-        bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
-        string whose = bundle.Program.Equals(Build.Name, StringComparison.Ordinal) ? "this build"
-            : "a build with the same simulator";
+        bool isThis = bundle.Sources == Build.Hash;
+        string whose = bundle.Program == Build.Name ? "this build" : "a build with the same simulator";
         string Word(string entry) =>
             Quote.Argument(Path.Combine(folder, entry.Replace('/', Path.DirectorySeparatorChar)));
         string results = $"--out {Word(bundle.Results)}";

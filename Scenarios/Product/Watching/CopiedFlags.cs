@@ -40,7 +40,7 @@ internal static class CopiedFlags
 
         IEnumerable<Setting<Parameters>> Changed(IEnumerable<Setting<Parameters>> settings) => settings.Where(one =>
             ((Parameters[])[baseline.Parameters, Parameters.Shipped]).Any(other =>
-                !one.TextIn(set.Parameters).Equals(one.TextIn(other), StringComparison.Ordinal)));
+                one.TextIn(set.Parameters) != one.TextIn(other)));
     }
 
     /// <summary>The switches that a role's command line cannot express.</summary>

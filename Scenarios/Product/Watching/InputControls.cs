@@ -48,13 +48,13 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         from input in Inputs
         where IsIn(input, condition.Item)
         select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
-        .DistinctBy(control => control.Id, StringComparer.Ordinal);
+        .DistinctBy(control => control.Id);
 
     /// <summary>All inputs, with the rows of tables and the numbered entries that the file has.</summary>
     private InputPath[] Inputs => field ??=
     [
         .. InputList.All.Concat(layers.Concat(conditions).SelectMany(NamedIn))
-            .DistinctBy(input => input.Path, StringComparer.Ordinal),
+            .DistinctBy(input => input.Path),
     ];
 
     private static IEnumerable<InputPath> NamedIn(YamlMapping layer) => InputList.All
@@ -159,7 +159,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
         string[] stops = hasOrderings ? Words(input)
             : input is { IsOfStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
-                .Union(Words(input).Intersect(values, StringComparer.Ordinal), StringComparer.Ordinal)]
+                .Union(Words(input).Intersect(values))]
             : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
         // A set cannot unset what the scenario writes.
         if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
@@ -185,7 +185,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             from factor in IsBound(value) ? [1] : Factors
             select Text(input, Yaml.Word(factor == 1 ? value : Regex.Replace(value, "[0-9]{1,9}([.][0-9]+)?",
                 number => FormattableString.Invariant($"{NumberOf(number.Value) * factor:0.####}"))));
-        return Words(input).Union(multiples, StringComparer.Ordinal).OrderBy(stop => NumberOf(stop.TrimEnd('x')));
+        return Words(input).Union(multiples).OrderBy(stop => NumberOf(stop.TrimEnd('x')));
 
         // Names and counts must fit the network or the epoch, which no control can change.
         bool IsBound(string value) => value is not [>= '0' and <= '9', ..]

@@ -12,7 +12,7 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
 {
     public YamlMapping Written => Keys with { Entries = [new(Yaml.Word("name"), Yaml.Word(Name)), .. Keys.Entries] };
 
-    public bool IsCalled(string? name) => string.Equals(Name, name, StringComparison.Ordinal);
+    public bool IsCalled(string? name) => Name == name;
 }
 
 /// <summary>All edits made to one scenario on the live page.</summary>
@@ -74,6 +74,5 @@ internal sealed record LiveDraft(
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Whether a control's effective value differs from its initial value.</summary>
-    public bool IsChanged(LiveControl control) =>
-        !control.Read(Start).Equals(control.Read(Now), StringComparison.Ordinal);
+    public bool IsChanged(LiveControl control) => control.Read(Start) != control.Read(Now);
 }

@@ -78,7 +78,7 @@ internal static class LiveJson
             ["value"] = value,
             ["start"] = control.Read(draft.Start),
             ["stops"] = Texts(stops),
-            ["position"] = LiveControl.PositionOf(stops.Contains(value, StringComparer.Ordinal) ? value : effective,
+            ["position"] = LiveControl.PositionOf(stops.Contains(value) ? value : effective,
                 stops),
             ["choices"] = Texts(control.Choices),
             ["isSwitch"] = control.IsSwitch,

@@ -74,7 +74,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         try
         {
             using var json = JsonDocument.Parse(body);
-            Dictionary<string, string> fields = new(StringComparer.Ordinal);
+            Dictionary<string, string> fields = [];
             foreach (JsonProperty field in json.RootElement.EnumerateObject())
             {
                 if (field.Name is not ("action" or "name" or "value")

@@ -92,8 +92,7 @@ internal sealed class LiveScenario
     public string SubjectOf(LiveDraft draft) => IsStudy ? draft.Now.Own.Name : draft.Now.Set.Name;
 
     /// <summary>Whether the user's file plans a run with the same id.</summary>
-    public bool Has(PlannedRun run) =>
-        bySeed[run.Spec.Seed].Any(own => own.Id.Equals(run.Id, StringComparison.Ordinal));
+    public bool Has(PlannedRun run) => bySeed[run.Spec.Seed].Any(own => own.Id == run.Id);
 
     /// <summary>A seed range starting at <paramref name="first"/>, as long as the file's seed list.</summary>
     public string SeedsFrom(ulong first) =>
@@ -110,7 +109,7 @@ internal sealed class LiveScenario
         LiveEdits adopted = new()
         {
             Values = [.. edits.Values.Join(Controls, value => value.Control.Id, control => control.Id,
-                (value, control) => value with { Control = control }, StringComparer.Ordinal)],
+                (value, control) => value with { Control = control })],
             From = edits.From,
         };
         foreach (NamedSet pin in edits.Pins.Where(_ => AddsSets))
@@ -179,7 +178,7 @@ internal sealed class LiveScenario
         var read = ScenarioFile.Of(
             Closure.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
-        Scenario now = read.Scenarios.First(one => one.Name.Equals(Name, StringComparison.Ordinal));
+        Scenario now = read.Scenarios.First(one => one.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].IsWatched));
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
         HashSet<string> known = [.. PlanNotes.Of(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
@@ -210,7 +209,7 @@ internal sealed class LiveScenario
             .. from value in edits.Values
                where !value.Control.IsOfSet || !AddsSets
                let was = value.Control.Read(start)
-               where !was.Equals(value.Text, StringComparison.Ordinal)
+               where was != value.Text
                select $"{value.Control.Label}: {value.Text} (the file has {was})",
         ];
         return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
@@ -222,8 +221,7 @@ internal sealed class LiveScenario
     private bool MovesBaseline(Scenario now)
     {
         if (!IsStudy || !AddsSets) return false;
-        int kept = now.Arms.ToList().FindIndex(arm =>
-            scenario.Arms.Any(own => own.Strategy.Equals(arm.Strategy, StringComparison.Ordinal)));
+        int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(own => own.Strategy == arm.Strategy));
         return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].IsWatched)(scenario.Seeds[0]));
     }
 
@@ -257,7 +255,7 @@ internal sealed class LiveScenario
         if (!IsStudy) return scenario.Factors.Any() ? $"{sets[0].Name}+{word}" : word;
         string set = StudyArms.SetCalled(word, scenario.Arms);
         if (scenario.Arms is [{ Factors: [] }]) return sets[0].Name;
-        if (scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal)) is { } named)
+        if (scenario.Arms.FirstOrDefault(arm => arm.Set == set) is { } named)
             return $"{sets[0].Name}+{named.Label}";
 
         // The word names a line of the sweep, which has its strategy only if there are several.
@@ -286,14 +284,13 @@ internal sealed class LiveScenario
         }
         else if (scenario.Factors.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
         {
-            return scenario.Sets.FirstOrDefault(one =>
-                set.Equals(one.Written!.Series ?? SetFormat.DefaultName, StringComparison.Ordinal));
+            return scenario.Sets.FirstOrDefault(one => set == (one.Written!.Series ?? SetFormat.DefaultName));
         }
 
-        return scenario.Sets.FirstOrDefault(one => one.Name.Equals(set, StringComparison.Ordinal));
+        return scenario.Sets.FirstOrDefault(one => one.Name == set);
 
         WrittenLevel? LevelOf(WrittenAxis axis) =>
-            axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set, StringComparison.Ordinal) ?? true);
+            axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set) ?? true);
     }
 
     private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)

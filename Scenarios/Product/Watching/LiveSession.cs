@@ -85,7 +85,7 @@ internal sealed class LiveSession : IDisposable
     private readonly Lock changing = new();
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, LiveEdits> editsByScenario = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, LiveEdits> editsByScenario = [];
     private readonly HashSet<(string Scenario, string Values)> tried = [];
     private readonly HashSet<(string Scenario, ulong FirstSeed)> confirmed = [];
     private readonly HashSet<ulong> usedSeeds = [];
@@ -129,7 +129,7 @@ internal sealed class LiveSession : IDisposable
 
     /// <summary>Switches scenario. Each scenario keeps its edits.</summary>
     public void Select(string scenario) => Change(before => Showing(before, scenario),
-        now => now.Scenarios.Any(one => Same(one.Name, scenario)) ? null : "there is no such scenario");
+        now => now.Scenarios.Any(one => one.Name == scenario) ? null : "there is no such scenario");
 
     /// <summary>Sets an input control on the page; an empty value resets it.</summary>
     public void Set(string control, string value) => Edit(now => now.Edits.With(ControlOf(now, control)!, value.Trim()),
@@ -155,7 +155,7 @@ internal sealed class LiveSession : IDisposable
         string wanted = string.Join('+', moved.Select(one => one.IsSwitch && one.Read(draft.Now) is "true"
             ? one.Id.Split('.')[^1]
             : $"{(now.Scenario.IsStudy ? one.Id.Split('.')[^1] : one.Label.Replace(' ', '-'))}={one.Read(draft.Now)}"));
-        if (!Same(from, now.Scenario.SetsOf(now.Edits).First().Name)) wanted = $"{from}+{wanted}";
+        if (from != now.Scenario.SetsOf(now.Edits).First().Name) wanted = $"{from}+{wanted}";
         string name = now.Scenario.FreeName(
             wanted.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(wanted)) ? Scalars.SetCalled(wanted) : "pinned",
             now.Edits);
@@ -166,7 +166,7 @@ internal sealed class LiveSession : IDisposable
 
     /// <summary>Removes a pinned parameter set, and any edited set based on it.</summary>
     public void Unpin(string set) => Edit(now =>
-        (Same(now.Edits.From, set) ? now.Edits.StartingAt(set) with { From = null } : now.Edits) with
+        (now.Edits.From == set ? now.Edits.StartingAt(set) with { From = null } : now.Edits) with
         {
             Pins = [.. now.Edits.Pins.Where(pin => !pin.IsCalled(set))],
             FirstFreshSeed = null,
@@ -253,7 +253,7 @@ internal sealed class LiveSession : IDisposable
 
     private LiveState Showing(LiveState before, string? name)
     {
-        LiveScenario scenario = before.Scenarios.FirstOrDefault(one => Same(one.Name, name), before.Scenarios[0]);
+        LiveScenario scenario = before.Scenarios.FirstOrDefault(one => one.Name == name, before.Scenarios[0]);
         return Drafted(before with
         {
             Scenario = scenario,
@@ -274,7 +274,7 @@ internal sealed class LiveSession : IDisposable
         {
             // Blame the most recent edit whose removal clears this error.
             ControlValue? cause = edits.Values.Reverse().FirstOrDefault(value =>
-                !Same(ErrorOf(scenario, edits.With(value.Control, "")), WithoutPlace(wrong)));
+                ErrorOf(scenario, edits.With(value.Control, "")) != WithoutPlace(wrong));
             return next with
             {
                 Draft = next.Draft ?? scenario.Draft(new LiveEdits()),
@@ -314,8 +314,8 @@ internal sealed class LiveSession : IDisposable
         if (isShown && now.Edits.FirstFreshSeed is { } first) confirmed.Add((scenario.Name, first));
         return now with
         {
-            Tried = tried.Count(one => Same(one.Scenario, scenario.Name)),
-            Confirmations = confirmed.Count(one => Same(one.Scenario, scenario.Name)),
+            Tried = tried.Count(one => one.Scenario == scenario.Name),
+            Confirmations = confirmed.Count(one => one.Scenario == scenario.Name),
         };
     }
 
@@ -335,7 +335,5 @@ internal sealed class LiveSession : IDisposable
     }
 
     private static LiveControl? ControlOf(LiveState now, string id) =>
-        now.Scenario!.Controls.FirstOrDefault(control => Same(control.Id, id));
-
-    private static bool Same(string? text, string? other) => string.Equals(text, other, StringComparison.Ordinal);
+        now.Scenario!.Controls.FirstOrDefault(control => control.Id == id);
 }

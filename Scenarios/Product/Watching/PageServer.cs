@@ -173,7 +173,7 @@ public sealed class PageServer : IDisposable
             return PageResponse.Refused(HttpStatusCode.Forbidden, $"use the address {Host} or {HostName}");
         bool isChange = request.HttpMethod is not "GET";
         if (request.Headers["Origin"] is { } origin
-            ? !origin.Equals($"http://{host}", StringComparison.Ordinal)
+            ? origin != $"http://{host}"
             : isChange || (request.Headers["Sec-Fetch-Site"] is "cross-site" or "same-site"
                 && request.Headers["Sec-Fetch-Dest"] is not "document"))
             return PageResponse.Refused(HttpStatusCode.Forbidden, "requests must come from the page itself");

@@ -56,7 +56,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
     private void Work(LiveSession session, PageServer server, CancellationToken end)
     {
         MemoryRuns records = new(options.Workers, RecordStore.In(options.Out, line => error.Write(line + "\n")));
-        HashSet<string> warm = new(StringComparer.Ordinal);
+        HashSet<string> warm = [];
         FileReports? reports = null;
         Task writing = Task.CompletedTask;
         for (long done = 0; Next(session, done, end) is { } state; done = state.Generation)
@@ -168,7 +168,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
 
         Dictionary<string, (DateTime, long)> Stamps(bool withTables) => named.Append(options.File)
             .Concat(withTables && Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.csv") : [])
-            .Distinct(StringComparer.Ordinal).ToDictionary(path => path, Stamp, StringComparer.Ordinal);
+            .Distinct().ToDictionary(path => path, Stamp);
     }
 
     private static (DateTime, long) Stamp(string path)

@@ -50,7 +50,7 @@ public sealed class AccessLimitTests
         PlannedRun run = Planned(keys);
 
         Assert.That(run.AskedByAnyRelease.Select(Build.ShortOf), Does.Contain(released));
-        Assert.That(Build.ShortOf(run.Asked).Equals(released, StringComparison.Ordinal), Is.EqualTo(isCurrent));
+        Assert.That(Build.ShortOf(run.Asked) == released, Is.EqualTo(isCurrent));
     }
 
     private static PlannedRun Planned(string keys) => Plan.Of(Written.Load($$"""

@@ -54,7 +54,7 @@ public sealed class ControllerChartTests
     public void A_run_has_its_settings_faults_timeouts_and_terms()
     {
         using Tiny tiny = new(Tiny.Text.Replace("    sets:", "    faults: [ { crash: { role: consensus, count: 1 }, "
-            + "during: 10s..30s } ]\n    sets:", StringComparison.Ordinal));
+            + "during: 10s..30s } ]\n    sets:"));
         tiny.Run("--seed", "1");
         tiny.Run("--seed", "2");
         JsonElement seed = tiny.Html().All("pictures").Single(one => one.Text("kind") is "controller").All("seeds")[0];
@@ -142,12 +142,11 @@ public sealed class ControllerChartTests
                    (IReadOnlyList<FactorLevel>)[new("KI", $"{ki}", ki), new("KP", $"{kp}", kp)]),
         ];
         Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
-        var judged = JudgedStudy.Of(runs,
-            new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>(StringComparer.Ordinal)));
+        var judged = JudgedStudy.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
         PageScenario page = new PageScenario("sweep", "", [], null, judged.Study.Sets, new PageCommand("s.yaml", ""),
             [.. PageScenario.PicturesOf(judged, runs, null), chart, Sliders.Of(sets)!],
-            Margins.Of(judged, new HashSet<string>(StringComparer.Ordinal))).With(SetEvaluation.Of(judged), judged);
+            Margins.Of(judged, new HashSet<string>())).With(SetEvaluation.Of(judged), judged);
         Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);
         Assert.That(SomePage.Of([page]), Has.Length.LessThan(5_000_000));
     }

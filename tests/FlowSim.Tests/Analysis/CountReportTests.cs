@@ -73,10 +73,10 @@ public sealed class CountReportTests
     public void A_start_that_is_not_detected_yet_is_censored(int seconds, bool isCensored)
     {
         using Written files = Run(Upgrade
-            .Replace("consensus: 4, collection: 3", "consensus: 7, collection: 4", StringComparison.Ordinal)
-            .Replace("verification: 3, access: 1", "verification: 5, access: 2", StringComparison.Ordinal)
-            .Replace("rate: 0.1", "rate: 0.5", StringComparison.Ordinal)
-            .Replace("height: 100", "height: 80", StringComparison.Ordinal) + $$"""
+            .Replace("consensus: 4, collection: 3", "consensus: 7, collection: 4")
+            .Replace("verification: 3, access: 1", "verification: 5, access: 2")
+            .Replace("rate: 0.1", "rate: 0.5")
+            .Replace("height: 100", "height: 80") + $$"""
                     - {{Metering}}
                   mistakes:
                     - { act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new }
@@ -87,17 +87,17 @@ public sealed class CountReportTests
         string[][] starts = [.. Report(files, "divergence.csv").Split('\n').Select(line => line.Split(','))];
         int at = Array.IndexOf(starts[0], "manifest-at [s]");
         IEnumerable<string> followed = starts.Where(row => row is [_, _, _, "restored-backup", ..])
-            .GroupBy(row => row[2], StringComparer.Ordinal)
+            .GroupBy(row => row[2])
             .Select(run => seconds - double.Parse(run.First()[at], CultureInfo.InvariantCulture)).Order()
-            .Select(time => time.ToString("0", CultureInfo.InvariantCulture)).Distinct(StringComparer.Ordinal);
+            .Select(time => time.ToString("0", CultureInfo.InvariantCulture)).Distinct();
         string censored = $"(followed for {string.Join(" to ", followed)} s)";
         foreach (string text in (string[])[output, Report(files, "summary.md"), Report(files, "divergence.md")])
         {
-            Assert.That(text.Contains(censored, StringComparison.Ordinal), Is.EqualTo(isCensored), text);
+            Assert.That(text.Contains(censored), Is.EqualTo(isCensored), text);
         }
 
         Assert.That(Report(files, "summary.md").Contains(
-            $"2 of 2 (95% CI 16 to 100%); not detected by the end of the run {censored}", StringComparison.Ordinal),
+            $"2 of 2 (95% CI 16 to 100%); not detected by the end of the run {censored}"),
             Is.EqualTo(isCensored));
     }
 
@@ -113,7 +113,7 @@ public sealed class CountReportTests
             using StringWriter csv = new(CultureInfo.InvariantCulture);
             CompareCsv.Write(csv, Judge(study));
             double[] any = [.. csv.ToString().Split('\n').Single(line => line.Contains(
-                $",{Count.Name},", StringComparison.Ordinal)).Split(',')[^5..^2]
+                $",{Count.Name},")).Split(',')[^5..^2]
                 .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
             Assert.That(any[0], Is.EqualTo(affected));
             if (any[1] <= share && share <= any[2])
@@ -143,7 +143,7 @@ public sealed class CountReportTests
     [Test]
     public void The_HTML_report_labels_counts_and_draws_no_interval_for_them()
     {
-        HashSet<string> named = new([Count.Name], StringComparer.Ordinal);
+        HashSet<string> named = new([Count.Name]);
         Assert.That(Margins.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
             Is.EqualTo("mean 0.75; 1/4 runs"));
         MarginCell difference = Margins.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];

@@ -12,7 +12,7 @@ public sealed class ShellQuotingTests
     private const string SystemModules = @"programs\WindowsPowerShell\Modules;system32\WindowsPowerShell\v1.0\Modules";
 
     /// <summary>All shells, by name.</summary>
-    internal static readonly Dictionary<string, ShellQuoting> Shells = new(StringComparer.Ordinal)
+    internal static readonly Dictionary<string, ShellQuoting> Shells = new()
     {
         ["sh"] = ShellQuoting.Posix,
         ["pwsh on Unix"] = ShellQuoting.UnixPowerShell,
@@ -107,8 +107,7 @@ public sealed class ShellQuotingTests
     [TestCase(true, "cmd", "MSYSTEM=MINGW64", "FLOWSIM_SHELL=CMD")]
     public void The_environment_tells_the_shell(bool isWindows, string shell, params string[] environment)
     {
-        var variables = environment.Select(one => one.Split('=', 2))
-            .ToDictionary(one => one[0], one => one[1], StringComparer.Ordinal);
+        var variables = environment.Select(one => one.Split('=', 2)).ToDictionary(one => one[0], one => one[1]);
         Assert.That(ShellQuoting.Of(isWindows, variables.GetValueOrDefault), Is.SameAs(Shells[shell]));
     }
 
@@ -131,8 +130,7 @@ public sealed class ShellQuotingTests
             .Select(folder => Path.Combine(folder, "pwsh")).FirstOrDefault(File.Exists);
         if (pwsh is null && Environment.GetEnvironmentVariable("FLOWSIM_NEEDS_PWSH") is not "1")
             Assert.Ignore("There is no pwsh on the PATH.");
-        string[] words =
-            [.. Words().Where(word => mode is "Standard" || !word.Contains("\\\"", StringComparison.Ordinal))];
+        string[] words = [.. Words().Where(word => mode is "Standard" || !word.Contains("\\\""))];
         using Written files = new();
         files.With("words.ps1", $"$PSNativeCommandArgumentPassing = '{mode}'\n{Printing(shell, words)}\n");
         ProcessStartInfo start = new(pwsh ?? "pwsh", ["-NoProfile", "-NonInteractive", "-File", "words.ps1"])

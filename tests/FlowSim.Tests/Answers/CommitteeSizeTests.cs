@@ -35,8 +35,8 @@ public sealed class CommitteeSizeTests
         IReadOnlyList<PlannedRun> swept = Plan.Of(ScenarioFile.Of("s.yaml", Sizes));
         foreach (string size in (string[])["3", "24"])
         {
-            string alone = Base.Replace("nodes: {", $"nodes: {{ consensus: {size},", StringComparison.Ordinal);
-            Assert.That(swept.Where(run => run.Set.Name.Equals($"consensus-nodes={size}", StringComparison.Ordinal))
+            string alone = Base.Replace("nodes: {", $"nodes: {{ consensus: {size},");
+            Assert.That(swept.Where(run => run.Set.Name == $"consensus-nodes={size}")
                 .Select(run => run.Id), Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", alone)).Select(run => run.Id)));
         }
     }
@@ -60,11 +60,10 @@ public sealed class CommitteeSizeTests
             + "the chain halts with 3. Most runs of consensus-nodes=5 and consensus-nodes=24 ended too early to "
             + "measure the latency after the recovery.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
-        Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal),
-            Does.Contain(Answer).And.Contain("0 runs simulated"));
+        Assert.That(output.Replace("\n  ", " "), Does.Contain(Answer).And.Contain("0 runs simulated"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
-            .Where(line => line.Contains(",consensus-nodes=24,", StringComparison.Ordinal)),
+            .Where(line => line.Contains(",consensus-nodes=24,")),
             Is.Not.Empty.And.All.Contain(",unpaired,"));
     }
 
@@ -85,7 +84,7 @@ public sealed class CommitteeSizeTests
     [Test]
     [Long]
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
-        Simulate.Yaml(Sizes.Replace("1..5", "[1]", StringComparison.Ordinal)).Scenarios.Single().Answer,
+        Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
         Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.$"));
 
     [Test]

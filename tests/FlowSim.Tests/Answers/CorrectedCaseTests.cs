@@ -15,7 +15,7 @@ public sealed class CorrectedCaseTests
         string first = text[from..text.IndexOf("      - name: six-in-dkg", StringComparison.Ordinal)];
         text += With(first, "one-in", "again-in") + With(With(first, "one-in", "two-in"), "count: 1", "count: 2");
         string[] notes = [.. PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
-            .Where(note => note.Contains("during the DKG", StringComparison.Ordinal))];
+            .Where(note => note.Contains("during the DKG"))];
         Assert.That(notes, Has.Length.EqualTo(2));
         Assert.That(notes[0], Does.StartWith("one-in-dkg: 1 of 8").And.Not.Contain("fallback")
             .And.EndWith("(also again-in-dkg; with other values: two-in-dkg)"));
@@ -43,7 +43,7 @@ public sealed class CorrectedCaseTests
             Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
     }
 
-    private static string With(string text, string old, string now) => text.Replace(old, now, StringComparison.Ordinal);
+    private static string With(string text, string old, string now) => text.Replace(old, now);
 
     private static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
 }

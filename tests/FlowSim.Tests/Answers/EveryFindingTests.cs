@@ -10,7 +10,7 @@ public sealed partial class EveryFindingTests
 {
     private const string P50 = "wait-to-finality-p50";
 
-    private static readonly Dictionary<string, Func<ScenarioResult>> Triggers = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<ScenarioResult>> Triggers = new()
     {
         ["internal-error"] = () => With(ProblemKind.InternalError),
         ["lost-run"] = () => With(ProblemKind.RunLost),
@@ -110,8 +110,7 @@ public sealed partial class EveryFindingTests
         Statement statement = ResultText.Of(result);
         string line = $"{sentence} [{code}]";
         Assert.That(Flat(Terminal(statement)), Does.Contain(line));
-        Assert.That(StatementWriter.Markdown(statement).Replace("\\", "", StringComparison.Ordinal),
-            Does.Contain(line));
+        Assert.That(StatementWriter.Markdown(statement).Replace("\\", ""), Does.Contain(line));
         JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
         string[] sentences = problems.Texts("sentences");
         Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).Single(), Does.EndWith(line));

@@ -10,7 +10,7 @@ public sealed partial class FormatAgreementTests
     private static readonly int[] Numbers = Sizes.Of<int[]>([1, 2, 5, 8, 14, 15, 19, 23, 26, 28],
         full: [.. Enumerable.Range(0, RandomStudy.Kinds.Length * RandomStudy.Troubles)]);
 
-    private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Labels = new()
     {
         ["halt"] = "[halt]",
         ["stall"] = "[halt]",
@@ -47,7 +47,7 @@ public sealed partial class FormatAgreementTests
         Assert.That(JsonElement.DeepEquals(file.All("scenarios").Single(), result), "--json prints result.json");
 
         JsonElement html = tiny.Html();
-        string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "", StringComparison.Ordinal)),
+        string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "")),
             Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
         Assert.That(html.Texts("answer")[0], Is.EqualTo(answer));
@@ -64,7 +64,7 @@ public sealed partial class FormatAgreementTests
         if (result.Text("kind") is "comparison")
         {
             string said = string.Join(' ', html.Texts("answer"));
-            Assert.That(winners.Where(set => !said.Contains(set, StringComparison.Ordinal)), Is.Empty, said);
+            Assert.That(winners.Where(set => !said.Contains(set)), Is.Empty, said);
         }
 
         foreach (string pattern in NumbersOf(tiny, study, result))
@@ -104,8 +104,7 @@ public sealed partial class FormatAgreementTests
         JsonElement[] cases = result.Part("robustness")?.All("cases") ?? [];
         foreach (string set in cases.Length > 0 ? result.Texts("sets") : [])
         {
-            int lost = cases.Count(one => one.All("losses").Any(loss =>
-                set.Equals(loss.Text("set"), StringComparison.Ordinal)));
+            int lost = cases.Count(one => one.All("losses").Any(loss => set == loss.Text("set")));
             yield return FormattableString.Invariant($@"\b{set}\W+{lost}/{cases.Length}\b");
         }
 
@@ -113,7 +112,7 @@ public sealed partial class FormatAgreementTests
         // A search shows its rejected proposals only in the periods that rank them.
         string[] shown = result.Texts(study.Kind is "tune" ? "rankingMetrics" : "primaryMetrics");
         foreach (JsonElement one in result.All("estimates").Where(one =>
-            shown.Contains(one.Text("metric"), StringComparer.Ordinal)))
+            shown.Contains(one.Text("metric"))))
         {
             if (one.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
             // Format 1 keeps the columns of the first release, which lack some metrics.
@@ -132,9 +131,8 @@ public sealed partial class FormatAgreementTests
     {
         string[][] rows =
             [.. File.ReadAllLines(Path.Combine(tiny.Derived, "runs.csv")).Select(line => line.Split(','))];
-        int column = Array.FindIndex(rows[0],
-            name => name.Split(' ')[0].Equals(estimate.Text("metric"), StringComparison.Ordinal));
-        double[] values = [.. rows.Where(row => row[1].Equals(estimate.Text("set"), StringComparison.Ordinal))
+        int column = Array.FindIndex(rows[0], name => name.Split(' ')[0] == estimate.Text("metric"));
+        double[] values = [.. rows.Where(row => row[1] == estimate.Text("set"))
             .Select(row => double.Parse(row[column].TrimStart('>', '<', '='), CultureInfo.InvariantCulture)).Order()];
         return (values[(values.Length - 1) / 2] + values[values.Length / 2]) / 2;
     }

@@ -140,8 +140,8 @@ public sealed class HaltedArmTests
     {
         var decision = Decision.Of(judged);
         return (decision.Ranking.Select(one => one.Set).ToList().IndexOf(set),
-            decision.Best.Contains(set, StringComparer.Ordinal),
-            judged.Shortlist?.Sets.Single(one => one.Set.Equals(set, StringComparison.Ordinal)).IsIn ?? true);
+            decision.Best.Contains(set),
+            judged.Shortlist?.Sets.Single(one => one.Set == set).IsIn ?? true);
     }
 
     /// <summary>A run's nodes diverge one by one, and its pause comes halfway. A halt hides all that follows.</summary>

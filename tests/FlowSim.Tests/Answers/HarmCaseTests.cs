@@ -49,7 +49,7 @@ public sealed class HarmCaseTests
     [TestCase("{ OFFLINE, during: 0s..40s }, { OFFLINE, during: 55s..95s }, { OFFLINE, during: 110s..150s }")]
     public void A_long_or_recurring_fault_causes_a_drift(string faults) => Assert.That(Finding(Result(Text(Committee,
         "epoch: { views: 1000, target-view-time: 250ms }", "duration: 150s", $"faults: [ {faults} ]"
-            .Replace("OFFLINE", "crash: { nodes: [consensus-007] }", StringComparison.Ordinal))),
+            .Replace("OFFLINE", "crash: { nodes: [consensus-007] }"))),
         "off-schedule")?.Cause, Is.EqualTo("late"));
 
     /// <summary>Near the limit, some short runs drift under either target.</summary>
@@ -62,7 +62,7 @@ public sealed class HarmCaseTests
             "faults: [ { crash: { nodes: [consensus-007] }, during: 0s.. } ]");
 
         int length = Sizes.Of(5_000, full: 15_000);
-        ScenarioResult result = Result(Of(500).Replace("[1]", "1..30", StringComparison.Ordinal));
+        ScenarioResult result = Result(Of(500).Replace("[1]", "1..30"));
         Assert.That(Result(Of(length)).Samples[0].Runs[0]["epoch-end-error"] > length / 250.0, Is.EqualTo(isLate));
         Assert.That(result.Samples[0].Runs.Count(Harm.OffSchedule.IsIn), Is.InRange(1, 29));
         Assert.That(Finding(result, "off-schedule")?.Metric is not null, Is.EqualTo(isLate));
@@ -75,7 +75,7 @@ public sealed class HarmCaseTests
         using Tiny tiny = new(Text(Roles, "duration: 40s",
             "pipeline: { behaviours: [ { name: bad, of: { role: execution }, sensitivity: 1 } ], "
             + $"switches: {{ required-construction-seal-approvals: {approvals} }} }}"));
-        Assert.That(tiny.Run().Output.Contains("[incorrect-seal]", StringComparison.Ordinal), Is.EqualTo(isSealed));
+        Assert.That(tiny.Run().Output.Contains("[incorrect-seal]"), Is.EqualTo(isSealed));
         Assert.That(tiny.Call("explain").Output,
             Does.Contain(isSealed ? "An incorrect result was sealed for block 1." : "refused chunk 0 of block 1"));
     }
@@ -200,7 +200,7 @@ public sealed class HarmCaseTests
     private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios.Single();
 
     private static FindingEvidence? Finding(ScenarioResult result, string code) =>
-        result.Findings.SingleOrDefault(one => one.Code.Equals(code, StringComparison.Ordinal))?.Evidence;
+        result.Findings.SingleOrDefault(one => one.Code == code)?.Evidence;
 
     private sealed class CancellingWriter() : StringWriter(CultureInfo.InvariantCulture)
     {

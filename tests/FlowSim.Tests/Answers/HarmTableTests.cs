@@ -30,7 +30,7 @@ public sealed class HarmTableTests
     private const string Arms =
         "sets: [ { name: slow }, { name: fast, upgrade-study: { operators: { downtime: 5s } } }";
 
-    private static readonly Dictionary<string, Func<Planted, string>> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<Planted, string>> Kinds = new()
     {
         ["comparison"] = runs => Answer(Evaluation.Of(runs.Of(Length, Decides, Sets))),
         ["best baseline"] = runs => Answer(Evaluation.Of(
@@ -58,7 +58,7 @@ public sealed class HarmTableTests
         ["report and watch"] = Badge,
     };
 
-    private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Words = new()
     {
         ["halt"] = "halt|stalled|stopped",
         ["incorrect-seal"] = "incorrect",
@@ -118,7 +118,7 @@ public sealed class HarmTableTests
     {
         Statement statement = ResultText.Of(result);
         string conclusion = statement.At(ClaimRank.Conclusion).Single();
-        return statement.Parts.Answer.Single(paragraph => paragraph.Contains(conclusion, StringComparison.Ordinal));
+        return statement.Parts.Answer.Single(paragraph => paragraph.Contains(conclusion));
     }
 
     private static ScenarioFile FileOf(params string[] keys) =>
@@ -141,10 +141,9 @@ public sealed class HarmTableTests
     /// <summary>Copies of one healthy run, with planted values.</summary>
     private sealed record Planted(string? Code)
     {
-        private static readonly ConcurrentDictionary<string, Lazy<RunRecord>> Healthy = new(StringComparer.Ordinal);
+        private static readonly ConcurrentDictionary<string, Lazy<RunRecord>> Healthy = new();
 
-        private static readonly ConcurrentDictionary<string, IReadOnlyList<PlannedRun>> Plans =
-            new(StringComparer.Ordinal);
+        private static readonly ConcurrentDictionary<string, IReadOnlyList<PlannedRun>> Plans = new();
 
         public ulong Seeds { get; init; } = 4;
 
@@ -175,14 +174,14 @@ public sealed class HarmTableTests
         private Measurement Changed(Measurement run, PlannedRun planned)
         {
             bool isFast = planned.Scenario.Sets.Count == 1
-                || planned.Set.Name.Contains("fast", StringComparison.Ordinal)
-                || planned.Set.Name.Contains("7s", StringComparison.Ordinal);
+                || planned.Set.Name.Contains("fast")
+                || planned.Set.Name.Contains("7s");
             double noise = 0.002 * planned.Spec.Seed;
             run = With(run with { Key = planned.Key, Digest = planned.Id },
                 "wait-to-finality-p50", (isFast ? 2 : 3) + noise);
             if (run.Upgrade is not null) run = With(run, "sealing-lost", (isFast ? 10 : 5000) + noise);
             if (Code is null || !(isFast || IsShared) || planned.Spec.Seed > Seeds
-                || !string.Equals(planned.Scenario.World, Condition, StringComparison.Ordinal)) return run;
+                || planned.Scenario.World != Condition) return run;
             Outage[] stall = [new(SimTime.FromSeconds(100), SimTime.FromSeconds(130))];
             return Code switch
             {
@@ -206,7 +205,7 @@ public sealed class HarmTableTests
         private static Measurement With(Measurement run, string metric, double value) => run with
         {
             Values =
-                [.. run.Values.Where(one => !one.Name.Equals(metric, StringComparison.Ordinal)), new(metric, value)],
+                [.. run.Values.Where(one => one.Name != metric), new(metric, value)],
         };
     }
 }

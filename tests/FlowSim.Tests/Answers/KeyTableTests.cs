@@ -148,7 +148,7 @@ public sealed class KeyTableTests
     [Test, Long]
     public void A_broken_limit_is_in_the_row_of_its_condition()
     {
-        using Tiny tiny = new(Consensus.Replace("1..2", "1..5", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Consensus.Replace("1..2", "1..5") + """
                 decides: [wait-to-finality-p50]
                 limits: [ { metric: schedule-drift, within: 1% } ]
                 conditions: [ { name: slow, faults: [ { slow-link: { extra: 150ms }, during: 0s.. } ] } ]
@@ -180,8 +180,8 @@ public sealed class KeyTableTests
     [Test, Long]
     public void The_table_and_the_warning_give_the_same_drift()
     {
-        using Tiny tiny = new(Consensus.Replace("1..2", "1..3", StringComparison.Ordinal)
-            .Replace("consensus: 4", "consensus: 10", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Consensus.Replace("1..2", "1..3")
+            .Replace("consensus: 4", "consensus: 10") + """
                 faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
                 decides: [wait-to-finality-p50, schedule-drift]
                 sets: [ { name: a }, { name: b, epoch: { target-view-time: 150ms } } ]

@@ -53,7 +53,7 @@ public sealed class LatencyBudgetTests
         ScenarioResult result = Compared.Value with { PrimaryMetrics = [metric] };
         Overview overview = Budget.AddedTo(new Overview([], []), result, null);
         Assert.That(isFirst ? overview.Charts : overview.More, Has.One.InstanceOf<Budget>());
-        Assert.That(Said(result).Contains("request tick", StringComparison.Ordinal), Is.EqualTo(namesTick));
+        Assert.That(Said(result).Contains("request tick"), Is.EqualTo(namesTick));
     }
 
     [TestCase(2_000_000, false)]
@@ -63,7 +63,7 @@ public sealed class LatencyBudgetTests
         ScenarioResult result = With(run => new LatencyBudget(9, 9, [.. run.Budget!.Microseconds.Select(_ =>
             run.Key switch { { Set: "shipped" } => 1_000_000, { Seed: 1 } => 2_000_000, _ => inSecondSeed })]));
         Assert.That(Said(result), Does.Contain("most in"));
-        Assert.That(Said(result).Contains("may be chance", StringComparison.Ordinal), Is.EqualTo(isDoubted));
+        Assert.That(Said(result).Contains("may be chance"), Is.EqualTo(isDoubted));
     }
 
     [Test]

@@ -30,7 +30,7 @@ public sealed class LeadingSetTests
         Criteria criteria = Criteria.Usual with
         {
             Decides = [P50],
-            Timings = new Dictionary<string, SetTiming>(StringComparer.Ordinal)
+            Timings = new Dictionary<string, SetTiming>()
             {
                 ["today"] = new(new SimDuration(800_000_000), Parameters.Shipped),
                 ["new"] = new(new SimDuration(targetMilliseconds * 1_000_000L), Parameters.Shipped),
@@ -77,7 +77,7 @@ public sealed class LeadingSetTests
             """).Scenarios[0];
         Statement statement = ResultText.Of(result);
         Assert.That(statement.Conclusion, Does.Contain("latency than today"));
-        string close = statement.Details.Single(one => one.Contains("is close to", StringComparison.Ordinal));
+        string close = statement.Details.Single(one => one.Contains("is close to"));
         Assert.That(close, Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (ClaimRank rank in (ClaimRank[])[ClaimRank.Drawback, ClaimRank.Outline])

@@ -25,7 +25,7 @@ public sealed class NodeCountTests
     public void A_count_has_the_runs_of_a_scenario_with_that_many_nodes(
         [Values("collection", "execution", "verification", "access")] string role)
     {
-        string larger = Base.Replace($"{role}: 3", $"{role}: 5", StringComparison.Ordinal);
+        string larger = Base.Replace($"{role}: 3", $"{role}: 5");
         Assert.That(Planned(With($"sweep: {{ {role}-nodes: [3, 5] }}")).Select(run => run.Id),
             Is.EqualTo(new[] { Planned(Base)[0].Id, Planned(larger)[0].Id }));
     }

@@ -77,7 +77,7 @@ public sealed class OverrideTests
                 $"{{ name: {name}, {order}{one} }}"))} ]"));
         foreach (var runs in Plan.Of(file).Where(run => run.Spec.Seed == 1).GroupBy(run => run.Scenario).Skip(1))
         {
-            bool areEqual = runs.DistinctBy(run => run.Id, StringComparer.Ordinal).Count() == 1;
+            bool areEqual = runs.DistinctBy(run => run.Id).Count() == 1;
             Assert.That(runs.Key.Cancelled.Select(one => one.Set), areEqual ? Is.Empty : Is.EqualTo(["b"]));
             Assert.That(areEqual || order.Length == 0);
         }
@@ -91,12 +91,12 @@ public sealed class OverrideTests
         var file = ScenarioFile.Of("s.yaml", Study("sets:", "- { name: a }",
                 $"- {{ name: b, upgrade-study: {{ change: {{ chunks-affected: {share} }} }} }}", "conditions:",
                 $"- {{ name: c, {order}upgrade-study: {{ change: {{ rules: {{ broadcast-qc: true }} }} }} }}")
-            .Replace("[hcu]", "[rolling]", StringComparison.Ordinal)
-            .Replace("chunks-affected: 3%", "release: minor", StringComparison.Ordinal));
+            .Replace("[hcu]", "[rolling]")
+            .Replace("chunks-affected: 3%", "release: minor"));
         Assert.That(file.Scenarios[1].Cancelled.Select(one => (one.Set, one.Keys)),
             isCancelled ? Is.EqualTo([("b", "upgrade-study.change.chunks-affected")]) : Is.Empty);
         Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.World: "c" })
-            .DistinctBy(run => run.Id, StringComparer.Ordinal).Count(), Is.EqualTo(isCancelled ? 2 : 1));
+            .DistinctBy(run => run.Id).Count(), Is.EqualTo(isCancelled ? 2 : 1));
     }
 
     [Test]
@@ -166,14 +166,14 @@ public sealed class OverrideTests
     public void A_partly_overridden_challenge_fails_if_the_verdict_changes(string time, ResultStatus status) =>
         Assert.That(Result(Consensus(
             "processing: { persist: 2ms }, flags: --cruise-ctl-max-view-duration=600ms --hotstuff-min-timeout=700ms",
-            Assumed.Replace("150ms", $"1ms, validate: {time}", StringComparison.Ordinal), "challenge: [disk=slow]")
-            .Replace("30s", "1m", StringComparison.Ordinal)).Status, Is.EqualTo(status));
+            Assumed.Replace("150ms", $"1ms, validate: {time}"), "challenge: [disk=slow]")
+            .Replace("30s", "1m")).Status, Is.EqualTo(status));
 
     [Test]
     public void An_assumption_passes_its_precedence_to_its_variants()
     {
         var file = ScenarioFile.Of("s.yaml", Consensus("processing: { persist: 1ms }", "challenge: [disk=slow]",
-            Assumed.Replace("because", Reversed + "because", StringComparison.Ordinal)));
+            Assumed.Replace("because", Reversed + "because")));
         Assert.That(Plan.Of(file).Where(run => run.Scenario.World is not null)
             .Select(run => run.Spec.Processing.Persist.Least).Distinct(), Is.EqualTo([150_000_000]));
     }
@@ -187,8 +187,8 @@ public sealed class OverrideTests
     public void No_command_claims_what_was_not_tested(string command, string keys, string answer)
     {
         using Tiny tiny = new(Consensus("processing: { persist: 2ms }", keys)
-            .Replace("1..10", "1..8", StringComparison.Ordinal)
-            .Replace("30s", "15s", StringComparison.Ordinal));
+            .Replace("1..10", "1..8")
+            .Replace("30s", "15s"));
         using StringWriter output = new(), error = new();
         int code = CommandLine.Run([command, tiny.Scenario, "--workers", "1", "--out",
             Path.Combine(Path.GetDirectoryName(tiny.Scenario)!, "out")], output, error);
@@ -213,7 +213,7 @@ public sealed class OverrideTests
             Study($"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
         StudySource source = file.Scenarios[0].StudySource!;
         IReadOnlyList<OtherWorld> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
-            .Single(one => name.Equals(one.Name.Text, StringComparison.Ordinal)).Instead;
+            .Single(one => name == one.Name.Text).Instead;
         Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
         WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
         Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Of(InputList.Called(name)!

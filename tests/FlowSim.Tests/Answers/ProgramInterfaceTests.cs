@@ -56,7 +56,7 @@ public sealed class ProgramInterfaceTests
 
     [Test]
     public void An_error_in_the_text_names_its_line() => Assert.That(
-        () => Simulate.Yaml(Halting.Replace("seeds:", "seedz:", StringComparison.Ordinal), "mine.yaml"),
+        () => Simulate.Yaml(Halting.Replace("seeds:", "seedz:"), "mine.yaml"),
         Throws.TypeOf<ScenarioException>().With.Message.StartWith("mine.yaml:9:"));
 
     [Test]
@@ -81,11 +81,11 @@ public sealed class ProgramInterfaceTests
     {
         string page = Repository.Text("docs/reference/result-json.md");
         Type[] types = [.. typeof(FileResult).Assembly.GetExportedTypes()
-            .Where(type => string.Equals(type.Namespace, typeof(FileResult).Namespace, StringComparison.Ordinal))];
+            .Where(type => type.Namespace == typeof(FileResult).Namespace)];
         IEnumerable<string> names = types.SelectMany(type => type.IsEnum
             ? Enum.GetNames(type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName)
             : type.GetProperties().Where(property => !property.IsDefined(typeof(JsonIgnoreAttribute), false))
                 .Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name)));
-        Assert.That(names.Where(name => !page.Contains($"`{name}`", StringComparison.Ordinal)), Is.Empty);
+        Assert.That(names.Where(name => !page.Contains($"`{name}`")), Is.Empty);
     }
 }

@@ -134,8 +134,7 @@ public sealed partial class QualifiedAnswerTests
     {
         using Tiny tiny = Case("likely-regression");
         _ = tiny.Call("check", "--workers", "1", "--accept", "first");
-        File.WriteAllText(tiny.Scenario,
-            File.ReadAllText(tiny.Scenario).Replace("745ms", "1045ms", StringComparison.Ordinal));
+        File.WriteAllText(tiny.Scenario, File.ReadAllText(tiny.Scenario).Replace("745ms", "1045ms"));
         Assert.That(Flat(tiny.Call("check", "--workers", "1").Error),
             Does.Match(@"likely worse: [^;]*p99 finality latency \(5\.\d+ to 6\.\d+ s\)")
                 .And.Not.Contain("; better: "));

@@ -68,7 +68,7 @@ public sealed class ReportedCaseTests
                   - { name: long, hotstuff-min-timeout: 2s }
             """);
         var drawbacks = result.Drawbacks.ToLookup(
-            one => one.Contrast.Set, one => (one.Contrast.Metric, one.Contrast.Reference), StringComparer.Ordinal);
+            one => one.Contrast.Set, one => (one.Contrast.Metric, one.Contrast.Reference));
         Assert.That(drawbacks["one-ms-more"],
             Is.EquivalentTo(drawbacks["today"]).And.Contain(("local-timeouts", "long")));
         Assert.That(ResultText.Of(result).Notes, Has.None.StartWith("No drawback"));
@@ -92,7 +92,7 @@ public sealed class ReportedCaseTests
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
             Does.Contain("cannot separate").And.EndWith(". 1 of 9 runs per set had node outages."));
 
-        static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds, StringComparison.Ordinal);
+        static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds);
     }
 
     [Test]

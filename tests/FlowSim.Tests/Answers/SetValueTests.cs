@@ -42,8 +42,7 @@ public sealed class SetValueTests
     [Test]
     public void A_view_time_that_follows_from_the_profile_is_given_as_a_time()
     {
-        string text =
-            ThreeSets.Replace("epoch: { views: 1000, target-view-time: 800ms }", "", StringComparison.Ordinal);
+        string text = ThreeSets.Replace("epoch: { views: 1000, target-view-time: 800ms }", "");
         Assert.That(ScenarioFile.Of("s.yaml", text).Scenarios[0].DifferingValues!.Value!["today"],
             Does.ContainKey("epoch.target-view-time").WithValue("800ms"));
     }

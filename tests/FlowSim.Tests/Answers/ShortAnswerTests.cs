@@ -70,7 +70,7 @@ public sealed class ShortAnswerTests
         ScenarioResult result = SetEvaluation.Of(Judged([P50],
             [.. Enumerable.Range(0, 15).Select(i => Runs($"s{(char)('a' + i)}", 20, _ => [(P50, 20 - i)]))]));
         string said = Printed(
-            result with { Descriptions = new Dictionary<string, string>(StringComparer.Ordinal) { ["sa"] = text } },
+            result with { Descriptions = new Dictionary<string, string>() { ["sa"] = text } },
             columns);
         Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
         Assert.That(Flat(said), Does.Contain($"sa: {text}"));

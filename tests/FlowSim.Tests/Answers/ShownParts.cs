@@ -22,15 +22,15 @@ internal static class ShownParts
     /// <summary>A finding's counts, such as <c>rolling base case: 2</c>.</summary>
     public static string[] AffectedBy(this PageAnswer answer, string code) =>
     [
-        .. answer.ProblemsShown().Where(one => !one.IsPart && Strings.Same(one.Code, code))
+        .. answer.ProblemsShown().Where(one => !one.IsPart && one.Code == code)
             .Select(one => one.Place is "" ? one.Runs : $"{one.Place}: {one.Runs}"),
     ];
 
     /// <summary>The label of a finding, and then those of its kinds and causes.</summary>
     public static string[] LabelsOfProblem(this PageAnswer answer, string code) =>
     [
-        .. answer.ProblemsShown().Where(one => Strings.Same(one.Code, code)).Select(one => one.Label)
-            .Distinct(StringComparer.Ordinal),
+        .. answer.ProblemsShown().Where(one => one.Code == code).Select(one => one.Label)
+            .Distinct(),
     ];
 
     public static IEnumerable<ShownProblem> ProblemsShown(this PageAnswer answer)

@@ -34,7 +34,7 @@ public sealed class StallCaseTests
 
         double Seconds(string pattern)
         {
-            Match time = Regex.Match(said, pattern.Replace("TIME", @"(\d+):(\d+):(\d+) h", StringComparison.Ordinal));
+            Match time = Regex.Match(said, pattern.Replace("TIME", @"(\d+):(\d+):(\d+) h"));
             Assert.That(time.Success, said);
             return time.Groups.Values.Skip(1).Aggregate(0.0, (sum, part) => (60 * sum) + Number(part.Value));
         }

@@ -126,7 +126,7 @@ public sealed class StandingDriftTests
 
         static RunLine Line(string word)
         {
-            Dictionary<string, Bounded> values = new(StringComparer.Ordinal);
+            Dictionary<string, Bounded> values = [];
             if (FigureWord.Parse(word) is { } value) values[Off] = value;
             return new RunLine(default, "", "", [], [], values, []);
         }

@@ -32,7 +32,7 @@ public sealed class SweepWarningTests
             """);
         tiny.AsTyped("run");
         IEnumerable<string> diverged = CsvRow.Read(tiny.Derived, AllRunsCsv.File)
-            .Where(run => run.Number("diverged-run") > 0).CountBy(run => run["set"], StringComparer.Ordinal)
+            .Where(run => run.Number("diverged-run") > 0).CountBy(run => run["set"])
             .Select(set => FormattableString.Invariant($"backup-age={set.Key}: {set.Value}"));
         Assert.That(tiny.PartsShown().AffectedBy("divergence"), Is.EqualTo(diverged).And.Length.EqualTo(4));
 

@@ -190,7 +190,7 @@ public sealed class TopicPairTests
             {
                 AsWritten = risks[0],
                 ByShare = risks,
-                SaferThan = [.. result.Sets.Except([set], StringComparer.Ordinal)],
+                SaferThan = [.. result.Sets.Except([set])],
             })], []),
         };
     }
@@ -207,10 +207,10 @@ public sealed class TopicPairTests
         {
             ("short", brief.ToString()),
             ("details", details.ToString()),
-            ("Markdown", StatementWriter.Markdown(ResultText.Of(result)).Replace("\\", "", StringComparison.Ordinal)),
+            ("Markdown", StatementWriter.Markdown(ResultText.Of(result)).Replace("\\", "")),
             ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
                 .SelectMany(Reported.StringsIn))),
             ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),
-        }.ToDictionary(one => one.Name, one => Regex.Replace(one.Text, @"\s+", " "), StringComparer.Ordinal);
+        }.ToDictionary(one => one.Name, one => Regex.Replace(one.Text, @"\s+", " "));
     }
 }

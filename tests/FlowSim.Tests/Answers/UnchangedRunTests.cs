@@ -137,7 +137,7 @@ public sealed class UnchangedRunTests
             "sets: [ { name: drawn, upgrade-study: { rollout: { late: { of: { role: consensus, count: 1 }, by: 9s } } }"
             + " }, { name: one, upgrade-study: { rollout: { late: { of: { nodes: [consensus-001] }, by: 9s } } } } ]");
         ulong seed = Plan.Of(ScenarioFile.Of("s.yaml", Text("seeds: 1..40"))).GroupBy(run => run.Spec.Seed)
-            .First(pair => pair.DistinctBy(run => run.Id, StringComparer.Ordinal).Count() == 1).Key;
+            .First(pair => pair.DistinctBy(run => run.Id).Count() == 1).Key;
         ScenarioResult result = Simulate.Yaml(Text(FormattableString.Invariant($"seeds: [{seed}]"))).Scenarios[0];
         Assert.That(Found(result).Single().Cause, Is.EqualTo("did-not-arise"));
     }
@@ -211,6 +211,6 @@ public sealed class UnchangedRunTests
         "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n"
         + "    nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }\n    "
         + string.Join("\n    ", keys.Concat(["seeds: 1..2", "duration: 30s"])
-            .DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
+            .DistinctBy(key => key.Split(':')[0]))
         + "\n";
 }

@@ -70,14 +70,14 @@ public sealed class BoundJudgeTests
         const string Rate = "diverged-per-rejoin";
         RunsThere there = new(JudgedThere.Calm, [.. Runs(Rate, "", "0 0").Runs.Select((run, i) => run with
         {
-            Counts = new Dictionary<string, RateCount>(StringComparer.Ordinal) { [Rate] = new(0, i * cases, 0) },
+            Counts = new Dictionary<string, RateCount>() { [Rate] = new(0, i * cases, 0) },
         })]);
         Assert.That(Told(OfExpect.Judge(Cap(Rate, 0), "b", there)), Is.EqualTo(expected));
     }
 
     [Test]
     public void The_sizes_of_symptoms_are_metrics() => Assert.That(
-        SymptomMetrics.Sizes.SelectMany(size => size.Metrics).Distinct(StringComparer.Ordinal),
+        SymptomMetrics.Sizes.SelectMany(size => size.Metrics).Distinct(),
         Is.SubsetOf(MetricCatalogue.Known.Select(metric => metric.Name)));
 
     private static SetLimit Cap(string metric, double max) =>

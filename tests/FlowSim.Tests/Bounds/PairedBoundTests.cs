@@ -44,10 +44,10 @@ public sealed class PairedBoundTests
     public void A_check_fails_on_a_paired_change_until_it_is_accepted_and_skips_new_seeds()
     {
         using Tiny job = With("expect: [ { metric: mean-view-time, max: 15%, than: today } ]");
-        string text = File.ReadAllText(job.Scenario).Replace("today", "v1.0 (live)", StringComparison.Ordinal);
+        string text = File.ReadAllText(job.Scenario).Replace("today", "v1.0 (live)");
         File.WriteAllText(job.Scenario, text);
         Assert.That(job.Call("check", "--accept", "first").Code, Is.Zero);
-        File.WriteAllText(job.Scenario, text.Replace("15%", "5%", StringComparison.Ordinal));
+        File.WriteAllText(job.Scenario, text.Replace("15%", "5%"));
         Assert.That(job.Call("check").Code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(job.JUnit().Descendants("failure").Single().Value, Does.Contain("≤ 5% vs v1.0 (live)"));
 

@@ -49,6 +49,6 @@ public sealed class BrowserSearchTests
             ("ProgramFiles(x86)", HostSystem.Windows) => $"{root}Program Files (x86)",
             ("LOCALAPPDATA", HostSystem.Windows) => $@"{root}Users\ann\AppData\Local",
             _ => null,
-        }, path => files.Select(file => root + file).Contains(path, StringComparer.Ordinal));
+        }, path => files.Select(file => root + file).Contains(path));
     }
 }

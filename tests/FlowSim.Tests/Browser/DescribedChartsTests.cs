@@ -70,7 +70,7 @@ public sealed class DescribedChartsTests
         var named = (from chart in charts
                      from set in new[] { (Name: "ant", Text: Brief), (Name: "bee", Text: Lengthy) }
                      where Regex.IsMatch(chart.Text, $@"\b{set.Name}\b")
-                     select (chart.Where, set.Name, IsShown: chart.Text.Contains(set.Text, StringComparison.Ordinal)))
+                     select (chart.Where, set.Name, IsShown: chart.Text.Contains(set.Text)))
             .ToArray();
         Assert.That(named.Select(one => one.Name), Does.Contain("ant").And.Contain("bee"));
         Assert.That(named.Where(one => !one.IsShown), Is.Empty);

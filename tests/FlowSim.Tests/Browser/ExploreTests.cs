@@ -50,7 +50,7 @@ public sealed class ExploreTests
     public async Task Numbers_and_charts_follow_the_sliders()
     {
         await using OpenReport report = await Open("Explore");
-        HashSet<string> drawn = new(StringComparer.Ordinal);
+        HashSet<string> drawn = [];
         await report.Page.FocusAsync("#factor-1-slider");
         await report.Press("Home");
         foreach ((string key, string time) in new[] { ("Home", "500ms"), ("ArrowRight", "650ms"), ("End", "800ms") })
@@ -67,7 +67,7 @@ public sealed class ExploreTests
                 Is.EqualTo(estimate.GetProperty("value").GetDouble()).Within(0.0051));
             Assert.That(await report.Texts(".stat-note"), Is.All.Contain("800ms+KI=0.6"), "one baseline for all");
             Assert.That(await report.Texts(".panel:first-child .legend text"),
-                Has.One.StartWith("target view time " + set.Replace("+KI=", ", KI ", StringComparison.Ordinal)));
+                Has.One.StartWith("target view time " + set.Replace("+KI=", ", KI ")));
             Assert.That(await report.Texts(".column .name"), Is.EqualTo(new[] { "800ms+KI=0.6 (baseline)", set }));
             Assert.That(drawn.Add(await Line(report)));
             Assert.That(await report.Scrolling(), Is.Empty);

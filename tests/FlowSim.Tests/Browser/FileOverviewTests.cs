@@ -84,10 +84,10 @@ public sealed class FileOverviewTests
     {
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
-            .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,", StringComparison.Ordinal)
-            .Replace("seeds: 1..16", "seeds: 1..3", StringComparison.Ordinal)
+            .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,")
+            .Replace("seeds: 1..16", "seeds: 1..3")
             .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 2, "
-                + "execution: 3, verification: 4, access: 2 }", StringComparison.Ordinal)));
+                + "execution: 3, verification: 4, access: 2 }")));
         string output = tiny.AsTyped("run", "--tag", "tour").Output;
         Assert.That(output, Does.Contain("(data: */all-runs.csv, */estimates.csv; --details"));
         await using IBrowser browser = await Chromium.Start();

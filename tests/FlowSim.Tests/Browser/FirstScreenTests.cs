@@ -128,8 +128,8 @@ public sealed class FirstScreenTests
     public async Task A_search_shows_the_recommended_values_beside_todays()
     {
         JsonElement tune = SmallStudies.Of("tune").Result().GetProperty("tune");
-        JsonElement change = tune.All("proposals").Single(one => string.Equals(one.Text("set"),
-            tune.GetProperty("overall").Text("set"), StringComparison.Ordinal)).All("changes")[0];
+        JsonElement change = tune.All("proposals").Single(one => one.Text("set")
+            == tune.GetProperty("overall").Text("set")).All("changes")[0];
         await using OpenReport report = await Open("tune");
         await report.ChooseTab("Parameters");
         Assert.That((await report.Texts(".settings td"))[..2],
@@ -191,8 +191,7 @@ public sealed class FirstScreenTests
 
     private static double ValueOf(JsonElement estimate) => estimate.GetProperty("value").GetDouble();
 
-    private static bool Says(JsonElement json, string name, string? value) =>
-        string.Equals(json.Text(name), value, StringComparison.Ordinal);
+    private static bool Says(JsonElement json, string name, string? value) => json.Text(name) == value;
 
     private Task<OpenReport> Open(string kind) =>
         OpenReport.Open(browser, Path.Combine(SmallStudies.Of(kind).Results, "s.html"));

@@ -62,7 +62,7 @@ public sealed class LayoutTests
         + "|min timeout|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>
-    private static readonly Dictionary<string, string[]> OfFigures = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> OfFigures = new()
     {
         ["run"] = ["time since the start of the run (s)", "block height"],
         ["decides"] = ["median finality latency (s)"],
@@ -103,7 +103,7 @@ public sealed class LayoutTests
             wrong.AddRange(await Faults(report));
         }
 
-        Assert.That(wrong.Distinct(StringComparer.Ordinal), Is.Empty);
+        Assert.That(wrong.Distinct(), Is.Empty);
     }
 
     [Test]
@@ -168,11 +168,11 @@ public sealed class LayoutTests
             await page.GoToAsync(new Uri(path).AbsoluteUri);
             string text = await page.EvaluateExpressionAsync<string>(
                 "[...document.querySelectorAll('text')].map(one => one.textContent.trim()).join(' ')");
-            text = text.Replace(" after the recovery (", " (", StringComparison.Ordinal);
+            text = text.Replace(" after the recovery (", " (");
             // The outage of the cruise study gives a trade-off between two periods of its latency.
             string key = (kind, name) is ("cruise", "trade-off") ? "decides" : name;
             wrong.AddRange(OfFigures.GetValueOrDefault(key, ["its titles in this test"])
-                .Where(title => !text.Contains(title, StringComparison.Ordinal))
+                .Where(title => !text.Contains(title))
                 .Concat(Regex.Matches(text, @"\b(calm|NaN)\b").Select(word => word.Value))
                 .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions)).Select(one => $"{name}: {one}"));
         }

@@ -120,7 +120,7 @@ public sealed class PageInBrowserTests
         await report.ChooseTab("Timeline");
         decimal top = await report.Value<decimal>("document.querySelector('#picture svg').getBoundingClientRect().top");
         string said = "";
-        for (int x = 140; x < 700 && !said.Contains("Failed", StringComparison.Ordinal); x += 20)
+        for (int x = 140; x < 700 && !said.Contains("Failed"); x += 20)
         {
             await report.Page.Mouse.ClickAsync(x, top + 60);
             await report.Settle();

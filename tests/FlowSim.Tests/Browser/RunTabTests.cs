@@ -92,8 +92,8 @@ public sealed class RunTabTests
     public void A_partial_partition_names_the_sides_that_cannot_communicate()
     {
         RunSpec spec = Plan.Of(ScenarioFile.Of("s.yaml", Tiny.Text.Replace("seeds: 1..2", "seeds: 1..2\n    faults: "
-            + "[ { partition: [ { nodes: [consensus-001] }, { nodes: [consensus-002] } ], during: 5s..9s } ]",
-            StringComparison.Ordinal)))[0].Spec;
+            + "[ { partition: [ { nodes: [consensus-001] }, { nodes: [consensus-002] } ], during: 5s..9s } ]")))[0]
+            .Spec;
         Assert.That(PartitionPeriod.Of(spec, SimTime.FromSeconds(20)).Single().Names,
             Is.EqualTo(["A", "B × C", "C × B"]));
     }
@@ -114,7 +114,7 @@ public sealed class RunTabTests
                 "at => { byId('time').value = at / 1000; byId('time').dispatchEvent(new Event('input')); }", at);
             Assert.That(await report.Texts(Cells), Is.EqualTo(lines), $"{at} ms");
             Assert.That(await report.Texts(".glyph.diverged:is(.node *)"),
-                Has.Length.EqualTo(lines.Count(line => line.Contains("diverged", StringComparison.Ordinal))));
+                Has.Length.EqualTo(lines.Count(line => line.Contains("diverged"))));
             Assert.That(await report.Texts(".side"), Has.Length.EqualTo(at is >= 60_000 and < 110_000 ? 4 : 0));
         }
 

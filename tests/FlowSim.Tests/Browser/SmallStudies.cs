@@ -45,7 +45,7 @@ public sealed class SmallStudies
 
         """;
 
-    private static readonly ConcurrentDictionary<string, Lazy<Tiny>> Made = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Lazy<Tiny>> Made = new();
 
     public static IReadOnlyList<string> Kinds { get; } =
     [
@@ -85,7 +85,7 @@ public sealed class SmallStudies
         if (kind is "check")
         {
             tiny.Call("check", "--workers", "1", "--accept", "first");
-            File.WriteAllText(tiny.Scenario, Compared.Replace("timeout: 2s", "timeout: 3s", StringComparison.Ordinal));
+            File.WriteAllText(tiny.Scenario, Compared.Replace("timeout: 2s", "timeout: 3s"));
         }
 
         (int code, _, string error) =
@@ -115,7 +115,7 @@ public sealed class SmallStudies
                   outcome: { metric: epoch-end-error, within: 1s }
             """,
         "orderings" => OrderingTests.Text(Orderings),
-        "grid" => UpgradeTexts.Staged.Replace("seeds: 1..3", "seeds: 1..1", StringComparison.Ordinal),
+        "grid" => UpgradeTexts.Staged.Replace("seeds: 1..3", "seeds: 1..1"),
         "divergence" => Pipeline + """
                 upgrade-study:
                   strategies: [hcu, rolling]
@@ -131,8 +131,8 @@ public sealed class SmallStudies
                   rare-cause: { event: restore }
             """,
         "cruise" => Regex.Replace(InputFile.BuiltIn("Templates", "cruise.yaml").Text, @"seeds: 1\.\.\d+", "seeds: 1..2")
-            .Replace("consensus: 94", "consensus: 10", StringComparison.Ordinal)
-            .Replace("name: cruise", "name: tiny", StringComparison.Ordinal),
+            .Replace("consensus: 94", "consensus: 10")
+            .Replace("name: cruise", "name: tiny"),
         "fork" => Head + """
                 profile: mainnet-2026
                 nodes: { consensus: 30, collection: 1, execution: 7, verification: 12, access: 1 }

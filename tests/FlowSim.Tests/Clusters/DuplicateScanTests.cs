@@ -67,8 +67,7 @@ public sealed class DuplicateScanTests
         {
             ILookup<string, double> finality = Runs($"{Growing}\n    pipeline: {{ workload: {{ rate: {rate} }} }}\n"
                     + "    sets: [ { name: usual }, { name: flag, flags: --hotstuff-proposal-duration=100ms } ]")
-                .ToLookup(run => run.Key.Set, run => ContentWorkTests.Measured(run)["tx-finality-p50"]!.Value,
-                    StringComparer.Ordinal);
+                .ToLookup(run => run.Key.Set, run => ContentWorkTests.Measured(run)["tx-finality-p50"]!.Value);
             return finality["usual"].Average() - finality["flag"].Average();
         }
 

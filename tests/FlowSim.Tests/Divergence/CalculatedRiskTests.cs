@@ -17,7 +17,7 @@ public sealed class CalculatedRiskTests
     public void A_rejoin_has_the_risk_of_its_real_chunks(string offline, double seconds)
     {
         ScenarioResult result = Run($"strategies: hcu, change: {{ chunks-affected: 0.01% }}, {Outage}"
-            .Replace("30s", offline, StringComparison.Ordinal));
+            .Replace("30s", offline));
         DivergenceArm arm = result.Divergence!.Arms[0];
         using StringWriter csv = new();
         DivergenceCasesCsv.Write(csv, arm.Cases.Where(one => RateMetrics.Rejoin.Counts(one.Case)));

@@ -161,7 +161,7 @@ public sealed class CaseRecorderTests
     }
 
     private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(one => one.Kind != CaseKind.FirstStart
-        && string.Equals(one.Node, Worlds.FiveRoles.Spec.Nodes[node].Name, StringComparison.Ordinal))];
+        && one.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
 
     /// <summary>Each kind, with its first wrong height; in brackets if the node had diverged before.</summary>
     private string Cases(int node) => string.Join(' ', Of(node).Select(one => one.WasDiverged ? $"({one.Kind})"

@@ -107,5 +107,5 @@ public sealed class CaseStateTests
     }
 
     private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(one =>
-        string.Equals(one.Node, Worlds.FiveRoles.Spec.Nodes[node].Name, StringComparison.Ordinal))];
+        one.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
 }

@@ -7,7 +7,7 @@ public sealed class CoverageTests
     private const int Samples = 2000;
 
     /// <summary>Diverged cases and cases of each run.</summary>
-    private static readonly Dictionary<string, Func<Random, (int, int)>> Pools = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<Random, (int, int)>> Pools = new()
     {
         ["independent"] = random => (Enumerable.Range(0, 7).Count(_ => random.NextDouble() < 0.3), 7),
         ["rarely all together"] = random => (random.NextDouble() < 0.1 ? random.Next(4, 8) : 0, 7),

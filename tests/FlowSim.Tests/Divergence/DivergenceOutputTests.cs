@@ -33,7 +33,7 @@ public sealed class DivergenceOutputTests
     public void A_recount_of_the_cases_equals_the_printed_table_and_the_rates_file()
     {
         string[] table = [.. output.Split('\n').SkipWhile(line => line is not "execution nodes").Skip(1)
-            .TakeWhile(line => !line.Contains("distinct nodes", StringComparison.Ordinal))];
+            .TakeWhile(line => !line.Contains("distinct nodes"))];
         string[] kinds = [];
         List<string> shown = [];
         foreach (string line in table)
@@ -78,7 +78,7 @@ public sealed class DivergenceOutputTests
     [Test]
     public void Every_strategy_lists_its_joiners_and_restores([ValueSource(nameof(Strategies))] string strategy) =>
         Assert.That(((string[])["join", "restore"]).Select(kind => cases.Count(row => IsOf(row, strategy)
-            && row["role"] is "execution" && string.Equals(row["kind"], kind, StringComparison.Ordinal))),
+            && row["role"] is "execution" && row["kind"] == kind)),
             Is.All.EqualTo(3));
 
     [Test]
@@ -112,7 +112,7 @@ public sealed class DivergenceOutputTests
             Is.EqualTo(problems.All("columns").Select(column => $"{Diverged(column.Text("heading")!.Split('+')[0])}")));
 
         int Diverged(string strategy) => cases.Where(row => IsOf(row, strategy) && row["diverged"] is "1")
-            .DistinctBy(row => row["seed"], StringComparer.Ordinal).Count();
+            .DistinctBy(row => row["seed"]).Count();
     }
 
     [Test]
@@ -193,7 +193,7 @@ public sealed class DivergenceOutputTests
     {
         Dictionary<string, string>[] counted = [.. cases.Where(row => IsOf(row, strategy)
             && (row["role"], row["counted"], GroupOf(row)) == (role, "1", group ?? GroupOf(row))
-            && kinds.Contains(row["kind"], StringComparer.Ordinal))];
+            && kinds.Contains(row["kind"]))];
         return FormattableString.Invariant($"{counted.Count(row => row["diverged"] is "1")}/{counted.Length}");
     }
 
@@ -202,6 +202,6 @@ public sealed class DivergenceOutputTests
     private Dictionary<string, string>[] Rows(string name)
     {
         string[][] lines = [.. Text(name).TrimEnd().Split('\n').Select(line => line.Split(','))];
-        return [.. lines.Skip(1).Select(line => lines[0].Zip(line).ToDictionary(StringComparer.Ordinal))];
+        return [.. lines.Skip(1).Select(line => lines[0].Zip(line).ToDictionary())];
     }
 }

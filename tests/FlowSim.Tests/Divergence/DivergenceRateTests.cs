@@ -14,7 +14,7 @@ public sealed class DivergenceRateTests
     public void One_restored_node_diverges_once_at_any_duration([Values(150, 220, 880)] int seconds)
     {
         (DivergenceResult result, Measurement[] runs) = Simulated(Restored.But(Lasting(220, seconds)));
-        Assert.That(result.Rates().Where(rate => rate.Contains("Execution", StringComparison.Ordinal)),
+        Assert.That(result.Rates().Where(rate => rate.Contains("Execution")),
             Is.EqualTo((string[])["base Execution Upgrade 0/8", "base Execution Restore 2/2",
                 "base Execution OldVersion 0/8"]));
         Assert.That(runs.Select(run => run["diverged-nodes"]), Is.All.EqualTo(1));
@@ -81,8 +81,7 @@ public sealed class DivergenceRateTests
         RoleDivergence executors = result.Arms[0].Of(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
         Assert.That(UpgradeFindings.Unharmed(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
-        Assert.That(DivergenceText.Answer(result).Contains("ran the wrong", StringComparison.Ordinal),
-            Is.EqualTo(isNamed));
+        Assert.That(DivergenceText.Answer(result).Contains("ran the wrong"), Is.EqualTo(isNamed));
     }
 
     [Test]

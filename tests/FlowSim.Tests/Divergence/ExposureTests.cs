@@ -31,8 +31,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void One_set_has_a_row_for_each_kind_of_start_and_every_format_has_the_counts_of_the_cases()
     {
-        using Tiny tiny = new(Restores.Replace("2%", "0.5%", StringComparison.Ordinal)
-            + "      joiners: { share: 10%, on-old-image: 0% }\n");
+        using Tiny tiny = new(Restores.Replace("2%", "0.5%") + "      joiners: { share: 10%, on-old-image: 0% }\n");
         var answer = Answered.Of(tiny, "--figures");
         CsvRow[] cases =
             [.. CsvRow.Read(tiny.Derived, "divergence-cases.csv").Where(row => row.Has("role", "execution"))];
@@ -124,8 +123,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void Nodes_that_missed_a_release_are_outdated_in_every_format()
     {
-        using Tiny tiny = new(Restores.Replace("2%", "0.01%", StringComparison.Ordinal)
-            + "      outdated: { execution: 1 }\n");
+        using Tiny tiny = new(Restores.Replace("2%", "0.01%") + "      outdated: { execution: 1 }\n");
         var answer = Answered.Of(tiny, "--seeds", "2");
         Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
         Assert.That(answer.Text, Does.Not.Contain("exposed start"));
@@ -196,8 +194,7 @@ public sealed class ExposureTests
 
         File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
         tiny.Call("check", "--workers", "1", "--accept", "first");
-        File.WriteAllText(tiny.Scenario,
-            File.ReadAllText(tiny.Scenario).Replace("90s", "5s", StringComparison.Ordinal));
+        File.WriteAllText(tiny.Scenario, File.ReadAllText(tiny.Scenario).Replace("90s", "5s"));
         tiny.Call("check", "--workers", "1");
         using var check = JsonDocument.Parse(File.ReadAllText(Directory.GetFiles(
             Path.GetDirectoryName(tiny.Scenario)!, CheckFiles.Json, SearchOption.AllDirectories).Single()));
@@ -227,7 +224,7 @@ public sealed class ExposureTests
     [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]
     public void Of_two_sets_without_divergence_the_one_without_symptoms_ranks_first(string first, string second)
     {
-        Dictionary<string, string> sets = new(StringComparer.Ordinal)
+        Dictionary<string, string> sets = new()
         {
             ["calm"] = "{ name: calm }",
             ["stalling"] = "{ name: stalling, upgrade-study: { operators: { downtime: 100s } } }",
@@ -280,9 +277,9 @@ public sealed class ExposureTests
         int compared = 0;
         foreach (Scenario study in files.SelectMany(file => ShippedFile.Load(file).Scenarios))
         {
-            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)),
-                StringComparer.Ordinal).Where(level => level.Select(arm => arm.Strategy)
-                    .Distinct(StringComparer.Ordinal).Skip(1).Any()))
+            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)))
+                .Where(level => level.Select(arm => arm.Strategy)
+                    .Distinct().Skip(1).Any()))
             {
                 compared++;
                 Assert.That(level.Select(arm => Assumed(study, arm.Set)).Distinct().Count(), Is.EqualTo(1), study.Name);
@@ -293,7 +290,7 @@ public sealed class ExposureTests
 
         static (long, long, SimDuration?, int) Assumed(Scenario study, string name)
         {
-            ParameterSet set = study.Sets.Single(one => one.Name.Equals(name, StringComparison.Ordinal));
+            ParameterSet set = study.Sets.Single(one => one.Name == name);
             RunSpec run = Plan.BySeed(study, set, isWatched: false)(1).Spec;
             Image image = run.Upgrade!.Images[^1];
             return (image.Bugs.Sum(bug => bug.ChancePerBillion),

@@ -118,7 +118,7 @@ public sealed class GrantedChangeTests
         Measurement run = Measured(Text($"{Freeze}, {Boundary(40, 80)}", Hcu(Image("new", "0.42.0"))
             + ", mistakes: [ { act: swap, of: { nodes: [execution-003] }, at: 90s, image: new } ]"));
         Assert.That(run.Starts.Where(start => start.IsManifest).Select(start => start.Node)
-            .Distinct(StringComparer.Ordinal),
+            .Distinct(),
             Is.EqualTo(new[] { "execution-003" }));
     }
 
@@ -128,7 +128,7 @@ public sealed class GrantedChangeTests
         using Tiny tiny = new(Text($"{Freeze}, {Boundary(10, 80)}, {{ at: 50s, delete-boundary: 80 }}",
             Hcu(Image("new", "0.42.0")), 70));
         Assert.That(tiny.Call("replay").Output.Split('\n')
-            .Where(line => line.Contains("the contract rejects", StringComparison.Ordinal)),
+            .Where(line => line.Contains("the contract rejects")),
             Has.Exactly(1).Items.And.All.Match("at height 6[0-9] the contract rejects the deletion of the boundary at "
                 + "height 80: it is not more than the freeze period of 30 blocks ahead$"));
     }
@@ -189,8 +189,8 @@ public sealed class GrantedChangeTests
             ? Text($"{Freeze}, {Boundary(40, mark)}", Hcu(Image("new", "0.42.0")), 90, seed)
             : Text(Asks("protocol", 40, 3, mark), ByVersion("protocol", 3), 90, seed);
         int[] marks = [.. Enumerable.Range(70, 25)];
-        int certain = marks.Last(mark => Notes(At(mark)).Contains(" will re", StringComparison.Ordinal));
-        int safe = marks.First(mark => !Notes(At(mark)).Contains("the transaction", StringComparison.Ordinal));
+        int certain = marks.Last(mark => Notes(At(mark)).Contains(" will re"));
+        int safe = marks.First(mark => !Notes(At(mark)).Contains("the transaction"));
         Assert.That(safe - certain, Is.InRange(2, 12));
         Assert.That((Measured(At(certain))["upgrades-passed"], Measured(At(safe))["upgrades-passed"]),
             Is.EqualTo((0, 1)));

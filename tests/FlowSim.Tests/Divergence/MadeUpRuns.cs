@@ -31,6 +31,6 @@ internal static class MadeUpRuns
     }
 
     public static DivergenceResult Result(params IReadOnlyList<Measurement> runs) => DivergenceResult.Of("made-up",
-        Window, Nodes, [.. runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+        Window, Nodes, [.. runs.GroupBy(run => run.Key.Set)
             .Select(set => new ArmRuns(set.Key, [.. set], set.Count()))]);
 }

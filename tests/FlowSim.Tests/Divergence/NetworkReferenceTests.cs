@@ -34,8 +34,7 @@ public sealed class NetworkReferenceTests
     [Test]
     public void Results_that_differ_only_in_events_are_compared_too()
     {
-        DivergenceLog log = LogOf(Text("onn", "nnn", NewRules.Replace(" }", ", difference: events }",
-            StringComparison.Ordinal)));
+        DivergenceLog log = LogOf(Text("onn", "nnn", NewRules.Replace(" }", ", difference: events }")));
         Assert.That((Marks(log, 3, 3), log.Heights!.UnplannedChange), Is.EqualTo(("x-- ---", 1)));
     }
 
@@ -66,7 +65,7 @@ public sealed class NetworkReferenceTests
             Does.Contain("runs-with-unplanned-change,,,1,1,"));
         Assert.That(tiny.Run("--json").Output, Does.Match(@"""unplannedChangeHeights"":\s*\[\s*1\s*\]"));
         string[] lines = tiny.Call("replay").Output.Split('\n');
-        int mark = Array.FindIndex(lines, line => line.Contains("DIVERGED execution-001", StringComparison.Ordinal));
+        int mark = Array.FindIndex(lines, line => line.Contains("DIVERGED execution-001"));
         Assert.That(mark, Is.InRange(1, lines.Length / 4), "the node diverges at the first block");
         Assert.That(lines, Has.Some.Contain("new rules from height 1, which nobody chose"));
     }
@@ -95,9 +94,9 @@ public sealed class NetworkReferenceTests
 
             string[] contradicting = [.. trace.Executed
                 .Where(one => trace.Sealed.TryGetValue(one.Result.BlockId, out ResultId id) && id != one.Result.Id)
-                .Select(one => run.Spec.Nodes[one.Node].Name).Distinct(StringComparer.Ordinal)];
+                .Select(one => run.Spec.Nodes[one.Node].Name).Distinct()];
             Assert.That(diverged.Where(one => one.Divergence!.Height <= log.Heights!.Sealed).Select(one => one.Node)
-                .Distinct(StringComparer.Ordinal), Is.EquivalentTo(contradicting), run.Name);
+                .Distinct(), Is.EquivalentTo(contradicting), run.Name);
             Assert.That(diverged.Where(one => one is { Kind: CaseKind.Restore, Group.IsImageNew: true })
                 .Select(one => one.Group!.Value.IsStateOld), Has.All.True, run.Name);
             split += contradicting.Length > 0 ? 1 : 0;
@@ -113,7 +112,7 @@ public sealed class NetworkReferenceTests
         static string[] Rates(string strategies)
         {
             using Tiny tiny = new(SomeStudy.Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..2")
-                .Replace("name: study", "name: tiny", StringComparison.Ordinal));
+                .Replace("name: study", "name: tiny"));
             Assert.That(tiny.Run().Code, Is.Zero);
             return File.ReadAllLines(Path.Combine(tiny.Derived, "divergence-rates.csv"));
         }
@@ -157,8 +156,7 @@ public sealed class NetworkReferenceTests
     private static string Marks(DivergenceLog log, int executors, int verifiers)
     {
         string Of(string role, int count) => string.Concat(Enumerable.Range(1, count).Select(node => log.Cases.Any(
-            one => one.Divergence is not null && one.Node.Equals(Invariant($"{role}-{node:000}"),
-                StringComparison.Ordinal)) ? 'x' : '-'));
+            one => one.Divergence is not null && one.Node == Invariant($"{role}-{node:000}")) ? 'x' : '-'));
         return $"{Of("execution", executors)} {Of("verification", verifiers)}";
     }
 

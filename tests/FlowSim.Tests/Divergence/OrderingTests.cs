@@ -74,7 +74,7 @@ public sealed class OrderingTests
             Text($"orderings: all, strategies: [{string.Join(", ", names)}]")).Scenarios[0];
         Assert.That(scenario.Grid!.Text.Strategies.Select(one => one.Name.Text), Is.EqualTo(names));
         Assert.That(scenario.Grid.Text.Cases.Select(one => one.Name.Text),
-            Is.SupersetOf(Ordering.All.Select(one => one.Name).Distinct(StringComparer.Ordinal)));
+            Is.SupersetOf(Ordering.All.Select(one => one.Name).Distinct()));
     }
 
     [Test]

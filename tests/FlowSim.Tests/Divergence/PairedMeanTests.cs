@@ -140,8 +140,7 @@ public sealed class PairedMeanTests
             .Select(cells => (Name: cells[0], Runs: cells.Skip(1).Select(run => ((run[0] - '0') / 6.0,
                 run.EndsWith('H') ? 1.0 : 0)).ToArray())).ToArray();
         Dictionary<string, Pair[]> pools = arms.Skip(1).ToDictionary(arm => arm.Name,
-            arm => arms[0].Runs.Zip(arm.Runs, (first, second) => new Pair(first, second)).ToArray(),
-            StringComparer.Ordinal);
+            arm => arms[0].Runs.Zip(arm.Runs, (first, second) => new Pair(first, second)).ToArray());
         pools.Add("rare-disaster", [.. Enumerable.Range(0, 100).Select(i =>
             i < 8 ? new Pair((0, 0), (1, 1)) : new Pair((i % 2 / 6.0, 0), (0, 0)))]);
         return pools;

@@ -102,7 +102,7 @@ public sealed class PairedRatesTests
         [
             .. counts.Select((count, seed) => new Measurement(new RunKey("s", name, (ulong)seed),
                 [new MetricValue(Rejoin.Name, (double)count.Events / Math.Max(1, count.Total))], times, views)
-            { Counts = new Dictionary<string, RateCount>(StringComparer.Ordinal) { [Rejoin.Name] = count } }),
+            { Counts = new Dictionary<string, RateCount>() { [Rejoin.Name] = count } }),
         ]);
     }
 }

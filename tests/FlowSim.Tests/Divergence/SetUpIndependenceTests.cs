@@ -58,8 +58,8 @@ public sealed class SetUpIndependenceTests
     [Test]
     public void A_set_that_makes_nodes_join_earlier_is_named_with_that_time()
     {
-        using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:",
-            StringComparison.Ordinal).Replace("duration: 10m", "duration: 15m", StringComparison.Ordinal)
+        using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:")
+            .Replace("duration: 10m", "duration: 15m")
             .But(("execution: 8", "execution: 4")));
         string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
         string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
@@ -77,7 +77,7 @@ public sealed class SetUpIndependenceTests
             .Select(column => column.Heading);
 
         // Under a bug, only the details print the risk.
-        return headings.Union([ExposureTable.RiskHeading], StringComparer.Ordinal)
+        return headings.Union([ExposureTable.RiskHeading])
             .Where(heading => !heading.EndsWith(period, StringComparison.Ordinal))
             .Where(heading => Distance(Only(first), Only(second), CountBehind(heading)) > Beyond);
     }

@@ -121,8 +121,8 @@ public sealed class SplitRateTests
         Assert.That(Text("divergence.svg"), Does.Contain(cell));
         Assert.That(tiny.Call("replay", "--seed", "1", "--views", "5").Output,
             Does.Match(@"STUCK execution-\d+: no work since .*\(case: join at "));
-        Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,",
-            StringComparison.Ordinal)), Has.Exactly(stuck).Items.And.All.Contain(",execution,join,old,"));
+        Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,")),
+            Has.Exactly(stuck).Items.And.All.Contain(",execution,join,old,"));
         Assert.That(Text("divergence-groups.csv"),
             Does.Match(FormattableString.Invariant($",execution,join,0,0,.*,{stuck},,0,old,new,\n")));
 

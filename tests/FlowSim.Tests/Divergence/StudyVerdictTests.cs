@@ -27,8 +27,8 @@ public sealed class StudyVerdictTests
     private const string Hcu = "hcu+all+0.1";
     private const string Versions = "protocol-version+all+0.1";
 
-    private static readonly string Short = Paired.Replace("1..10", "1..2", StringComparison.Ordinal)
-        .Replace("every: 10m, backup-age: 4m", "every: 3m, backup-age: 1m", StringComparison.Ordinal)
+    private static readonly string Short = Paired.Replace("1..10", "1..2")
+        .Replace("every: 10m, backup-age: 4m", "every: 3m, backup-age: 1m")
         .But(("over: 2m", "over: 1m"), ("execution: 6", "execution: 4"));
 
     [Test]
@@ -59,7 +59,7 @@ public sealed class StudyVerdictTests
         Assert.That(output, Does.Contain("All verdicts are final"));
         foreach (string paragraph in paragraphs)
         {
-            Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal), Does.Contain(paragraph));
+            Assert.That(output.Replace("\n  ", " "), Does.Contain(paragraph));
             Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(paragraph));
         }
 
@@ -82,7 +82,7 @@ public sealed class StudyVerdictTests
         Assert.That(result.All("problems").Where(one => one.Text("kind") is "expectation-missed")
             .Select(one => one.Text("set")), Is.EqualTo((string[])[Hcu]));
         Assert.That(result.All("limits").Select(one => one.Text("set")), Is.Not.Empty.And.All.EqualTo(Hcu));
-        Assert.That(result.All("contrasts").Select(one => one.Text("condition")).Distinct(StringComparer.Ordinal),
+        Assert.That(result.All("contrasts").Select(one => one.Text("condition")).Distinct(),
             Is.EqualTo((string[])["calm", "slow"]));
     }
 
@@ -90,7 +90,7 @@ public sealed class StudyVerdictTests
     [Long]
     public void A_sweep_has_one_plot_and_one_table_with_a_column_for_each_factor()
     {
-        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Short.Replace("1..2", "[1]") + """
                 sweep: { backup-age: [30s, 1m], chunks-affected: [1%, 10%] }
             """);
         (int code, _, string error) = tiny.Run("--figures");
@@ -98,7 +98,7 @@ public sealed class StudyVerdictTests
         string[][] rows = [.. File.ReadAllLines(Path.Combine(tiny.Derived, "arms.csv"))
             .Select(line => Regex.Replace(line, "\"[^\"]*\"", "quoted", RegexOptions.NonBacktracking).Split(','))];
         int age = Array.IndexOf(rows[0], "backup-age"), share = Array.IndexOf(rows[0], "chunks-affected");
-        Assert.That(rows.Where(row => row.Contains("halted", StringComparer.Ordinal))
+        Assert.That(rows.Where(row => row.Contains("halted"))
             .Select(row => $"{row[age]} {row[share]}"),
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
                 [one, one])));
@@ -114,9 +114,9 @@ public sealed class StudyVerdictTests
     [Long]
     public void A_fault_that_can_delay_the_announcement_leaves_no_zero_by_construction()
     {
-        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal)
-            .Replace("[hcu, protocol-version]", "[hcu]\n      max-version: true", StringComparison.Ordinal)
-            .Replace("10%", "0.01%", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Short.Replace("1..2", "[1]")
+            .Replace("[hcu, protocol-version]", "[hcu]\n      max-version: true")
+            .Replace("10%", "0.01%") + """
                 faults: [ { crash: { role: verification }, during: 5s..150s } ]
             """);
         (_, _, string error) = tiny.Run();

@@ -106,8 +106,8 @@ internal static class UpgradeTexts
 
     /// <summary>A text with parts replaced, each of which it must have.</summary>
     public static string But(this string text, params (string Old, string New)[] changes) =>
-        changes.Aggregate(text, (before, change) => before.Contains(change.Old, StringComparison.Ordinal)
-            ? before.Replace(change.Old, change.New, StringComparison.Ordinal)
+        changes.Aggregate(text, (before, change) => before.Contains(change.Old)
+            ? before.Replace(change.Old, change.New)
             : throw new ArgumentException($"the text lacks '{change.Old}'", nameof(changes)));
 
     /// <summary>Simulates a file's runs in memory, or those of one strategy, and evaluates them.</summary>

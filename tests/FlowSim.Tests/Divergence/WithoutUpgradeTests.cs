@@ -13,7 +13,7 @@ public sealed class WithoutUpgradeTests
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         Assert.That(tiny.Problems(), diverges ? Is.EqualTo(new[] { ("divergence", "base", 1, 1) }) : Is.Empty);
-        Assert.That(output.Contains("Warning: Nodes diverged", StringComparison.Ordinal), Is.EqualTo(diverges));
+        Assert.That(output.Contains("Warning: Nodes diverged"), Is.EqualTo(diverges));
         Assert.That(tiny.Html().Texts("failures"), Has.Exactly(diverges ? 1 : 0).EndsWith("[divergence]"));
     }
 

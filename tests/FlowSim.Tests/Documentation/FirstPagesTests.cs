@@ -24,12 +24,11 @@ public sealed class FirstPagesTests
     public void The_glossary_has_every_abbreviation_of_a_page_and_of_the_output_that_it_quotes(string page)
     {
         string quoted = string.Concat(Example.All
-            .Where(block => block.Page.Equals(page, StringComparison.Ordinal) && block.Kind is "text" or "console")
+            .Where(block => block.Page == page && block.Kind is "text" or "console")
             .Select(block => block.Text));
         string[] abbreviations = Found(Prose(page) + quoted, @"\b([A-Z]{2,4})s?\b");
         Assert.That(abbreviations, Is.Not.Empty);
-        Assert.That(abbreviations.Except(CommonAbbreviations, StringComparer.Ordinal).Where(term => !IsDefined(term)),
-            Is.Empty);
+        Assert.That(abbreviations.Except(CommonAbbreviations).Where(term => !IsDefined(term)), Is.Empty);
     }
 
     [Test]
@@ -55,7 +54,7 @@ public sealed class FirstPagesTests
     /// </summary>
     private static bool IsDefined(string term) =>
         Found(Repository.Text("docs/terms.md"), @"(?m)^- \*\*(.+?):?\*\*")
-            .SelectMany(heading => heading.Replace("`", "", StringComparison.Ordinal).Split(", "))
+            .SelectMany(heading => heading.Replace("`", "").Split(", "))
             .Any(name => ((string[])[term, term.TrimEnd('s')])
                 .Any(form => $"{name} ".StartsWith($"{form} ", StringComparison.OrdinalIgnoreCase)));
 }

@@ -60,8 +60,7 @@ public sealed partial class LinkTests
     [TestCaseSource(nameof(Terms))]
     public void The_index_leads_to_a_section_about_the_term(string term)
     {
-        (_, string page, string anchor) =
-            LinksOf(Index).Single(link => link.Text.Equals(term, StringComparison.Ordinal));
+        (_, string page, string anchor) = LinksOf(Index).Single(link => link.Text == term);
         Assert.That(Section(page, anchor)!.Replace('\n', ' '), Does.Contain(term).IgnoreCase);
     }
 
@@ -102,8 +101,7 @@ public sealed partial class LinkTests
     {
         string text = Repository.Text(page);
         if (anchor.Length == 0) return text;
-        Match? heading = Heading().Matches(text)
-            .FirstOrDefault(one => Anchor(one.Groups[1].Value).Equals(anchor, StringComparison.Ordinal));
+        Match? heading = Heading().Matches(text).FirstOrDefault(one => Anchor(one.Groups[1].Value) == anchor);
         if (heading is null) return null;
         Match next = heading.NextMatch();
         return text[(heading.Index + heading.Length)..(next.Success ? next.Index : text.Length)];

@@ -122,7 +122,7 @@ internal sealed partial class ReaderSession : IDisposable
     private static bool Serves(Process process)
     {
         while (process.StandardOutput.ReadLine() is { } line)
-            if (line.Contains("http://", StringComparison.Ordinal)) return true;
+            if (line.Contains("http://")) return true;
         return false;
     }
 
@@ -137,7 +137,7 @@ internal sealed partial class ReaderSession : IDisposable
         int[] places =
         [
             .. Enumerable.Range(0, file.Length)
-                .Where(at => file.Skip(at).Take(before.Length).SequenceEqual(before, StringComparer.Ordinal)),
+                .Where(at => file.Skip(at).Take(before.Length).SequenceEqual(before)),
         ];
         Assert.That(places, Has.Length.EqualTo(1), $"{diff}: the lines to change must occur once in {diff.File}");
         string[] after = [.. kept[..places[0]], .. Without('-'), .. kept[(places[0] + before.Length)..]];

@@ -39,7 +39,7 @@ internal static partial class Transcript
     {
         for (int from = at; from + excerpt.Length <= output.Length; from++)
         {
-            if (output.Skip(from).Take(excerpt.Length).SequenceEqual(excerpt, StringComparer.Ordinal))
+            if (output.Skip(from).Take(excerpt.Length).SequenceEqual(excerpt))
                 return (from, from + excerpt.Length);
         }
 
@@ -64,8 +64,7 @@ internal static partial class Transcript
         return common == 0 ? 0 : (double)common / (words.Count + others.Count - common);
     }
 
-    private static HashSet<string> Words(string line) =>
-        new(Word().Matches(line).Select(word => word.Value), StringComparer.Ordinal);
+    private static HashSet<string> Words(string line) => new(Word().Matches(line).Select(word => word.Value));
 
     [GeneratedRegex("[A-Za-z]+")]
     private static partial Regex Word();

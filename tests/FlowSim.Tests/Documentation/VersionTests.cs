@@ -22,7 +22,7 @@ public sealed class VersionTests
                     .Select(match => (page, match.Groups[1].Value))),
         ];
         Assert.That(named, Has.Length.AtLeast(3));
-        Assert.That(named.Where(one => !one.Version.Equals(Build.Version, StringComparison.Ordinal)), Is.Empty,
+        Assert.That(named.Where(one => one.Version != Build.Version), Is.Empty,
             "generate them again, as CONTRIBUTING.md says");
     }
 

@@ -50,7 +50,7 @@ public sealed class AllRunsTests
                             select (condition, size, timeout, seed)));
         Assert.That(runs[0].Headings, Has.None.StartsWith("tx-").And.None.Contains("sealing").And.None.Contains(" "));
         Assert.That(runs.Select(run => run["after-from"]), Is.All.Empty, "no disturbed run settles in 40 s");
-        foreach (string heading in runs[0].Headings.Except([.. Words, "after-from"], StringComparer.Ordinal))
+        foreach (string heading in runs[0].Headings.Except([.. Words, "after-from"]))
         {
             Assert.That(runs.Select(run => run[heading]),
                 Has.Some.Not.Empty.And.All.Match(@"^(-?\d+(\.\d+)?(E[-+]\d+)?)?$"), heading);
@@ -90,7 +90,7 @@ public sealed class AllRunsTests
     [Test]
     public void A_latency_under_a_temporary_fault_names_its_period_in_every_format()
     {
-        using Tiny tiny = new(Sweep.Replace("-p50]", "-p50:run]", StringComparison.Ordinal));
+        using Tiny tiny = new(Sweep.Replace("-p50]", "-p50:run]"));
         const string Note = "Whole-run latencies under condition 'outage' cover 40 s, with a fault from 10 to 14 s";
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output, Does.Contain("3 runs of 40 s"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Note));
@@ -110,7 +110,7 @@ public sealed class AllRunsTests
     [Test]
     public void A_long_sweep_keeps_its_ends_in_the_table_and_labels_sets_by_their_factors()
     {
-        using Tiny tiny = new(Head.Replace("1..3", "[1]", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Head.Replace("1..3", "[1]") + """
                 sweep: { hotstuff-min-timeout: [2s, 3s, 4s, 5s, 6s, 7s, 8s, 9s], processing.persist: [1ms, 2ms, 3ms] }
 
             """);
@@ -132,14 +132,14 @@ public sealed class AllRunsTests
         tiny.Call("sensitivity", "--workers", "1");
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
         Assert.That(runs, Has.Length.EqualTo(tiny.Result().GetProperty("runs").GetInt32()));
-        Assert.That(runs.CountBy(run => run["variant"], StringComparer.Ordinal),
+        Assert.That(runs.CountBy(run => run["variant"]),
             Does.Contain(KeyValuePair.Create("assumed", 6)).And.Contain(KeyValuePair.Create("jitter=none", 6)));
     }
 
     [Test]
     public void A_search_has_its_trials_with_their_parameters()
     {
-        using Tiny tiny = new(Head.Replace("1..3", "1..5", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Head.Replace("1..3", "1..5") + """
                 sets: [ { name: base } ]
                 tune: { runs: 600, ranges: { hotstuff-min-timeout: 1100ms..3s } }
 
@@ -158,7 +158,7 @@ public sealed class AllRunsTests
     [Test]
     public void A_map_has_its_axes_even_if_one_is_named_like_a_column()
     {
-        using Tiny tiny = new(Head.Replace("decides: [wait-to-finality-p50]", "", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Head.Replace("decides: [wait-to-finality-p50]", "") + """
                 sets: [ { name: base } ]
                 map:
                   x: { name: seed, fault: { crash: { role: consensus }, during: 0s.. }, share: [0%, 20%] }

@@ -16,7 +16,7 @@ internal sealed class CsvRow(Dictionary<string, string> cells)
         csv.Read();
         string[] headings = csv.Record!;
         List<CsvRow> rows = [];
-        while (csv.Read()) rows.Add(new CsvRow(headings.Zip(csv.Record!).ToDictionary(StringComparer.Ordinal)));
+        while (csv.Read()) rows.Add(new CsvRow(headings.Zip(csv.Record!).ToDictionary()));
         return [.. rows];
     }
 
@@ -27,5 +27,5 @@ internal sealed class CsvRow(Dictionary<string, string> cells)
 
     public double? FindNumber(string heading) => Find(heading) is null ? null : Number(heading);
 
-    public bool Has(string heading, string text) => cells[heading].Equals(text, StringComparison.Ordinal);
+    public bool Has(string heading, string text) => cells[heading] == text;
 }

@@ -67,19 +67,19 @@ public sealed class OpenMetricsTests
 
     [Test]
     public void No_series_has_two_samples_at_one_time() => Assert.That(
-        samples.Select(one => $"{one.Name} {string.Join(',', one.Labels)} {one.At}").ToHashSet(StringComparer.Ordinal),
+        samples.Select(one => $"{one.Name} {string.Join(',', one.Labels)} {one.At}").ToHashSet(),
         Has.Count.EqualTo(samples.Length));
 
     [Test]
     public void Each_cluster_has_its_own_chain()
     {
         Assert.That(ChainsOf("role=consensus"), Is.All.EqualTo("chain=\"flow-sim\""));
-        Assert.That(ChainsOf("role=collection").CountBy(chain => chain, StringComparer.Ordinal)
+        Assert.That(ChainsOf("role=collection").CountBy(chain => chain)
             .Select(chain => $"{chain.Key} {chain.Value}"),
             Is.EquivalentTo((string[])["chain=\"cluster-0-0\" 3", "chain=\"cluster-0-1\" 3"]));
 
         string[] ChainsOf(string role) => [.. Select("consensus_hotstuff_cur_view", role)
-            .DistinctBy(one => string.Join(',', one.Labels), StringComparer.Ordinal).Select(one => one.Labels[^1])];
+            .DistinctBy(one => string.Join(',', one.Labels)).Select(one => one.Labels[^1])];
     }
 
     /// <summary>Views count from 1, and this node enters nearly each of them.</summary>
@@ -136,13 +136,12 @@ public sealed class OpenMetricsTests
     {
         string[] labels = [.. $"network=small/base/1 {selector}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(label => Regex.Replace(label, "=(.*)", "=\"$1\""))];
-        return [.. samples.Where(one => one.Name.Equals(metric, StringComparison.Ordinal)
-            && labels.All(label => one.Labels.Contains(label, StringComparer.Ordinal)))];
+        return [.. samples.Where(one => one.Name == metric && labels.All(label => one.Labels.Contains(label)))];
     }
 
     /// <summary>The last value of each series.</summary>
     private double[] Last(string metric, string selector) => [.. Select(metric, selector)
-        .GroupBy(one => string.Join(',', one.Labels), StringComparer.Ordinal).Select(series => series.Last().Value)];
+        .GroupBy(one => string.Join(',', one.Labels)).Select(series => series.Last().Value)];
 
     private sealed record Sample(string Name, string[] Labels, double Value, string At);
 }

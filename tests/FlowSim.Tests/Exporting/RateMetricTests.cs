@@ -37,9 +37,9 @@ public sealed class RateMetricTests
     [Test, Long]
     public void One_grouping_of_all_runs_gives_the_printed_rates_and_naming_a_rate_changes_none()
     {
-        using Tiny tiny = new(Study.Replace("1..3", "1..2", StringComparison.Ordinal)
-            .Replace("execution: 3", "execution: 6", StringComparison.Ordinal)
-            .Replace("over: 1m", "over: 2m", StringComparison.Ordinal) + Sweep);
+        using Tiny tiny = new(Study.Replace("1..3", "1..2")
+            .Replace("execution: 3", "execution: 6")
+            .Replace("over: 1m", "over: 2m") + Sweep);
         KeyColumn[] ages = [.. Answered.Of(tiny).Table.Columns.Where(column => !column.IsLabel)];
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
@@ -58,7 +58,7 @@ public sealed class RateMetricTests
                 Assert.That((row.Number("value"), row.Number("censored")),
                     Is.EqualTo((events / total, Sum(same, $"{cases}-censored"))));
                 bool isBound = Sum(same, $"{cases}-censored") > 0 && row.Number("high") > 0;
-                Assert.That(row["qualifiers"].Contains("lower-bound", StringComparison.Ordinal), Is.EqualTo(isBound));
+                Assert.That(row["qualifiers"].Contains("lower-bound"), Is.EqualTo(isBound));
             }
         }
 
@@ -92,12 +92,12 @@ public sealed class RateMetricTests
     [Test, Long]
     public void A_censored_rejoin_counts_and_makes_the_rate_a_lower_bound()
     {
-        using Tiny tiny = new(Study.Replace("1..3", "1..4", StringComparison.Ordinal)
-            .Replace("execution: 3", "execution: 4", StringComparison.Ordinal)
-            .Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
-            .Replace("10%", "1%", StringComparison.Ordinal)
-            .Replace("every: 2m", "every: 3m", StringComparison.Ordinal)
-            .Replace("every: 5m", "every: 4m", StringComparison.Ordinal)
+        using Tiny tiny = new(Study.Replace("1..3", "1..4")
+            .Replace("execution: 3", "execution: 4")
+            .Replace("[hcu, rolling]", "[hcu]")
+            .Replace("10%", "1%")
+            .Replace("every: 2m", "every: 3m")
+            .Replace("every: 5m", "every: 4m")
             + $"    sweep: {{ backup-age: [1m, 90s] }}\n    decides: [{Rejoin}]\n");
         string output = tiny.AsTyped("run", "--workers", "1").Output;
         CsvRow row = Rates(tiny).Single(one => one.Has("metric", Rejoin) && one.Has("backup-age", "60"));
@@ -142,12 +142,12 @@ public sealed class RateMetricTests
     [Test, Long]
     public void The_weights_of_a_rare_cause_give_its_risks()
     {
-        using Tiny tiny = new(Study.Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
-            .Replace("every: 2m, backup-age: 1m", "every: 5h, backup-age: 90s", StringComparison.Ordinal)
+        using Tiny tiny = new(Study.Replace("[hcu, rolling]", "[hcu]")
+            .Replace("every: 2m, backup-age: 1m", "every: 5h, backup-age: 90s")
             + "      rare-cause: { event: restore, seeds-without: 2 }\n");
         tiny.Run();
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
-        Assert.That(runs.Select(run => run["stratum"]).Distinct(StringComparer.Ordinal),
+        Assert.That(runs.Select(run => run["stratum"]).Distinct(),
             Is.EquivalentTo((string[])["with-cause", "without-cause"]));
         Assert.That(Sum(runs, "weight"), Is.EqualTo(1).Within(1e-9));
         Assert.That(runs.Sum(run => run.Number("weight") * run.Number("diverged-run")), Is.Positive.And.EqualTo(
@@ -159,8 +159,8 @@ public sealed class RateMetricTests
     public void The_rate_of_another_role_or_of_one_image_and_state_is_swept_plotted_and_exported()
     {
         const string Split = "diverged-per-restore-new-image-old-state", Verifiers = "verification-diverged-per-rejoin";
-        using Tiny tiny = new(Study.Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
-            .Replace("execution: 3", "execution: 6", StringComparison.Ordinal)
+        using Tiny tiny = new(Study.Replace("[hcu, rolling]", "[hcu]")
+            .Replace("execution: 3", "execution: 6")
             + "    sweep: { backup-age: [1m, 90s] }\n");
         tiny.AsTyped("run", "--workers", "1");
         CsvRow[] unnamed = Named();
@@ -189,9 +189,9 @@ public sealed class RateMetricTests
     [Test, Long]
     public void Check_compares_the_rate_that_run_prints()
     {
-        string study = Study.Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
-            .Replace("execution: 3", "execution: 6", StringComparison.Ordinal) + $"    decides: [{Rejoin}]\n";
-        using Tiny tiny = new(study.Replace("backup-age: 1m", "backup-age: 10s", StringComparison.Ordinal));
+        string study = Study.Replace("[hcu, rolling]", "[hcu]")
+            .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
+        using Tiny tiny = new(study.Replace("backup-age: 1m", "backup-age: 10s"));
         double before = Printed();
         tiny.Call("check", "--workers", "1", "--accept", "first");
         File.WriteAllText(tiny.Scenario, study);
@@ -226,12 +226,12 @@ public sealed class RateMetricTests
     [Test, Long]
     public void A_sweep_without_evidence_is_inconclusive_and_says_what_seeds_can_do()
     {
-        string study = Study.Replace("[hcu, rolling]", "[hcu]", StringComparison.Ordinal)
-            .Replace("execution: 3", "execution: 6", StringComparison.Ordinal) + $"    decides: [{Rejoin}]\n";
-        string small = study.Replace("execution: 6", "execution: 3", StringComparison.Ordinal);
-        Statement flat = Of(small.Replace("10%", "0.01%", StringComparison.Ordinal), "[5s, 10s]");
+        string study = Study.Replace("[hcu, rolling]", "[hcu]")
+            .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
+        string small = study.Replace("execution: 6", "execution: 3");
+        Statement flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
         Assert.That(flat.Conclusion, Does.Contain("in 0 of 3 at backup-age 10s (not significant)"));
-        Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]", StringComparison.Ordinal), "[5s, 10s]");
+        Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
         Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at backup-age 5s, and in 0 of 3 at"));
         Statement rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(not significant)."));

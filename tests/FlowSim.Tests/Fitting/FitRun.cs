@@ -52,7 +52,7 @@ internal static class FitRun
         static string NameOf(YamlNode entry) => ((YamlScalar)((YamlMapping)entry).Find("name")!).Text;
         YamlNode[] assumed = [.. all.Find("assumed")!.Each.Cast<YamlMapping>()
             .Select(one => one.With("instead", new YamlList(one.At, [.. one.Find("instead")!.Each.Where(
-                other => kept.Contains($"{NameOf(one)}={NameOf(other)}", StringComparer.Ordinal))])))
+                other => kept.Contains($"{NameOf(one)}={NameOf(other)}"))])))
             .Where(one => !one.Find("instead")!.SaysNothing)];
         return InputFile.Of("few.yaml",
             Encoding.UTF8.GetBytes(BlockText.Of(all.With("assumed", new YamlList(all.At, assumed)))));

@@ -95,6 +95,6 @@ public sealed class PingTests
         [.. Enumerable.Range(0, count).Select(i => Math.Round(median + 0.01 * (i * 37 % 100), 2))];
 
     private static string Log(string reply, string host, double[] times) => string.Concat(times.Select(time =>
-        reply.Replace("HOST", host, StringComparison.Ordinal)
-            .Replace("#", time.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal) + "\r\n"));
+        reply.Replace("HOST", host)
+            .Replace("#", time.ToString(CultureInfo.InvariantCulture)) + "\r\n"));
 }

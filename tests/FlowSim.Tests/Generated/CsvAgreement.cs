@@ -45,7 +45,7 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
         }
 
         if (result.Items("conditions").Length > 1 && one.At("estimate") is not null
-            && result.Texts("primaryMetrics").Contains(one.Text("metric"), StringComparer.Ordinal))
+            && result.Texts("primaryMetrics").Contains(one.Text("metric")))
         {
             found = found.Concat(files["conditions.csv"].Differences(key, ("typical", one.At("estimate.value")),
                 ("n", one.At("estimate.runs")), ("cost", one.At("versusBaseCase.value"))));
@@ -135,7 +135,7 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
                 "nodes" => [("events", cases.Where([.. key, ("diverged", 1)])
                     .DistinctBy(one => (one["seed"], one["node"])).Count())],
                 "runs-diverged" => [("events", cases.Where([.. key, ("diverged", 1)])
-                    .DistinctBy(one => one["seed"], StringComparer.Ordinal).Count())],
+                    .DistinctBy(one => one["seed"]).Count())],
                 _ => [],
             };
             foreach (string difference in rates.Differences([.. key, ("measure", rate["measure"])], counts))

@@ -22,7 +22,7 @@ internal sealed class CsvTable
     public IReadOnlyList<Dictionary<string, string>> Rows => field ??=
     [
         .. lines.Skip(1).Select(line => lines[0].Zip(line)
-            .ToDictionary(cell => cell.First.Split(" [")[0], cell => cell.Second, StringComparer.Ordinal)),
+            .ToDictionary(cell => cell.First.Split(" [")[0], cell => cell.Second)),
     ];
 
     /// <summary>The value of a cell; null for an empty or censored one.</summary>
@@ -57,6 +57,6 @@ internal sealed class CsvTable
         JsonElement json => IsSame(cell, json.GetBoolean() ? 1 : 0),
         int whole => IsSame(cell, (double)whole),
         double number => Number(cell.TrimStart('>', '<', '=')) is { } written && IsClose(written, number),
-        _ => cell.Equals((string)value, StringComparison.Ordinal),
+        _ => cell == (string)value,
     };
 }

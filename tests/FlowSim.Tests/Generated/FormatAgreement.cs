@@ -23,8 +23,7 @@ internal sealed partial class FormatAgreement
         result = document.All("scenarios").Single();
         html = Reported.Unpacked(PageBlock.In(fresh.Files["s.html"]).Single().Data);
         terminal = ("the terminal", Flat(cached.Output));
-        markdown = ("Markdown", Flat(string.Join('\n', FilesOf(".md").Select(file => file.Value))
-            .Replace("\\", "", StringComparison.Ordinal)));
+        markdown = ("Markdown", Flat(string.Join('\n', FilesOf(".md").Select(file => file.Value)).Replace("\\", "")));
         report = ("the HTML report", Flat(html.Strings()));
     }
 
@@ -47,7 +46,7 @@ internal sealed partial class FormatAgreement
     private static string Ratio(JsonElement? rate) => $"{rate?.At("events")}/{rate?.At("total")}";
 
     private static IEnumerable<string> Missing(string part, params (string Name, string Text)[] formats) => formats
-        .Where(format => !format.Text.Contains(Flat(part), StringComparison.Ordinal))
+        .Where(format => !format.Text.Contains(Flat(part)))
         .Select(format => $"{format.Name} lacks: {part}");
 
     [GeneratedRegex(@"\s+")]
@@ -62,7 +61,7 @@ internal sealed partial class FormatAgreement
     private static partial Regex Debris();
 
     private IEnumerable<KeyValuePair<string, string>> FilesOf(params string[] extensions) =>
-        fresh.Files.Where(file => extensions.Contains(Path.GetExtension(file.Key), StringComparer.Ordinal));
+        fresh.Files.Where(file => extensions.Contains(Path.GetExtension(file.Key)));
 
     private IEnumerable<string> Errors()
     {
@@ -99,9 +98,8 @@ internal sealed partial class FormatAgreement
         if (!JsonElement.DeepEquals(document, JsonDocument.Parse(fresh.Files["result.json"]).RootElement))
             yield return "--json differs from result.json";
         foreach (string line in Missing($" 0 runs simulated, {result.At("runs")} cached", terminal)) yield return line;
-        foreach (string name in fresh.Files.Keys.Union(cached.Files.Keys, StringComparer.Ordinal).Where(name =>
-            !string.Equals(fresh.Files.GetValueOrDefault(name), cached.Files.GetValueOrDefault(name),
-                StringComparison.Ordinal)))
+        foreach (string name in fresh.Files.Keys.Union(cached.Files.Keys).Where(name =>
+            fresh.Files.GetValueOrDefault(name) != cached.Files.GetValueOrDefault(name)))
             yield return $"{name} differs when the runs are cached";
     }
 
@@ -147,8 +145,7 @@ internal sealed partial class FormatAgreement
     {
         IEnumerable<string> lines = cached.Output.Split('\n').SkipWhile(line => line is not "Answer")
             .TakeWhile(line => !line.Says("^Results: ")).Where(line => !line.Says(" --out "));
-        return lines.SelectMany(Of).Except(Of(markdown.Text), StringComparer.Ordinal)
-            .Select(number => $"Markdown lacks {number}");
+        return lines.SelectMany(Of).Except(Of(markdown.Text)).Select(number => $"Markdown lacks {number}");
 
         static IEnumerable<string> Of(string text) => Numeral().Matches(text).Select(number => number.Value);
     }
@@ -158,7 +155,7 @@ internal sealed partial class FormatAgreement
     {
         string name = arm.Text("name")!;
         string[][] table = [.. fresh.Files["divergence.md"].Split("\nAll roles", 2)[1].Split("\n\n")
-            .First(block => block.Split('\n')[0].Contains($"| {name} ", StringComparison.Ordinal)).Split('\n')
+            .First(block => block.Split('\n')[0].Contains($"| {name} ")).Split('\n')
             .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries))];
         int column = Array.IndexOf(table[0], name);
         (string Label, JsonElement? Rate)[] rates =
@@ -169,7 +166,7 @@ internal sealed partial class FormatAgreement
         foreach ((string label, JsonElement? rate) in rates.Where(one => one.Rate?.Number("total") > 0))
         {
             string? cell = table.SingleOrDefault(row => TextSearch.Same(row[0], label))?[column];
-            if (!string.Equals(cell?.TrimStart('≥', ' ').Split(' ')[0], Ratio(rate), StringComparison.Ordinal))
+            if (cell?.TrimStart('≥', ' ').Split(' ')[0] != Ratio(rate))
                 yield return $"Markdown has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
             if (cell?.StartsWith('≥') != rate?.Number("censored") > 0)
                 yield return $"Markdown and JSON disagree whether '{cell}' is a bound for {name}, {label}";
@@ -215,8 +212,7 @@ internal sealed partial class FormatAgreement
 
     private IEnumerable<string> Csv()
     {
-        var tables = FilesOf(".csv")
-            .ToDictionary(file => file.Key, file => new CsvTable(file.Key, file.Value), StringComparer.Ordinal);
+        var tables = FilesOf(".csv").ToDictionary(file => file.Key, file => new CsvTable(file.Key, file.Value));
         string[] ragged = [.. tables.Where(one => !one.Value.IsRectangular).Select(one => $"{one.Key} is ragged")];
         return ragged.Length > 0 ? ragged : new CsvAgreement(result, tables).Violations();
     }

@@ -70,7 +70,7 @@ internal sealed class GeneratedScenario
         string parameter = draw.Pick(
             "KI: [0.06, 0.6]", "hotstuff-min-timeout: [1s, 2s]", "cruise-ctl-enabled: [true, false]");
         // A committee of one node has no partition, and no share of it is a node.
-        string offline = sizes?.Contains("[1,", StringComparison.Ordinal) == true
+        string offline = sizes?.Contains("[1,") == true
             ? "count: 1"
             : draw.One("share", "25%", "50%");
         string?[] faults = sizes is null ? draw.Faults(draw.Chance(50), draw.Chance(50), "consensus") :

@@ -51,7 +51,7 @@ internal sealed class GeneratedStudy(Choices draw, ScenarioShape shape)
         // Each of these doubles the runs, as do a second strategy and a second seed.
         bool isSingle = isPaired && !hasCondition && (sets ?? sweep) is null;
         string[] strategies = [.. Enumerable.Range(0, isSingle ? draw.Pick(1, 1, 2) : 1)
-            .Select(_ => draw.Pick(Strategies)).Distinct(StringComparer.Ordinal)];
+            .Select(_ => draw.Pick(Strategies)).Distinct()];
         return
         [
             draw.One("profile", "mainnet-2026", "mainnet-2026", "mainnet-2025", "testnet-2026"),

@@ -61,23 +61,22 @@ public sealed class GossipScenarioTests
     {
         using Tiny alone = With("profile: mainnet-2026");
         Assert.That(First(alone).Spec.Pipeline, Is.Null);
-        using Tiny some = new(Tiny.Text.Replace(Profile, "profile: mainnet-2025", StringComparison.Ordinal)
-            .Replace("access: 0", "access: 1", StringComparison.Ordinal));
+        using Tiny some = new(Tiny.Text.Replace(Profile, "profile: mainnet-2025").Replace("access: 0", "access: 1"));
         Assert.That(some.Run().Error, Does.Contain("profile mainnet-2025 has transactions, so it needs 3 collection"));
     }
 
     [Test]
     public void Explain_shows_the_hops_of_the_proposal()
     {
-        using Tiny tiny = new(Tiny.Text.Replace(Profile, "profile: mainnet-2026", StringComparison.Ordinal)
-            .Replace("consensus: 5", "consensus: 20", StringComparison.Ordinal));
+        using Tiny tiny = new(Tiny.Text.Replace(Profile, "profile: mainnet-2026")
+            .Replace("consensus: 5", "consensus: 20"));
         string output = string.Join(' ', tiny.Call("explain", "9", "--seed", "1", "--set", "base").Output
             .Split(['\n', ' '], StringSplitOptions.RemoveEmptyEntries));
         Assert.That(output, Does.Match(@"Gossip delivers the proposal to \d+ nodes? in 1 hop, \d+ nodes in 2 hops")
             .And.Match(@"It reaches consensus-\d+ \S+ last, in \d hops?"));
     }
 
-    private static Tiny With(string profile) => new(Tiny.Text.Replace(Profile, profile, StringComparison.Ordinal));
+    private static Tiny With(string profile) => new(Tiny.Text.Replace(Profile, profile));
 
     private static PlannedRun First(Tiny tiny) => Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
 }

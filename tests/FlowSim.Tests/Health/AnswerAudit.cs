@@ -33,7 +33,7 @@ internal sealed class AnswerAudit
         Samples =
         [
             .. from run in Plan.Of(ScenarioFile.Of("s.yaml", study.AnsweredYaml))
-               where run.Scenario.World?.Contains('=', StringComparison.Ordinal) is not true
+               where run.Scenario.World?.Contains('=') is not true
                let trace = Traced(run.Spec)
                where trace is not null
                group new TraceJudge(trace, scenario.Waits, run.Scenario.Compression is not null)
@@ -53,13 +53,13 @@ internal sealed class AnswerAudit
     public IEnumerable<string> Violations => Samples.SelectMany(sample =>
             sample.Clear.SelectMany(symptom => Omissions(sample, symptom)).Concat(FalseAlarms(sample))
                 .Select(violation => $"{sample}: {violation}"))
-        .Concat(WrongSentences()).Distinct(StringComparer.Ordinal);
+        .Concat(WrongSentences()).Distinct();
 
     private bool HasOneSet => result.Texts("sets").Count() == 1;
 
     /// <summary>An upgrade's arms have labels, and a map has a row for all cells of a set.</summary>
     private static string RowOf(PlannedRun run) => run.Scenario.Map is not null ? run.Set.Name.Split('+')[0]
-        : run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal))?.Label
+        : run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label
             ?? run.Set.Name;
 
     /// <summary>A run's trace; null if twins broke the protocol, which leaves a run without a result.</summary>
@@ -84,10 +84,9 @@ internal sealed class AnswerAudit
         IEnumerable<SymptomKind> graver =
             Enum.GetValues<SymptomKind>().Where(kind => kind < symptom.Kind && IsCounted(sample, kind));
         bool leads = HasOneSet
-            || answer.Favoured.Intersect([sample.Set, sample.Row], StringComparer.Ordinal).Any()
+            || answer.Favoured.Intersect([sample.Set, sample.Row]).Any()
             || answer.Praises(sample.Row);
-        bool isAvoidable = Samples.Any(rival =>
-            string.Equals(rival.Condition, sample.Condition, StringComparison.Ordinal) && !kinds.Any(rival.MayHave));
+        bool isAvoidable = Samples.Any(rival => rival.Condition == sample.Condition && !kinds.Any(rival.MayHave));
 
         if (!kinds.Intersect(Health(sample)).Any()) yield return $"`health` lacks {symptom.Kind}";
         if (!kinds.Any(kind => IsCounted(sample, kind))) yield return $"Problems does not count {symptom.Kind}";
@@ -103,7 +102,7 @@ internal sealed class AnswerAudit
 
     private IEnumerable<string> FalseAlarms(JudgedSample sample) =>
         from kind in Enum.GetValues<SymptomKind>()
-        let sameRow = Samples.Where(other => other.Row.Equals(sample.Row, StringComparison.Ordinal))
+        let sameRow = Samples.Where(other => other.Row == sample.Row)
         where (Health(sample).Contains(kind) && !sample.MayHave(kind))
             || (IsCounted(sample, kind) && !sameRow.Any(other => other.MayHave(kind)))
         select $"false alarm of {kind}";
@@ -127,6 +126,6 @@ internal sealed class AnswerAudit
     /// <summary>The symptoms that result.json gives a sample.</summary>
     private IEnumerable<SymptomKind> Health(JudgedSample sample) => result.Items("health")
         .Single(one => (one.Text("set"), one.At("condition")?.GetString()) == (sample.Set, sample.Condition))
-        .Items("symptoms").Select(symptom => symptom.Text("kind")!.Replace("-", "", StringComparison.Ordinal))
+        .Items("symptoms").Select(symptom => symptom.Text("kind")!.Replace("-", ""))
         .Select(name => Enum.Parse<SymptomKind>(name, ignoreCase: true));
 }

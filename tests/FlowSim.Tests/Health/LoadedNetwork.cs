@@ -17,7 +17,7 @@ internal static class LoadedNetwork
 
     /// <summary>The scenario, with some keys of its own.</summary>
     public static string Text(params string[] keys) => "format: 2\nscenarios:\n  - name: tiny\n    question: Why?\n    "
-        + string.Join("\n    ", keys.Concat(Usual).DistinctBy(line => line.Split(':')[0], StringComparer.Ordinal));
+        + string.Join("\n    ", keys.Concat(Usual).DistinctBy(line => line.Split(':')[0]));
 
     public static IReadOnlyList<PlannedRun> Planned(params string[] keys) =>
         Plan.Of(ScenarioFile.Of("s.yaml", Text(keys)));

@@ -20,7 +20,7 @@ public sealed class LostTransactionTests
         Assert.That(Causes("unsealed-transactions"), Is.EqualTo(pools.Append("slow collection-size-limit")));
         Assert.That(result.Sets.Where(set => result.LosesMore(set)), Is.EqualTo(["tx", "guarantees"]));
 
-        IEnumerable<string> Causes(string code) => result.Findings.Where(one => Strings.Same(one.Code, code))
+        IEnumerable<string> Causes(string code) => result.Findings.Where(one => one.Code == code)
             .Select(one => $"{one.Scope.Set} {one.Causes!.Single().Cause}");
     }
 

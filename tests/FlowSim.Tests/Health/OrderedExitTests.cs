@@ -26,7 +26,7 @@ public sealed class OrderedExitTests
             2 => Run(seed, key: $"faults: {faults}"),
             _ => Run(seed, rollouts: rollouts),
         };
-        Assert.That(run.Starts.CountBy(start => start.Node, StringComparer.Ordinal).Max(node => node.Value),
+        Assert.That(run.Starts.CountBy(start => start.Node).Max(node => node.Value),
             Is.AtLeast(3), "starts of one node");
         Assert.That(Symptoms.Of(run).Select(one => one.Kind), Does.Not.Contain(SymptomKind.CrashLoop));
     }

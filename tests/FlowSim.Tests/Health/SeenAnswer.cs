@@ -27,7 +27,7 @@ internal sealed class SeenAnswer
         [SymptomKind.OffSchedule] = "epoch ran .*(early|late|off schedule)",
     };
 
-    private static readonly Dictionary<string, double> Units = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, double> Units = new()
     {
         ["s"] = 1,
         ["min"] = 60,
@@ -74,10 +74,10 @@ internal sealed class SeenAnswer
 
     /// <summary>Whether the answer calls a set best or recommends it, in Results or in the conclusion.</summary>
     public bool Praises(string label) =>
-        parts.Results?.Rows.Any(row => Strings.Same(row.Label, $"{label} (recommended)")) is true
+        parts.Results?.Rows.Any(row => row.Label == $"{label} (recommended)") is true
         || Regex.IsMatch(conclusion, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
         || (conclusion.StartsWith("Recommended", StringComparison.Ordinal) && Favoured is [var first, ..]
-            && first.Equals(label, StringComparison.Ordinal));
+            && first == label);
 
     private static string Stalled(string stage) => $@"{stage}((,| and| or) \w+)* stalled (until the end, )?for";
 }

@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Generated;
 /// <summary>A network of a dozen nodes with a transaction pipeline, and the ways to break it.</summary>
 internal sealed class TinyNetwork(Choices draw)
 {
-    private readonly Dictionary<string, int> nodes = new(StringComparer.Ordinal)
+    private readonly Dictionary<string, int> nodes = new()
     {
         ["consensus"] = 4,
         ["collection"] = 1,

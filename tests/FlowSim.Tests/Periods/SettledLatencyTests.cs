@@ -37,7 +37,7 @@ public sealed class SettledLatencyTests
 
     /// <summary>The answer tells no verdict on a recovery that the runs cut short.</summary>
     private static bool IsJudged(ScenarioResult result, MetricEstimate one) =>
-        result.RankingMetrics.Contains(one.Metric, StringComparer.Ordinal) || result.Periods!.All(of => !of.LacksAfter);
+        result.RankingMetrics.Contains(one.Metric) || result.Periods!.All(of => !of.LacksAfter);
 
     private static IEnumerable<MetricEstimate> Settled(ScenarioResult result) =>
         from sample in result.Periods!

@@ -18,7 +18,7 @@ public sealed class ContentWorkTests
     public void Nodes_take_the_same_time_for_the_same_content(string key)
     {
         Processing processing = ProcessingOf(ProcessingFormat.Costs
-            .Single(cost => cost.Field.Key.Equals(key, StringComparison.Ordinal)).With(Some.FreeProcessing, Varied));
+            .Single(cost => cost.Field.Key == key).With(Some.FreeProcessing, Varied));
         long[] Times(int node) => [.. Line.Select(block => (key switch
         {
             "verify-chunk" => processing.Done(default, node, new Job.Verify(ResultOf(block, 0), 0)),

@@ -49,7 +49,7 @@ public sealed class ProcedureFormatTests
             "sweep: { upgrade-study.procedure-settings.soak-blocks: [5, 10] }"));
         Assert.That(runs.Select(run => run.Spec.Upgrade!.Procedures.SingleOrDefault()?.Settings.Single().Value),
             Is.EqualTo((double?[])[null, null, 5, 10]));
-        Assert.That(runs.Select(run => run.Id).Distinct(StringComparer.Ordinal).Count(), Is.EqualTo(3));
+        Assert.That(runs.Select(run => run.Id).Distinct().Count(), Is.EqualTo(3));
     }
 
     [Test]

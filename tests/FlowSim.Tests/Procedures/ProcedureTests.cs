@@ -300,8 +300,8 @@ public sealed class ProcedureTests
     [Test]
     public void A_late_operators_node_restarts_when_the_operator_returns()
     {
-        Performed run = InStudy(All, Rolling.Replace("waves: 1", "waves: 1, late: { share: 34%, by: 30s }",
-            StringComparison.Ordinal) + ", change: { chunks-affected: 0% }");
+        Performed run = InStudy(All, Rolling.Replace("waves: 1", "waves: 1, late: { share: 34%, by: 30s }")
+            + ", change: { chunks-affected: 0% }");
         double[] stops = run.Times<Notice.Stopped>(Role.Execution);
         Assert.That(stops.Select(at => at - stops[0]), Is.EqualTo([0, 0, 60 + 30]));
 

@@ -41,7 +41,7 @@ internal static class SomeProcedure
                 "epoch: { views: 20000, target-view-time: 800ms }",
                 "upgrade: { images: [ { name: old, version: 0.50.0 }, { name: new, version: 0.50.1 } ], "
                 + $"{Quick}, rollouts: [ {{ image: new, of: {{ role: execution }}, from: 10s, {rollout} }} ] }}",
-            ]).DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal)) + "\n";
+            ]).DistinctBy(key => key.Split(':')[0])) + "\n";
 
     public static Performed InScript(Func<Operators, Steps> process, params string[] keys) =>
         With(process, () => new Performed(Plan.Of(ScenarioFile.Of("s.yaml", Scripted(keys: keys)))[0]));

@@ -18,7 +18,7 @@ internal static class DocumentedApi
             .Select(block => block.Groups[1].Value).Concat(Repository.Files(".cs.txt").Select(Repository.Text)));
         HashSet<string> names = new(
             Regex.Matches(Regex.Replace(code, "(?m)(//|^#|^using ).*", ""), @"(?<![.\w])[A-Z]\w+")
-                .Select(name => name.Value), StringComparer.Ordinal);
+                .Select(name => name.Value));
         return types.Where(type => !type.IsNested && names.Contains(type.Name));
     }
 

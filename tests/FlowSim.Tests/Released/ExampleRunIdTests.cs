@@ -27,7 +27,7 @@ public sealed class ExampleRunIdTests
     [TestCaseSource(nameof(Examples))]
     public void An_example_keeps_its_run_ids(string name)
     {
-        Dictionary<string, string[]> plans = new(StringComparer.Ordinal);
+        Dictionary<string, string[]> plans = [];
         foreach ((string archive, Release release) in Archives.Zip(releases))
         {
             string file = release.PathOf(name);
@@ -45,7 +45,7 @@ public sealed class ExampleRunIdTests
 
     /// <remarks>Only the full size has the two slowest. The study rare-restore screens seeds too, and rolling-plan has
     /// the same bugs.</remarks>
-    private static IEnumerable<string> Examples() => Archives.SelectMany(ExamplesIn).Distinct(StringComparer.Ordinal)
+    private static IEnumerable<string> Examples() => Archives.SelectMany(ExamplesIn).Distinct()
         .Where(name => Sizes.AreFull || Path.GetFileName(name) is not ("mainnet-upgrade.yaml" or "bug-plans.yaml"));
 
     private static string[] ExamplesIn(string archive)

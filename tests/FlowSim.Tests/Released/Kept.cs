@@ -17,7 +17,7 @@ internal static class Kept
         int metric = Array.IndexOf(then[0], "metric");
         if (metric >= 0)
         {
-            HashSet<string> known = new(then.Select(row => row[metric]), StringComparer.Ordinal);
+            HashSet<string> known = new(then.Select(row => row[metric]));
             now = [.. now.Where((row, line) => line == 0 || known.Contains(row.ElementAtOrDefault(metric) ?? ""))];
         }
 
@@ -39,7 +39,7 @@ internal static class Kept
                 if (corrected is not null && IsNumber(was) && IsNumber(cell)
                     && (metric >= 0 ? then[line][metric] : then[0][column])
                     .StartsWith(corrected, StringComparison.Ordinal)) continue;
-                if (!was.Equals(cell, StringComparison.Ordinal))
+                if (was != cell)
                     yield return $"row {line + 1}, {then[0][column]}: '{cell}' instead of '{was}'";
             }
         }
@@ -54,7 +54,7 @@ internal static class Kept
 
         IEnumerable<string> Changes(JsonNode? then, JsonNode? now, string path) => (then, now) switch
         {
-            _ when free.Contains(path.TrimStart('.'), StringComparer.Ordinal) => [],
+            _ when free.Contains(path.TrimStart('.')) => [],
             (JsonObject was, JsonObject) when IsUnmeasuredRecovery(was) => [],
             (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
                 ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
@@ -101,8 +101,7 @@ internal static class Kept
         if (Array.IndexOf(then[0], "metric") is >= 0 and var metric)
         {
             string[] scenarios = [.. then.Where(row => row[metric] is Expired).Select(row => row[0])];
-            return [.. now.Where(row =>
-                row.ElementAtOrDefault(metric) is not Expired || scenarios.Contains(row[0], StringComparer.Ordinal))];
+            return [.. now.Where(row => row.ElementAtOrDefault(metric) is not Expired || scenarios.Contains(row[0]))];
         }
 
         int value = Array.FindIndex(then[0], heading => heading.Split(' ')[0] is Expired);
@@ -164,5 +163,5 @@ internal static class Kept
         : [];
 
     public static bool IsNarrowed(string path, string change) =>
-        Narrowed(path).Any(name => change.Contains($"{name}: ", StringComparison.Ordinal));
+        Narrowed(path).Any(name => change.Contains($"{name}: "));
 }

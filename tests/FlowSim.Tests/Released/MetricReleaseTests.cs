@@ -16,7 +16,7 @@ public sealed class MetricReleaseTests
     public void Each_metric_has_the_release_that_added_it()
     {
         // These were released in the group of the release before, and stay there.
-        Dictionary<string, string> released = new(StringComparer.Ordinal)
+        Dictionary<string, string> released = new()
         {
             ["halt-risk"] = "0.4.0",
             ["operator-actions"] = "0.4.0",

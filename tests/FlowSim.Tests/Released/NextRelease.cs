@@ -11,7 +11,7 @@ public sealed class NextRelease
     {
         string path = Path.Combine(TestContext.CurrentContext.TestDirectory, "surface.txt");
         File.WriteAllLines(path, Surface.Lines());
-        Assert.That(File.ReadLines(path).Select(line => line.Split(' ')[0]).Distinct(StringComparer.Ordinal),
+        Assert.That(File.ReadLines(path).Select(line => line.Split(' ')[0]).Distinct(),
             Is.EquivalentTo(new[] { "choice", "command", "exit", "flag", "key", "metric", "value", "word" }));
     }
 

@@ -14,7 +14,7 @@ public sealed class OlderRunsTests
     {
         using Release then = new(commit);
         string hint = then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un")).Output.Split('\n')
-            .Single(line => line.Contains("flowsim records", StringComparison.Ordinal));
+            .Single(line => line.Contains("flowsim records"));
         Assert.That(then.Call(Example.Words(hint.Split("flowsim ")[1])).Code, Is.Zero);
         Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
             Nights.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(WrongRun.Broken))
@@ -90,7 +90,7 @@ public sealed class OlderRunsTests
     [Test]
     public void Cached_runs_are_judged_by_the_metrics_and_margins_of_their_scenario()
     {
-        using Tiny tiny = new(Tiny.Text.Replace("1..2", "1..10", StringComparison.Ordinal) + """
+        using Tiny tiny = new(Tiny.Text.Replace("1..2", "1..10") + """
 
                 faults: [ { crash: { nodes: [consensus-001] }, during: 0s.. } ]
                 decides: [mean-view-time]
@@ -102,7 +102,7 @@ public sealed class OlderRunsTests
             Is.EqualTo(Row(tiny.Derived)).And.Contain("differs"));
 
         static string Row(string folder) => File.ReadLines(Path.Combine(folder, "compare.csv"))
-            .Last(line => line.Contains(",mean-view-time,", StringComparison.Ordinal))
+            .Last(line => line.Contains(",mean-view-time,"))
             .Split([",s.yaml,", ",records,"], StringSplitOptions.None)[0];
     }
 

@@ -21,7 +21,7 @@ internal static class PlannedIds
     /// <summary>Removes the hashes that <see cref="SampledLines"/> leaves out.</summary>
     public static string[] Sampled(string[] lines) =>
     [
-        .. lines.GroupBy(line => string.Join(' ', line.Split(' ')[..^2]), StringComparer.Ordinal)
+        .. lines.GroupBy(line => string.Join(' ', line.Split(' ')[..^2]))
             .SelectMany(set => set.Select((line, i) => i == 0 ? line : line[..(line.LastIndexOf(' ') + 1)])),
     ];
 

@@ -37,16 +37,15 @@ public sealed class PruneTests
         using Release then = new(Release.Sixth);
         string results = then.PathOf("host/results"), id = new('a', 64);
         StoredFile old = RecordStore.In(results, Assert.Fail).Files().First();
-        string path = Path.Combine(results, name.Replace("ID", id, StringComparison.Ordinal)
-            .Replace("BUILD", Build.ShortOf(old.Build), StringComparison.Ordinal));
+        string path = Path.Combine(results, name.Replace("ID", id).Replace("BUILD", Build.ShortOf(old.Build)));
         string damaged = Path.Combine(results, "records", "2-of-2.shard");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, text.Replace("ID", id, StringComparison.Ordinal));
+        File.WriteAllText(path, text.Replace("ID", id));
         File.WriteAllText(damaged, "flowsim-shard/1 cut");
         Aged(results);
         then.Call("records", "--out", results, "--prune");
         Assert.That(((string[])[path, old.Path, damaged]).Where(File.Exists), Is.EqualTo([path]));
-        if (text.Contains("ID", StringComparison.Ordinal))
+        if (text.Contains("ID"))
             Assert.That(then.Call("records", "--out", results, "--program", "aaaa").Error, Does.Contain("newer"));
     }
 

@@ -13,7 +13,7 @@ public sealed class PublicApiTests
     public void Every_public_name_is_released_or_listed()
     {
         string[] added = [.. Repository.Assemblies.SelectMany(assembly => Names(assembly.Location))
-            .Except(Repository.Files("-api.tar.gz").SelectMany(Released), StringComparer.Ordinal)
+            .Except(Repository.Files("-api.tar.gz").SelectMany(Released))
             .Order(StringComparer.Ordinal)];
         string path = Path.Combine(Repository.Root, Additions);
         if (Environment.GetEnvironmentVariable(Wording.UpdateVariable) is "1")
@@ -21,8 +21,8 @@ public sealed class PublicApiTests
         string[] listed = File.ReadAllLines(path);
         string[] changes =
         [
-            .. added.Except(listed, StringComparer.Ordinal).Select(name => $"+ {name}"),
-            .. listed.Except(added, StringComparer.Ordinal).Select(name => $"- {name}"),
+            .. added.Except(listed).Select(name => $"+ {name}"),
+            .. listed.Except(added).Select(name => $"- {name}"),
         ];
         Assert.That(changes, Is.Empty, $"""
             The public API differs from the releases and {Additions}:
@@ -35,7 +35,7 @@ public sealed class PublicApiTests
     /// <summary>Updating the list of additions does not satisfy this test.</summary>
     [Test]
     public void The_documented_API_reaches_every_new_public_type() => Assert.That(
-        Unreached().Except(Repository.Files("-api.tar.gz").SelectMany(Released), StringComparer.Ordinal), Is.Empty,
+        Unreached().Except(Repository.Files("-api.tar.gz").SelectMany(Released)), Is.Empty,
         "Make these types internal: the projects share their internals.");
 
     [Test]
@@ -43,7 +43,7 @@ public sealed class PublicApiTests
     {
         Type[] met = [typeof(Simulate), typeof(Decision), typeof(LeaderInput), typeof(Notice.Finalized)];
         Type[] machinery = [typeof(SweepPlot), typeof(Worker), typeof(ValidateCommand)];
-        Assert.That(met.Concat(machinery).Select(NameOf).Intersect(Unreached(), StringComparer.Ordinal),
+        Assert.That(met.Concat(machinery).Select(NameOf).Intersect(Unreached()),
             Is.EquivalentTo(machinery.Select(NameOf)));
     }
 

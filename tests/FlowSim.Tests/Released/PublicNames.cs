@@ -63,7 +63,7 @@ internal sealed class PublicNames(MetadataReader reader) : ISignatureTypeProvide
         ILookup<bool, MethodDefinition> methods =
             type.GetMethods().Select(reader.GetMethodDefinition).Where(IsOffered).ToLookup(IsAccessor);
         IEnumerable<string> properties = methods[true].Select(method => reader.GetString(method.Name).Split('_', 2))
-            .GroupBy(parts => parts[1], parts => parts[0], StringComparer.Ordinal)
+            .GroupBy(parts => parts[1], parts => parts[0])
             .Select(one => $"{one.Key} {{ {string.Join("; ", one.Order(StringComparer.Ordinal))}; }}");
         return [name, .. fields.Concat(properties).Concat(methods[false].Select(Signature))
             .Select(member => $"{name}.{member}")];

@@ -14,12 +14,12 @@ public sealed class ReleasedPlanTests
         using Release then = new(archive);
         string build = RecordStore.In(then.PathOf("results"), Assert.Fail).Files().First().Build;
         (UInt128 Id, RunKey Key)[] released = [.. new NameFiles(then.PathOf("plans/results")).Of(build)];
-        string[] variants = [.. released.Select(run => run.Key.Scenario).Distinct(StringComparer.Ordinal)];
+        string[] variants = [.. released.Select(run => run.Key.Scenario).Distinct()];
         (UInt128 Id, RunKey Key)[] planned = StoredReading.Of(build, () => Directory.GetFiles(then.PathOf("plans"))
             .SelectMany(path => Plan.Of(ScenarioFile.Of(new Closure(path), others: variants)))
             .Select(run => (RunId.Short(RunId.Recorded(build, run.Asked, isWatched: true)), run.Key)).ToArray());
         Assert.That(released, Has.Length.GreaterThan(500));
-        Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(StringComparer.Ordinal), Is.Empty,
+        Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(), Is.Empty,
             $"the planner changed: keep its old behaviour for the {nameof(PlannerVersion)} of {nameof(StoredReading)}");
     }
 

@@ -94,13 +94,13 @@ public sealed class RepeatedCommandTests(string commit)
     /// <remarks>Only a check that passes keeps a copy of the scenario file.</remarks>
     [Test]
     public void Every_released_file_is_written() => Assert.That(
-        Files("").Except(corrected.Select(name => $"{name}/accepted.yaml"), StringComparer.Ordinal)
+        Files("").Except(corrected.Select(name => $"{name}/accepted.yaml"))
             .Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
     [Test]
     public void Csv_cells_keep_their_positions_and_values() =>
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
-            .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms", StringComparison.Ordinal))
+            .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms"))
             .Where(change => !Kept.HasUnjudgedSchedule(name) || !Kept.IsOfSchedule(change))
             .Where(change => !Kept.IsNarrowed(name, change))
             // A correction: times during a stall were multiplied by the compression factor.
@@ -111,7 +111,7 @@ public sealed class RepeatedCommandTests(string commit)
     [Test]
     public void Runs_keep_their_names() => AssertUnchanged("runs.csv", name =>
         Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed") is [_, ..] names
-        && names.SequenceEqual(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed"), StringComparer.Ordinal)
+        && names.SequenceEqual(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed"))
             ? []
             : ["the names differ"]);
 
@@ -119,27 +119,26 @@ public sealed class RepeatedCommandTests(string commit)
     public void Corrected_files_keep_their_scenarios()
     {
         foreach (string name in Files(".csv").Where(name => IsCorrected(name)
-            && !name.Contains('/', StringComparison.Ordinal)))
-            Assert.That(Kept.Cells(Text($"now/{name}"), "scenario").Distinct(StringComparer.Ordinal),
-                Is.SupersetOf(Kept.Cells(Text($"results/{name}"), "scenario").Distinct(StringComparer.Ordinal)), name);
+            && !name.Contains('/')))
+            Assert.That(Kept.Cells(Text($"now/{name}"), "scenario").Distinct(),
+                Is.SupersetOf(Kept.Cells(Text($"results/{name}"), "scenario").Distinct()), name);
     }
 
     [Test]
     public void Json_files_keep_their_fields_and_values()
     {
-        HashSet<string> metrics =
-            new(Release.Offered(commit, "metric").Select(heading => heading.Split(' ')[0]), StringComparer.Ordinal);
+        HashSet<string> metrics = new(Release.Offered(commit, "metric").Select(heading => heading.Split(' ')[0]));
         AssertUnchanged(".json", name =>
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
                     "file", "program", "answer", "historyNotes")
-                .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
+                .Where(change => !Free.Any(member => change.Contains(member)))
                 .Where(change => !Kept.IsRewording(change) && !Kept.IsNarrowed(name, change))
                 // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
                 .Where(change => name is not "studies/late/result.json"
-                    || !change.Contains(".claims: ", StringComparison.Ordinal))
+                    || !change.Contains(".claims: "))
                 // A correction: under the condition 'crash', the latency is judged by period.
                 .Where(change => name is not "sample/pace/result.json"
-                    || !change.Contains("].decision.open: ", StringComparison.Ordinal))
+                    || !change.Contains("].decision.open: "))
                 // A correction: the limits of a nightly pool held for one look only.
                 .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",
                     RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
@@ -165,7 +164,7 @@ public sealed class RepeatedCommandTests(string commit)
     /// <summary>A correction: a rollback loads the state. If that takes only as long as reaching the ledger service,
     /// the released values must return. The edit adds no line, as results quote line numbers.</summary>
     private static void ShortenLoading(string file) => File.WriteAllText(file, File.ReadAllText(file)
-        .Replace("name: repair", "<<: { name: repair, processing: { load-state: 8s } }", StringComparison.Ordinal));
+        .Replace("name: repair", "<<: { name: repair, processing: { load-state: 8s } }"));
 
     private void AssertUnchanged(string ending, Func<string, IEnumerable<string>> changesIn)
     {
@@ -178,9 +177,9 @@ public sealed class RepeatedCommandTests(string commit)
     private IEnumerable<string> Files(string ending) => Release.Offered(commit, "file")
         .Where(name => name.EndsWith(ending, StringComparison.Ordinal) && !IsLeftOut(name));
 
-    private bool IsLeftOut(string name) => leftOut.Contains(name.Split('/', '.')[0], StringComparer.Ordinal);
+    private bool IsLeftOut(string name) => leftOut.Contains(name.Split('/', '.')[0]);
 
-    private bool IsCorrected(string name) => corrected.Contains(name, StringComparer.Ordinal);
+    private bool IsCorrected(string name) => corrected.Contains(name);
 
     /// <summary>A correction: in these scenarios, a diverged node keeps exiting, which is a symptom.</summary>
     private bool CountsCrashLoops(string name) => commit is "0ba6110b"
@@ -207,7 +206,7 @@ public sealed class RepeatedCommandTests(string commit)
     private string Exact(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
         .Where(row => commit is not "0ba6110b" || name is not "nightly.csv"
             || !row.StartsWith("rates,", StringComparison.Ordinal)
-            || !row.Contains(",symptoms,", StringComparison.Ordinal))
+            || !row.Contains(",symptoms,"))
         .Where((row, line) => line == 0 || !IsUnjudgedRow(name, row))
         .Where((row, line) => line == 0 || !(IsCorrected(name) || IsCorrected(row.Split(',', '@')[0]))));
 

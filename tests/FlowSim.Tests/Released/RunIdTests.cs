@@ -10,7 +10,7 @@ namespace FlowSim.Tests.Released;
 /// <summary>A new optional input changes the id of no existing run.</summary>
 public sealed class RunIdTests
 {
-    private static readonly HashSet<string> NoMembers = new(StringComparer.Ordinal);
+    private static readonly HashSet<string> NoMembers = [];
 
     /// <summary>The expected hashes were computed with the assemblies of those releases. If one differs, a member was
     /// renamed or <see cref="ReleasedMembers"/> was edited: undo that.</summary>
@@ -19,7 +19,7 @@ public sealed class RunIdTests
     public void Every_released_type_has_its_released_text(string release, string hash)
     {
         IReadOnlySet<string> members = release is "0.2.0" ? ReleasedMembers.Fourth : ReleasedMembers.Third;
-        HashSet<string> names = new(members.Select(name => name[..name.LastIndexOf('.')]), StringComparer.Ordinal);
+        HashSet<string> names = new(members.Select(name => name[..name.LastIndexOf('.')]));
         byte[] texts = [.. Inputs().Where(type => !type.IsAbstract && names.Contains(ReleasedMembers.NameOf(type)))
             .OrderBy(ReleasedMembers.NameOf, StringComparer.Ordinal).Select(RuntimeHelpers.GetUninitializedObject)
             .SelectMany(blank => release is "0.2.0" ? CanonicalForm.Json(blank) : CanonicalForm.Json(blank, members))];
@@ -45,7 +45,7 @@ public sealed class RunIdTests
     [Test]
     public void Any_new_member_with_another_value_changes_the_text() => Assert.That(
         Variants.Of(typeof(RunSpec)).Select(one => Encoding.UTF8.GetString(CanonicalForm.Json(one.Value!, NoMembers)))
-            .CountBy(text => text, StringComparer.Ordinal).Select(text => text.Value), Has.All.EqualTo(1));
+            .CountBy(text => text).Select(text => text.Value), Has.All.EqualTo(1));
 
     [Test]
     public void Zero_is_no_default_where_null_is_possible()

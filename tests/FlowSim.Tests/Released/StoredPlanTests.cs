@@ -55,7 +55,7 @@ public sealed class StoredPlanTests
         var plan = StoredPlan.Of(file, name, runs, isSearch: false);
         Edit(path, old, edited);
         Assert.That(Plan.Of(ScenarioFile.Load(path)).Select(run => run.Asked)
-            .Intersect(Plan.Of(file).Select(run => run.Asked), StringComparer.Ordinal), Is.Empty);
+            .Intersect(Plan.Of(file).Select(run => run.Asked)), Is.Empty);
         new PlanFiles(then.PathOf("own"), build)
             .Write(plan with { Files = plan.Files with { Root = File.ReadAllBytes(path) } });
         AssertReleasedReports(then, $"{name}/{name}", Opened(then, "own", Build030, "--file", path));
@@ -141,7 +141,7 @@ public sealed class StoredPlanTests
         string baseline = Baseline.PathOf(tiny.Scenario);
         if (acceptedBy is "other build") Edit(baseline, Build.Id, "0123456789ab");
         File.WriteAllLines(baseline, File.ReadAllLines(baseline)
-            .Where(line => acceptedBy is not "0.4.0" || !line.Contains(HostChange.Mark, StringComparison.Ordinal)));
+            .Where(line => acceptedBy is not "0.4.0" || !line.Contains(HostChange.Mark)));
         Assert.That(Host<Patient>(tiny, "check", "--workers", "1"),
             Does.Contain(cause).And.Not.Contain("the cause is the FlowSim build"));
     }

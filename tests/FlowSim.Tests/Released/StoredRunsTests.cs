@@ -21,8 +21,7 @@ public sealed class StoredRunsTests
             .Where(name => name.EndsWith("runs.csv", StringComparison.Ordinal)))
         {
             string released = File.ReadAllText(then.PathOf($"results/{name}"));
-            string[] columns =
-                [.. released.Split('\n')[0].Split(',').Except(["file", "program"], StringComparer.Ordinal)];
+            string[] columns = [.. released.Split('\n')[0].Split(',').Except(["file", "program"])];
             Assert.That(Kept.Cells(File.ReadAllText(Path.Combine(folder, name.Split('/', 2)[1])), columns),
                 Is.EqualTo(Kept.Cells(released, columns)), name);
         }
@@ -245,7 +244,7 @@ public sealed class StoredRunsTests
     {
         string text = File.ReadAllText(path);
         Assert.That(text, Does.Contain(old));
-        File.WriteAllText(path, text.Replace(old, now, StringComparison.Ordinal));
+        File.WriteAllText(path, text.Replace(old, now));
     }
 
     /// <summary>Runs <c>records</c> and returns the folder of its reports.</summary>

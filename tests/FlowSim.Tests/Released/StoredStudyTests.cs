@@ -198,8 +198,7 @@ public sealed class StoredStudyTests
         using Tiny tiny = new();
         tiny.Run();
         string other = tiny.PathOf("t.yaml");
-        File.WriteAllText(other, Tiny.Text.Replace("800ms", "900ms", StringComparison.Ordinal)
-            .Replace("1..2", "1..3", StringComparison.Ordinal));
+        File.WriteAllText(other, Tiny.Text.Replace("800ms", "900ms").Replace("1..2", "1..3"));
         CommandLine.Run(["run", other, "--out", tiny.Results, "--workers", "1"], TextWriter.Null, TextWriter.Null);
         string now = OfThisBuild(tiny);
         Assert.That(Column(now, "runs.csv", "digest"), Is.EqualTo(Column(tiny.Derived, "runs.csv", "digest")));
@@ -219,7 +218,7 @@ public sealed class StoredStudyTests
         if (gaps.Length > 0) Directory.Delete(tiny.PathOf("results/.plans"), recursive: true);
         string now = OfThisBuild(tiny);
         Assert.That(Scenario(now)["sets"]!.AsArray().Select(set => set!.ToString()), Is.EqualTo(sets.Split(' ')));
-        Assert.That(Column(now, "runs.csv", "set").Distinct(StringComparer.Ordinal), Is.EqualTo(sets.Split(' ')));
+        Assert.That(Column(now, "runs.csv", "set").Distinct(), Is.EqualTo(sets.Split(' ')));
         Assert.That(string.Join(' ', GapsIn(now, "")), Is.EqualTo(gaps));
     }
 
@@ -298,7 +297,7 @@ public sealed class StoredStudyTests
         string released = then.PathOf($"results/{scenario}"), now = Path.Combine(folder, scenario.Split('/')[1]);
         // 'compare' wrote these two, with all metrics.
         string[] files = [.. Directory.GetFiles(released).Select(path => Path.GetFileName(path))
-            .Except(["compare.md", "compare.csv"], StringComparer.Ordinal)];
+            .Except(["compare.md", "compare.csv"])];
         Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.SupersetOf(files));
         // An arm of this study halts, and 0.3.0 took the values that the halt cut short as exact.
         string[] corrected = scenario is not "compressed/compressed" ? []
@@ -312,7 +311,7 @@ public sealed class StoredStudyTests
         string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
             !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change)
-            && !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
+            && !corrected.Any(name => change.Contains($".{name}: "))).Take(5),
             Is.Empty, scenario);
         Assert.That(Scenario(now)["notStored"]?.ToJsonString(),
             Is.EqualTo(scenario is "own/own" ? """["block-shares"]""" : null), scenario);
@@ -322,12 +321,12 @@ public sealed class StoredStudyTests
     private static void AssertSame(string released, string now, string table, params string[] except)
     {
         string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
-            .Except([.. Origin, .. except], StringComparer.Ordinal).Where(IsKept)];
+            .Except([.. Origin, .. except]).Where(IsKept)];
         // A table with a row per metric gains rows with each new metric.
-        string[] added = !columns.Contains("metric", StringComparer.Ordinal) ? []
-            : [.. Column(now, table, "metric").Except(Column(released, table, "metric"), StringComparer.Ordinal)];
+        string[] added = !columns.Contains("metric") ? []
+            : [.. Column(now, table, "metric").Except(Column(released, table, "metric"))];
         Assert.That(Column(now, table, columns)
-                .Where(row => !added.Any(metric => row.Contains($",{metric},", StringComparison.Ordinal)))
+                .Where(row => !added.Any(metric => row.Contains($",{metric},")))
                 .Where(IsKept),
             Is.EqualTo(Column(released, table, columns).Where(IsKept)), Path.Combine(now, table));
 
@@ -336,7 +335,7 @@ public sealed class StoredStudyTests
     }
 
     internal static void Edit(string path, string old, string now) =>
-        File.WriteAllText(path, File.ReadAllText(path).Replace(old, now, StringComparison.Ordinal));
+        File.WriteAllText(path, File.ReadAllText(path).Replace(old, now));
 
     internal static string[] Column(string folder, string table, params string[] columns) =>
         Kept.Cells(File.ReadAllText(Path.Combine(folder, table)), columns);

@@ -28,7 +28,7 @@ public sealed class ThirdReleaseTests
         var cache = RecordStore.In(then.PathOf("now"), Assert.Fail);
         foreach (PlannedRun run in ((string[])["sample.yaml", "nightly.yaml"])
             .SelectMany(name => Plan.Of(ScenarioFile.Load(then.PathOf(name))))
-            .Where(run => WithoutFollowers.Contains(run.Key.Scenario, StringComparer.Ordinal)))
+            .Where(run => WithoutFollowers.Contains(run.Key.Scenario)))
         {
             cache.Publish(new RunRecorder(run.Id, run.Spec, run.Scenario.WarmupViews)
                 .Simulate(run.Key, run.IsWatched, [], Seams.Default with { HasFreeViewChanges = true }, default));
@@ -73,7 +73,7 @@ public sealed class ThirdReleaseTests
         JsonNode today = Json("now/nightly/check.json");
         Assert.That((string?)today["file"], Is.EqualTo(then.PathOf("nightly.yaml")));
         Assert.That(Kept.JsonChanges(Json("results/nightly/check.json"), today, "file", "program", "answer")
-                .Select(change => Regex.Replace(change.Split(':')[0], @"\[\d+\]", "")).Distinct(StringComparer.Ordinal),
+                .Select(change => Regex.Replace(change.Split(':')[0], @"\[\d+\]", "")).Distinct(),
             Is.EquivalentTo((string[])[".unchanged", ".runs.state", ".runs.digest"]));
     }
 
@@ -107,7 +107,7 @@ public sealed class ThirdReleaseTests
         foreach (StoredRun run in runs)
         {
             // A shard stores neither the finality histogram nor the series of views.
-            string file = Records("results").Single(file => file.Contains(run.Id, StringComparison.Ordinal));
+            string file = Records("results").Single(file => file.Contains(run.Id));
             AssertWhole(run.Read(default), file, "finality", "views");
         }
     }

@@ -77,7 +77,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
         if (amount.Unit is "" && NumbersOfRuns.Any(runs => amount.Number.Value == runs)) return true;
         string inUnits = Pattern(@"(?<=\d)(s|m|h)\b")
             .Replace(study.Yaml, unit => unit.Value is "m" ? " min" : $" {unit}")
-            .Replace("..", " to ", StringComparison.Ordinal);
+            .Replace("..", " to ");
         IEnumerable<double> periods = Pattern(@"(?<from>\d+) s to (?<until>\d+) s").Matches(inUnits)
             .Select(period => (double)period.Whole("until") - period.Whole("from"));
         return AmountsIn(inUnits).Where(amount.MayBeWrittenAs)
@@ -86,8 +86,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
     }
 
     private IEnumerable<string> RepeatedFacts() =>
-        from same in study.Sentences.SelectMany(one => FactsOf(one).Distinct(StringComparer.Ordinal), Tuple.Create)
-            .GroupBy(told => told.Item2, told => told.Item1, StringComparer.Ordinal)
+        from same in study.Sentences.SelectMany(one => FactsOf(one).Distinct(), Tuple.Create)
+            .GroupBy(told => told.Item2, told => told.Item1)
         where same.Count() > 1
         select $"'{same.Key}' is repeated: {string.Join(" | ", same)}";
 

@@ -26,7 +26,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     public IEnumerable<string> Violations() =>
     [
-        .. Repetitions(), .. Praised().Distinct(StringComparer.Ordinal).SelectMany(GravestProblem), .. Counts(),
+        .. Repetitions(), .. Praised().Distinct().SelectMany(GravestProblem), .. Counts(),
         .. study.Sentences.SelectMany(Estimates), .. study.Sentences.SelectMany(Changes), .. Unlabelled(),
         .. Leads(),
     ];

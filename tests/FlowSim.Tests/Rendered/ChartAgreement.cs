@@ -24,10 +24,9 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
                 _ => [.. OfKind(Name is "map" ? "map" : "tradeoff")],
             };
 
-            IEnumerable<JsonElement> OfKind(string kind) => all.Where(one => Strings.Same(one.Text("kind"), kind));
+            IEnumerable<JsonElement> OfKind(string kind) => all.Where(one => one.Text("kind") == kind);
 
-            JsonElement[] Named(string name) =>
-                [.. OfKind("intervals").Where(one => Strings.Same(one.Text("name"), name))];
+            JsonElement[] Named(string name) => [.. OfKind("intervals").Where(one => one.Text("name") == name)];
         }
     }
 
@@ -59,7 +58,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
     /// <summary>The report has no chart of divergence by set if its chart of values has the same rows.</summary>
     private bool IsAmongValues() => (this with { Name = "decides" }).Charts
         .SelectMany(chart => Read<Facet>(chart, "facets"))
-        .Where(facet => facet.Axis.Contains("diverge", StringComparison.Ordinal))
+        .Where(facet => facet.Axis.Contains("diverge"))
         .Any(facet => facet.Rows.All(row => row.Marks is [] || Figure.Has(row.Text)));
 
     private static T[] Read<T>(JsonElement chart, string name) =>
@@ -94,7 +93,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
     private IEnumerable<(Mark[] Across, Mark[] Up, TradeView? View)> Panels()
     {
         foreach (TradeView view in Charts.SelectMany(chart => Read<TradeView>(chart, "views"))
-            .GroupBy(view => view.Title, StringComparer.Ordinal).SelectMany(views => views))
+            .GroupBy(view => view.Title).SelectMany(views => views))
         {
             var both = view.Across.Rows.Zip(view.Up.Rows, (x, y) => x.Marks.Zip(y.Marks))
                 .SelectMany(one => one).ToArray();
@@ -108,7 +107,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
             yield break;
         }
 
-        foreach (var axis in facets.GroupBy(facet => facet.Axis, StringComparer.Ordinal))
+        foreach (var axis in facets.GroupBy(facet => facet.Axis))
             yield return ([.. axis.SelectMany(facet => facet.Marks)], [], null);
     }
 

@@ -39,13 +39,13 @@ internal sealed class ExportedFigure(string svg)
     }
 
     /// <summary>Whether it has a text, wherever that is wrapped.</summary>
-    public bool Has(string text) => Packed(Text).Contains(Packed(text), StringComparison.Ordinal);
+    public bool Has(string text) => Packed(Text).Contains(Packed(text));
 
     /// <summary>The horizontal centre of a tick's label.</summary>
     public double TickAt(string label) => PointsIn(
-        Texts.First(one => Strings.Same(one.Value.Trim(), label)).Attribute("transform")!.Value)[0].X;
+        Texts.First(one => one.Value.Trim() == label).Attribute("transform")!.Value)[0].X;
 
-    private static string Packed(string text) => text.Replace(" ", "", StringComparison.Ordinal);
+    private static string Packed(string text) => text.Replace(" ", "");
 
     private static (double X, double Y)[] PointsOf(XElement path) => PointsIn(path.Attribute("d")!.Value);
 

@@ -85,7 +85,7 @@ public sealed class FigureCaseTests
 
         foreach ((string right, string wrong) in new[] { ("gentle", "x"), ("\"2.25", "\"2"), ("\"2.75", "\"2") })
         {
-            ExportedFigure damaged = new(plot.Figure.Svg.Replace(right, wrong, StringComparison.Ordinal));
+            ExportedFigure damaged = new(plot.Figure.Svg.Replace(right, wrong));
             Assert.That((plot with { Figure = damaged }).Faults(), Is.Not.Empty, right);
         }
     }
@@ -99,6 +99,6 @@ public sealed class FigureCaseTests
         Assert.That(code, Is.Zero, error);
         ChartAgreement[] all = ChartAgreement.Of(tiny);
         Assert.That(all.SelectMany(one => one.Faults(), (one, fault) => $"{one.Name} {fault}"), Is.Empty);
-        return all.ToDictionary(one => one.Name, StringComparer.Ordinal);
+        return all.ToDictionary(one => one.Name);
     }
 }

@@ -31,7 +31,7 @@ public sealed class LayoutCaseTests
 
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
-                .Union(["halt", "unsealed-transactions", "divergence"], StringComparer.Ordinal)));
+                .Union(["halt", "unsealed-transactions", "divergence"])));
         Assert.That(parts.Results!.Columns[1].Cells[1].Text, Does.StartWith("≥"));
         Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));

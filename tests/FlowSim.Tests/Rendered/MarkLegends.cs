@@ -28,7 +28,7 @@ internal static class MarkLegends
             ShownCell.In(table).Select(cell => $"{cell.Row}\n{cell.Heading}\n{cell.Text}{cell.Marks}"));
         HashSet<string> marks = [.. Pattern(Mark).Matches($"{table.Caption}\n{shown}").Select(mark => mark.Value)];
         string[] explained = [.. table.Notes.Select(note => Pattern(@"^[^\w']|^[a-z ]+(?=:)").Match(note).Value)];
-        return marks.Except(explained, StringComparer.Ordinal).Select(mark => $"no legend for '{mark}'")
+        return marks.Except(explained).Select(mark => $"no legend for '{mark}'")
             .Concat(explained.Where(mark => mark.Says(@"^\W") && !marks.Contains(mark))
                 .Select(mark => $"a legend for the unused '{mark}'"));
     }

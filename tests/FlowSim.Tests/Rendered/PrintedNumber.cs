@@ -41,8 +41,7 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
 /// <summary>Searches rendered text.</summary>
 internal static class TextSearch
 {
-    private static readonly System.Collections.Concurrent.ConcurrentDictionary<string, Regex> Known =
-        new(StringComparer.Ordinal);
+    private static readonly System.Collections.Concurrent.ConcurrentDictionary<string, Regex> Known = new();
 
     /// <summary>A pattern that ignores case. There are more of them than the runtime's own cache holds.</summary>
     public static Regex Pattern(string pattern) =>

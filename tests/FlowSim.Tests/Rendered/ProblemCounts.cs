@@ -85,7 +85,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private IEnumerable<string> InDetails()
     {
         Regex counts = Pattern(@"(?<what>[^;]*?) in (?<runs>\d+) of \d+ runs?(?<where>[^(;]*)");
-        string text = study.Details.Replace("\n  ", " ", StringComparison.Ordinal);
+        string text = study.Details.Replace("\n  ", " ");
         foreach (string line in text.Split('\n').Where(one => one.Says("^(Warning|Note): ") && !data.IsOfOrderings))
         {
             string code = CodeIn(line);
@@ -113,10 +113,9 @@ internal sealed class ProblemCounts(RenderedStudy study)
             .ToLookup(label => label.Says(Late), CodeIn);
         if (data.Samples.Any(sample => LateRuns(data, sample, "halt") > 0) && !isLate.Contains(true))
             yield return "no row for the halts after the window";
-        string[] shown = [.. isLate[true].Except(isLate[false], StringComparer.Ordinal).Concat(isLate[false])
-            .Order(StringComparer.Ordinal)];
+        string[] shown = [.. isLate[true].Except(isLate[false]).Concat(isLate[false]).Order(StringComparer.Ordinal)];
         SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
-        if (!shown.SequenceEqual(found, StringComparer.Ordinal))
+        if (!shown.SequenceEqual(found))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
         foreach (string sentence in table.Sentences.Where(one => KnownHarm.Of(CodeIn(one))?.Columns is [_, ..]))
             yield return $"no cells for: {sentence}";
@@ -167,8 +166,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
         // result.json does not tell whether a cause followed crashes.
         var causes = findings.SelectMany(one => one.Items("causes")).ToLookup(
-            one => Pattern("^cause ").Replace(CauseOf(one).Name, ""), one => (int)one.Number("runs")!,
-            StringComparer.Ordinal);
+            one => Pattern("^cause ").Replace(CauseOf(one).Name, ""), one => (int)one.Number("runs")!);
         foreach (int part in isCause[true])
         {
             string name = table.Rows[part].Label[Cause.Length..];

@@ -33,13 +33,13 @@ internal static class SameCells
         new AnswerWriter(output, width).Write(parts);
         string text = output.ToString(), format = $"a terminal of {Choices.Text(width)} columns";
         return Differences(format, parts, OfTerminal(text, parts)).Concat(text.Split("\nNext\n")[0].Split('\n')
-            .Where(line => line.Length > width && line.Trim().Contains(' ', StringComparison.Ordinal))
+            .Where(line => line.Length > width && line.Trim().Contains(' '))
             .Select(line => $"too wide for {format}: {line}"));
     }
 
     private static IEnumerable<string> Differences(string format, AnswerParts parts, IEnumerable<string> read) =>
         read.Select(Bare).Append("its end").Zip(OfPage(parts).Select(Bare).Append("its end"))
-            .Where(pair => !pair.First.Equals(pair.Second, StringComparison.Ordinal)).Take(1)
+            .Where(pair => pair.First != pair.Second).Take(1)
             .Select(pair => $"{format} has {pair.First} where the report has {pair.Second}");
 
     private static IEnumerable<string> OfPage(AnswerParts parts) =>

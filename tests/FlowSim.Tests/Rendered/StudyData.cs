@@ -41,7 +41,7 @@ internal sealed class StudyData
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
         Result = json.RootElement.Items("scenarios")[0].Clone();
         Estimates = (File.Exists(Path.Combine(folder, EstimatesCsv.File)) ? CsvRow.Read(folder, EstimatesCsv.File) : [])
-            .ToLookup(row => row["metric"], StringComparer.Ordinal);
+            .ToLookup(row => row["metric"]);
         Samples =
         [
             .. CsvRow.Read(folder, AllRunsCsv.File)
@@ -105,7 +105,7 @@ internal sealed class StudyData
     {
         var evidence = new { runs = runs.Count(run => run.FindNumber("symptom-halt") > 0), ofRuns = runs.Length };
         var causes = stalls.Where(stall => stall.Is("isHalt")).DistinctBy(stall => stall.Number("seed"))
-            .CountBy(stall => stall.Text("cause")!, StringComparer.Ordinal)
+            .CountBy(stall => stall.Text("cause")!)
             .Select(same => new { cause = same.Key, runs = same.Value });
         return evidence.runs == 0 ? []
             : [JsonSerializer.SerializeToElement(new { code = "halt", message = "", evidence, causes })];
@@ -121,7 +121,7 @@ internal sealed class StudyData
         var byScope = Result.Items("findings").ToLookup(one => ScopeOf(one.GetProperty("scope")));
         bool isPooled = byScope[scope with { Set = null }].Any(one => one.Text("code") is "halt");
         var findings = byScope[scope].Concat(isPooled ? HaltsOfCell(runs, stalls) : [])
-            .ToLookup(one => one.Text("code")!, StringComparer.Ordinal);
+            .ToLookup(one => one.Text("code")!);
         return new DataSample(scope, [.. label.Split('+').Select(part => part.Split('=')[^1])], runs, findings, stalls);
     }
 }

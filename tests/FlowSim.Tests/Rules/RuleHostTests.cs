@@ -41,9 +41,9 @@ public sealed class RuleHostTests
 
         Compile(files, source);
         Assert.That(Call(files, "run", "--workers", Workers, "--details"), Does.Contain("4 runs simulated, 0 cached"));
-        Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
+        Compile(files, source.Replace("// Each node", "\n\n// Every node"));
         Assert.That(Call(files, "run", options), Does.Contain("0 runs simulated, 4 cached"));
-        Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);", StringComparison.Ordinal));
+        Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);"));
         Assert.That(Dotnet(files, ["host.dll", "run", "s.yaml", .. options]),
             Does.Contain("2 runs simulated, 2 cached").And.Contain("dotnet host.dll explain s.yaml"));
         Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
@@ -81,11 +81,11 @@ public sealed class RuleHostTests
 
         // A fresh run fails unless it repeats the cached one.
         Dotnet(files, ["host.dll", "run", "s.yaml", .. run, "2", "--fresh", "--set", "own-canary"]);
-        Compile(files, source.Replace("FromMinutes(30)", "FromMinutes(20)", StringComparison.Ordinal));
+        Compile(files, source.Replace("FromMinutes(30)", "FromMinutes(20)"));
         Assert.That(Call(files, "run", [.. run, Workers]),
             Does.Contain($"{3 * seeds} runs simulated, {6 * seeds} cached"));
 
-        Compile(files, source.Replace("long goal", "System.Environment.Exit(0); long goal", StringComparison.Ordinal));
+        Compile(files, source.Replace("long goal", "System.Environment.Exit(0); long goal"));
         Assert.That(Dotnet(ExitCode.BadInput, files, ["host.dll", "run", "s.yaml", .. run, "2"]),
             Does.Match("the procedure 'canary' failed at [0-9.]+ s: it ended the program"));
     }
@@ -110,7 +110,7 @@ public sealed class RuleHostTests
         foreach ((string old, string smaller) in edits)
         {
             Assert.That(text, Does.Contain(old));
-            text = text.Replace(old, smaller, StringComparison.Ordinal);
+            text = text.Replace(old, smaller);
         }
 
         files.With("s.yaml", text);

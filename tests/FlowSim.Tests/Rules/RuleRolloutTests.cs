@@ -76,7 +76,7 @@ public sealed class RuleRolloutTests
     [TestCase(true, true, 1, "need a protocol version: node by node, they had disputed leaders in 4 of 4 runs")]
     public void The_verdict_follows_the_evidence(bool changesLeaders, bool isDisputed, int halts, string said)
     {
-        ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("").Replace("1..2", "1", StringComparison.Ordinal))
+        ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("").Replace("1..2", "1"))
             .Scenarios.Single() with
         { RuleRollouts = [new RuleRollout("base", true, changesLeaders, 4, isDisputed ? 4 : 0, halts)] };
         Assert.That(ResultText.Of(result).Details, Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
@@ -92,7 +92,7 @@ public sealed class RuleRolloutTests
     [Test, Long]
     public void A_release_without_new_rules_has_no_verdict_on_them() => Assert.That(
         Simulate.Yaml(Study("leaders: { penalty: 0 }", "strategies: [protocol-version]")
-            .Replace("1..2", "1", StringComparison.Ordinal)).Scenarios.Single().RuleRollouts, Is.Null);
+            .Replace("1..2", "1")).Scenarios.Single().RuleRollouts, Is.Null);
 
     [Test]
     public void A_spork_is_no_rollout() => Assert.That(Simulate.Yaml(AllRoles + """

@@ -55,8 +55,7 @@ public sealed class RuleSafetyTests
         string file, string scenario, Type notice)
     {
         string path = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", file + ".yaml");
-        RunSpec plain = Plan.Of(ShippedFile.Load(path))
-            .First(run => string.Equals(run.Scenario.Name, scenario, StringComparison.Ordinal)).Spec;
+        RunSpec plain = Plan.Of(ShippedFile.Load(path)).First(run => run.Scenario.Name == scenario).Spec;
         int offline = plain.Nodes.Index().Last(node => node.Item.Role == Role.Consensus).Index;
         RunSpec spec = (plain with { NodeFaults = [.. plain.NodeFaults, .. plain.Without(offline).NodeFaults] })
             .Under(new ConsensusRules { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 1_000 });

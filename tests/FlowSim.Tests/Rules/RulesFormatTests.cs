@@ -67,7 +67,7 @@ public sealed class RulesFormatTests
     {
         string Text(string rules) => SomeRules
             .Scenario($"sets: [ {{ name: base }}, {{ name: new, rules: {{ {rules} }} }} ]")
-            .Replace("1..2", "1", StringComparison.Ordinal);
+            .Replace("1..2", "1");
 
         Assert.That(Simulate.Yaml(Text("")).Scenarios.Single().Find("messages-per-block", "base"), Is.Null);
         ScenarioResult result = Simulate.Yaml(Text("broadcast-qc: true")).Scenarios.Single();
@@ -118,8 +118,8 @@ public sealed class RulesFormatTests
     {
         using Tiny tiny = new(SomeRules.Scenario("decides: [lost-views]\n    sets: [ { name: base } ]\n    "
             + "tune: { runs: 900, ranges: { penalty: [100, 200] } }")
-            .Replace("1..2", "1..8", StringComparison.Ordinal)
-            .Replace("views: 200", "views: 50", StringComparison.Ordinal));
+            .Replace("1..2", "1..8")
+            .Replace("views: 200", "views: 50"));
         (int code, string output, string error) = tiny.Run();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Match(@"penalty\s[12]00").And.Match(@"needs\sa\sflow-go\srelease"));

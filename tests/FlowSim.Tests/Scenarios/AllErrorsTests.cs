@@ -69,7 +69,7 @@ public sealed class AllErrorsTests
         using StringWriter error = new();
         Assert.That((CommandLine.Run(["plan", tiny.Scenario], output, error), output.ToString()),
             Is.EqualTo((ExitCode.BadInput, "")));
-        return error.ToString().Replace(tiny.Scenario, "s.yaml", StringComparison.Ordinal).TrimEnd().Split('\n');
+        return error.ToString().Replace(tiny.Scenario, "s.yaml").TrimEnd().Split('\n');
     }
 
     private static int[] LinesOf(string[] reported) =>
@@ -111,8 +111,8 @@ public sealed class AllErrorsTests
     {
         string second = Tiny.Text[Tiny.Text.IndexOf("  - name", StringComparison.Ordinal)..];
         string text = Contradictory.Edited(Tiny.Text, "warmup-views: 5", "warmup-views: 500") + "\n"
-            + Contradictory.Edited(second, "name: tiny", "name: two").Replace("duration: { epochs: 1 }", "colour: red",
-                StringComparison.Ordinal) + "\n"
+            + Contradictory.Edited(second, "name: tiny", "name: two").Replace("duration: { epochs: 1 }", "colour: red")
+            + "\n"
             + Contradictory.Edited(second, "mean-view-time", "execution-pause");
         string[] reported = Reported(text);
         Assert.That(LinesOf(reported), Is.EqualTo(new[] { 10, 17, 23, 31, 44 }), string.Join('\n', reported));
@@ -161,7 +161,7 @@ public sealed class AllErrorsTests
             catch (ScenarioException wrong)
             {
                 refused++;
-                if (wrong.Report() is var report && report.Contains('\n', StringComparison.Ordinal))
+                if (wrong.Report() is var report && report.Contains('\n'))
                     twice.Add(report);
             }
         }
@@ -174,8 +174,8 @@ public sealed class AllErrorsTests
     public void No_part_of_a_correct_file_is_taken_for_wrong_when_looked_at_alone()
     {
         foreach (string path in Directory.EnumerateFiles(Path.Combine(SchemaTests.Repository(), "Scenarios"), "*.yaml",
-            SearchOption.AllDirectories).Where(path => path.Contains("Templates", StringComparison.Ordinal)
-                || path.Contains("Studies", StringComparison.Ordinal)))
+            SearchOption.AllDirectories).Where(path => path.Contains("Templates")
+                || path.Contains("Studies")))
         {
             YamlNode file = YamlText.Parse(new Closure(path).Root);
             Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(one => one.Message), Is.Empty);
@@ -193,6 +193,6 @@ public sealed class AllErrorsTests
 
     [Test]
     public void The_rules_that_are_skipped_exist() =>
-        Assert.That(Draft.RuleNames.Except(PlanRules.All.Select(rule => rule.Name), StringComparer.Ordinal),
+        Assert.That(Draft.RuleNames.Except(PlanRules.All.Select(rule => rule.Name)),
             Is.Empty);
 }

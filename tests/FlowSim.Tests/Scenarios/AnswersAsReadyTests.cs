@@ -62,7 +62,7 @@ public sealed class AnswersAsReadyTests
     public void A_scenario_waits_for_a_run_of_its_plan_that_only_a_later_one_asks_for()
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(Written.Load(
-            Head + Scenario("a", 1).Replace("[1]", "[1, 2]", StringComparison.Ordinal) + Scenario("b", 2)
+            Head + Scenario("a", 1).Replace("[1]", "[1, 2]") + Scenario("b", 2)
             + Scenario("c", 3)));
         ScenarioQueue queue = new(plan.Select(run => run.Scenario).Distinct(), plan, [plan[0], plan[2], plan[3]]);
         List<string> served = [];
@@ -134,7 +134,7 @@ public sealed class AnswersAsReadyTests
         public override void Write(string? value)
         {
             base.Write(value);
-            if (value?.Contains(words, StringComparison.Ordinal) == true) act();
+            if (value?.Contains(words) == true) act();
         }
     }
 }

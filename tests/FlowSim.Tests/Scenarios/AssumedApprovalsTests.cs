@@ -26,7 +26,7 @@ public sealed class AssumedApprovalsTests
     {
         ScenarioFile file = Load(keys);
         IReadOnlyList<PlannedRun> runs = Plan.Of(file.With(file.Scenarios[0], [Variant]));
-        Assert.That(runs[0].Id.Equals(runs[1].Id, StringComparison.Ordinal), Is.EqualTo(isOverridden));
+        Assert.That(runs[0].Id == runs[1].Id, Is.EqualTo(isOverridden));
     }
 
     [TestCase(AllRoles, 2)]

@@ -18,7 +18,7 @@ public sealed class BriefPlanTests
     {
         Random random = new(41);
         using Written files = new();
-        HashSet<string> seen = new(StringComparer.Ordinal);
+        HashSet<string> seen = [];
         for (int round = 0; round < Sizes.Of(40, full: 160); round++)
         {
             Node[] fleet = RandomFleet(random);
@@ -134,7 +134,7 @@ public sealed class BriefPlanTests
         BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
         order = order with
         {
-            Timing = VerifierTiming.Candidates(order).Single(one => one.Name.Equals(name, StringComparison.Ordinal)),
+            Timing = VerifierTiming.Candidates(order).Single(one => one.Name == name),
         };
         Assert.That(Duties.Of(order)[2],
             Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
@@ -144,7 +144,7 @@ public sealed class BriefPlanTests
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
         long? Blocks(string scenario) => order.Playbook.Rehearsals(order)
-            .Single(one => one.Name.Equals(scenario, StringComparison.Ordinal)).Upgrade.Rollouts[0].NotBefore;
+            .Single(one => one.Name == scenario).Upgrade.Rollouts[0].NotBefore;
     }
 
     [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]
@@ -246,7 +246,7 @@ public sealed class BriefPlanTests
 
             string version = Regex.Match(table[1][column], @"0\.\d+\.\d+(-rc\.1)?").Value;
             string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
-                .Distinct(StringComparer.Ordinal));
+                .Distinct());
             // Batches end when their nodes have caught up, so a scenario has only their start.
             if (order.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
             foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
@@ -321,7 +321,7 @@ public sealed class BriefPlanTests
         .. NodesOf(4, 3, 3, 3, 1).Select(node => node with
         {
             Version = others.Split(' ').Select(other => other.Split('='))
-                .FirstOrDefault(other => other[0].Equals(node.Name, StringComparison.Ordinal))?[1] ?? usual,
+                .FirstOrDefault(other => other[0] == node.Name)?[1] ?? usual,
         }),
     ];
 
@@ -337,7 +337,7 @@ public sealed class BriefPlanTests
             $"{node.Name},{NodesFormat.NameOf(node.Role)},100,us-east-1,{node.Operator},"
                 + $"{node.Version}{node.Flavour}\n")));
         var inventory = Inventory.Read(files.PathOf("nodes.csv"), to);
-        Playbook playbook = Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal));
+        Playbook playbook = Playbook.All.Single(one => one.Name == strategy);
         return new BriefOrder(inventory, playbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
             "mainnet-2025", 1);
     }

@@ -122,8 +122,7 @@ public sealed class BriefProcedureTests
         DateTime at = new(2027, 1, 13, 14, 0, 0);
         BriefOrder order = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
         order = order with { At = at, Epoch = EpochAhead.Ending(at.AddHours(hoursToEpochEnd), order.Lengths) };
-        Assert.That(Draft(order).Summary.Any(line => line.Text.Contains("'committed'", StringComparison.Ordinal)),
-            Is.EqualTo(warns));
+        Assert.That(Draft(order).Summary.Any(line => line.Text.Contains("'committed'")), Is.EqualTo(warns));
     }
 
     [Test]
@@ -163,7 +162,6 @@ public sealed class BriefProcedureTests
         BriefOrder order = Order(files.PathOf("nodes.csv"), procedure);
         IReadOnlyList<Rehearsal> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
         files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", all));
-        return new RunbookWorld(Plan.Of(files.Load())
-            .Single(run => run.Scenario.Name.Equals(variant, StringComparison.Ordinal))).Measured;
+        return new RunbookWorld(Plan.Of(files.Load()).Single(run => run.Scenario.Name == variant)).Measured;
     }
 }

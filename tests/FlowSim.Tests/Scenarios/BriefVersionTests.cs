@@ -36,8 +36,7 @@ public sealed class BriefVersionTests
     [TestCase("rolling", "0.51.0", "0.50.0", 900, "Will the network halt? No")]
     public void A_conflict_opens_the_runbook(string strategy, string current, string least, int height, string opening)
     {
-        using RunbookFleet fleet =
-            new(strategy, 10, Counts, edit: row => row.Replace("0.49.0", current, StringComparison.Ordinal));
+        using RunbookFleet fleet = new(strategy, 10, Counts, edit: row => row.Replace("0.49.0", current));
         using Written files = Snapshot(least, height);
         Sheet sheet = Finished(fleet.Order with { Versions = SnapshotReader.Versions(files.PathOf("state.json")) });
         Assert.That(sheet.Lead, Does.StartWith(opening));

@@ -90,11 +90,11 @@ public sealed class CheckByTagTests
     [TestCase(false, ExitCode.ExpectationMissed)]
     public void A_corrected_metric_is_no_change_from_a_baseline_without_tags(bool isOlder, int code)
     {
-        using Tiny tiny = new(Text.Replace("1%, during: 0s..", "1%, during: 2s..4s", StringComparison.Ordinal));
+        using Tiny tiny = new(Text.Replace("1%, during: 0s..", "1%, during: 2s..4s"));
         Check(tiny, "--accept", "first");
         string path = Baseline.PathOf(tiny.Scenario);
         File.WriteAllLines(path, File.ReadAllLines(path)
-            .Where(line => !isOlder || !line.Contains(CheckScope.Mark, StringComparison.Ordinal))
+            .Where(line => !isOlder || !line.Contains(CheckScope.Mark))
             .Select(line => line.StartsWith("overshoot ", StringComparison.Ordinal) ? "overshoot 77 77" : line));
         Assert.That(Check(tiny).Code, Is.EqualTo(code));
     }

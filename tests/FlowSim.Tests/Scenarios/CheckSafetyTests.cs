@@ -152,16 +152,16 @@ public sealed class CheckSafetyTests
     {
         ComparedRun[] runs = [.. Enumerable.Range(1, seeds).Select(seed =>
             new ComparedRun(Line(seed, "a", before), Line(seed, "b", now), [], IsAskedOtherwise: false))];
-        ChangeTests tests = new(runs, new Dictionary<string, Criteria>(StringComparer.Ordinal)
+        ChangeTests tests = new(runs, new Dictionary<string, Criteria>()
         {
             ["s"] = Criteria.Usual with { Decides = decides },
         });
         return new Check("s.yaml", default, Baseline.None with { Runs = [.. runs.Select(run => run.Before!)] }, runs,
             tests.Moved, [])
-        { Safety = SafetyChange.Of(runs, tests, new HashSet<string>(StringComparer.Ordinal)) };
+        { Safety = SafetyChange.Of(runs, tests, new HashSet<string>()) };
 
         static RunLine Line(int seed, string digest, Func<int, (string, Bounded)[]> values) => new(
             new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],
-            values(seed).ToDictionary(StringComparer.Ordinal), [new CountedWindow("0s..5m", 6, 3).Line]);
+            values(seed).ToDictionary(), [new CountedWindow("0s..5m", 6, 3).Line]);
     }
 }

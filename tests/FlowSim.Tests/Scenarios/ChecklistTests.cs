@@ -23,7 +23,7 @@ public sealed class ChecklistTests
         string[] places = [.. steps.Select(step => step.Name), .. sheet.Parts.Select(part => part.Question)];
         Assert.That(places, Is.Unique);
         Assert.That(steps.SelectMany(step => Regex.Matches(step.Text, "(?<=([Gg]o to|Order|have|until) ')[^']+"))
-            .Select(match => match.Value).Except(places, StringComparer.Ordinal), Is.Empty);
+            .Select(match => match.Value).Except(places), Is.Empty);
         Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("no real node has run it"));
     }
 
@@ -32,7 +32,7 @@ public sealed class ChecklistTests
     public void A_step_follows_the_one_that_it_needs(string strategy, string first, string second)
     {
         using RunbookFleet fleet = FleetOn(strategy, "0.49.0");
-        Assert.That(fleet.Sheet.Steps().Select(step => step.Name).Intersect([first, second], StringComparer.Ordinal),
+        Assert.That(fleet.Sheet.Steps().Select(step => step.Name).Intersect([first, second]),
             Is.EqualTo([first, second]));
     }
 
@@ -44,7 +44,7 @@ public sealed class ChecklistTests
         Assert.That(sheet.Step("Judge the reports").Otherwise,
             Does.StartWith($"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}'"));
         Assert.That(sheet.Parts.SelectMany(part => part.Table)
-                .Single(row => row[0].Contains("DISAGREES", StringComparison.Ordinal))[1],
+                .Single(row => row[0].Contains("DISAGREES"))[1],
             Does.EndWith("After a stall: roll back, re-verify, clear the fork, re-execute and finish."));
         Assert.That(sheet.Step("Roll back: stop").Action, Does.Contain("In a stall, also stop all that ran 0.51.0"));
     }
@@ -69,5 +69,5 @@ public sealed class ChecklistTests
     }
 
     private static RunbookFleet FleetOn(string strategy, string version) =>
-        new(strategy, 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version, StringComparison.Ordinal));
+        new(strategy, 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version));
 }

@@ -67,7 +67,7 @@ public sealed class CompareScriptTests
         }
 
         private static string Expanded(string text) => "abcdef".Aggregate(text,
-            (all, id) => all.Replace($"@{id}", new string(id, 64), StringComparison.Ordinal));
+            (all, id) => all.Replace($"@{id}", new string(id, 64)));
 
         private string Answer(string body)
         {

@@ -8,10 +8,9 @@ public sealed class CpuEstimateTests
         string folder = Path.Combine(SchemaTests.Repository(), "tests", "run-costs");
         Dictionary<string, double> measured = File.ReadLines(Path.Combine(folder, "measured.csv")).Skip(1)
             .Select(line => line.Split(','))
-            .ToDictionary(row => row[0], row => double.Parse(row[1], CultureInfo.InvariantCulture),
-                StringComparer.Ordinal);
+            .ToDictionary(row => row[0], row => double.Parse(row[1], CultureInfo.InvariantCulture));
         var scenarios = Plan.Of(ScenarioFile.Load(Path.Combine(folder, "scenarios.yaml")))
-            .ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
+            .ToLookup(run => run.Scenario.Name);
 
         Assert.That(scenarios.Select(runs => runs.Key), Is.EquivalentTo(measured.Keys));
         foreach (var runs in scenarios)

@@ -10,8 +10,8 @@ public sealed class CruiseSessionTests
 {
     private static readonly string Text = System.Text.RegularExpressions.Regex.Replace(
         InputFile.BuiltIn("Templates", "cruise.yaml").Text, @"seeds: 1\.\.\d+", "seeds: 1..2")
-        .Replace("consensus: 94", "consensus: 10", StringComparison.Ordinal)
-        .Replace("name: cruise", "name: tiny", StringComparison.Ordinal);
+        .Replace("consensus: 94", "consensus: 10")
+        .Replace("name: cruise", "name: tiny");
 
     [Test]
     public void The_four_cards_have_the_results_values_and_show_a_late_candidate()

@@ -49,8 +49,7 @@ public sealed class DecimalCommaTests
     [Test]
     public void Every_command_shows_the_note_also_after_the_file_was_accepted()
     {
-        using Tiny tiny = new(Tiny.Text.Replace("1..2", "[1]", StringComparison.Ordinal)
-            + "\n    sweep: { KI: [0,5] }");
+        using Tiny tiny = new(Tiny.Text.Replace("1..2", "[1]") + "\n    sweep: { KI: [0,5] }");
         using StringWriter plan = new();
         Assert.That(CommandLine.Run(["plan", tiny.Scenario], plan, TextWriter.Null), Is.EqualTo(ExitCode.Ok));
         Assert.That(plan.ToString(), Does.Contain(Note));
@@ -66,5 +65,5 @@ public sealed class DecimalCommaTests
         Assert.That(watch.State.Draft!.Notes, Has.One.Contain(Note));
     }
 
-    private static bool IsOnComma(string note) => note.Contains("decimal comma", StringComparison.Ordinal);
+    private static bool IsOnComma(string note) => note.Contains("decimal comma");
 }

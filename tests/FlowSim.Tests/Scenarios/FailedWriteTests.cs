@@ -63,10 +63,10 @@ public sealed class FailedWriteTests
         (int first, _, string said) = Run(files, command);
         Assert.That(first, Is.EqualTo(ExitCode.Ok), said);
         // A cached run that is in the way is set aside and simulated again.
-        string[] outputs = [.. FilesIn(files).Except(inputs, StringComparer.Ordinal).Where(path =>
+        string[] outputs = [.. FilesIn(files).Except(inputs).Where(path =>
             !path.StartsWith(Path.Combine(files.Root, "results", RecordStore.Name), StringComparison.Ordinal))];
         Assert.That(outputs, Is.Not.Empty);
-        foreach (string path in Sizes.Of(outputs.DistinctBy(Path.GetExtension, StringComparer.Ordinal), full: outputs))
+        foreach (string path in Sizes.Of(outputs.DistinctBy(Path.GetExtension), full: outputs))
         {
             File.Delete(path);
             Directory.CreateDirectory(path);
@@ -126,8 +126,8 @@ public sealed class FailedWriteTests
         return new Written().With("s.yaml", Head).With("world.yaml", FitTests.World)
             .With("nodes.csv", "id,role,weight,region,operator,version\n" + nodes)
             .With("now.json", SomeSnapshot.Small.Json)
-            .With("many.yaml", Head.Replace("1..2", "1..20", StringComparison.Ordinal))
-            .With("varied.yaml", Head.Replace("mainnet-2026", "world.yaml", StringComparison.Ordinal) + Decides)
+            .With("many.yaml", Head.Replace("1..2", "1..20"))
+            .With("varied.yaml", Head.Replace("mainnet-2026", "world.yaml") + Decides)
             .With("tune.yaml", Head + Decides + "    tune: { runs: 800, ranges: { KI: [0.1, 0.6] } }")
             .With("long.yaml", "format: 2\nscenarios: [ { name: s, question: q, profile: world.yaml, seeds: [1], "
                 + "duration: 1200 views } ]");

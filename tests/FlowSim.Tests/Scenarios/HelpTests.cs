@@ -108,7 +108,7 @@ public sealed class HelpTests
     {
         string schema = JsonSchema.Text();
         Assert.That(MetricCatalogue.All.Select(metric => metric.Name).Concat(Profile.BuiltIn)
-            .Where(name => !schema.Contains($"\"{name}\"", StringComparison.Ordinal)), Is.Empty);
+            .Where(name => !schema.Contains($"\"{name}\"")), Is.Empty);
     }
 
     private static bool IsExample(string line) => line.StartsWith("  flowsim ", StringComparison.Ordinal);

@@ -13,12 +13,12 @@ public sealed class InputTests
             + "verifiers: by-operator, early: { execution: 1 }, recovery: runbook }";
         string[] usual = Ids(Study);
         foreach (InputPath input in InputList.All.Where(one => one is { IsOfStudy: true, Refusal: null }
-            && !one.Path.Contains(".rules.", StringComparison.Ordinal) && one.Field.Default is not null))
+            && !one.Path.Contains(".rules.") && one.Field.Default is not null))
         {
             // A written start-up of 0s is part of the run ID.
             if (input.Field == ImageFormat.StartUp) continue;
             // A release's switch has no default of its own: without it, the scenario's applies.
-            if (input.Path.Contains(".switches.", StringComparison.Ordinal)) continue;
+            if (input.Path.Contains(".switches.")) continue;
             if (input.ValueIn(Parsed(Study)) is { } value and not YamlScalar { Text: Field.None })
                 Assert.That(Ids(FlowText.Of(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
         }
@@ -83,7 +83,7 @@ public sealed class InputTests
     [Long]
     public void A_sweep_of_words_marks_the_level_that_flow_go_lacks() => Assert.That(
         ResultText.Of(Simulate.Yaml(Study("sweep: { upgrade-study.verifiers: [by-operator, like-execution] }")
-            .Replace("1..2", "[1]", StringComparison.Ordinal)).Scenarios[0]).Tables[0].Rows.Select(row => row[0]),
+            .Replace("1..2", "[1]")).Scenarios[0]).Tables[0].Rows.Select(row => row[0]),
         Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution (not in flow-go)"]));
 
     [Test]
@@ -126,7 +126,7 @@ public sealed class InputTests
         [.. Plan.Of(ScenarioFile.Of("s.yaml", Study(keys))).Where(run => run.Spec.Seed == 1)];
 
     private static string AsSet(string path, string value) => "sets: [ { name: a, "
-        + $"{path.Replace(".", ": { ", StringComparison.Ordinal)}: {value} {new string('}', path.Split('.').Length)} ]";
+        + $"{path.Replace(".", ": { ")}: {value} {new string('}', path.Split('.').Length)} ]";
 
     private static string[] Ids(string keys) => [.. Plan.Of(FileOf(keys)).Select(run => run.Id)];
 

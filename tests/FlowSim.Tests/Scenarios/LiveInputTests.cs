@@ -13,9 +13,9 @@ public sealed class LiveInputTests
             "- { name: today, flags: --chunk-request-interval=500ms --chunk-alpha=2 }",
             "- { name: emergency, pipeline: { switches: { emergency-sealing: yes, chunk-request-interval: 2s } } }"),
         Consensus("rules: { broadcast-qc: true, leaders: { penalty: 50 } }, processing: { persist: 9ms }",
-            "processing: { build: { lognormal: { median: 20ms } } }").Replace("1..10", "[1]", StringComparison.Ordinal),
-        Study().Replace("[hcu]", "[rolling]", StringComparison.Ordinal)
-            .Replace("chunks-affected: 3%", "rules: { finalize-on-qc: true }", StringComparison.Ordinal),
+            "processing: { build: { lognormal: { median: 20ms } } }").Replace("1..10", "[1]"),
+        Study().Replace("[hcu]", "[rolling]")
+            .Replace("chunks-affected: 3%", "rules: { finalize-on-qc: true }"),
         Study("epoch: { target-view-time: 800ms }",
             "parameters: { cruise-ctl-enabled: true, cruise-ctl-max-view-duration: 1s }"),
         """
@@ -56,8 +56,7 @@ public sealed class LiveInputTests
     {
         using LiveSession session = Open(Files[file]);
         LiveDraft before = Valid(session);
-        LiveControl control =
-            session.State.Scenario!.Controls.Single(one => id.Equals(one.Id, StringComparison.Ordinal));
+        LiveControl control = session.State.Scenario!.Controls.Single(one => id == one.Id);
         Assert.That(Positions(control, before), Does.Contain(value));
         session.Set(id, value);
         session.Load(() => ScenarioFile.Of("s.yaml", $"{Files[file]}\n# saved again"), new Selection(null, null, null));
@@ -84,7 +83,7 @@ public sealed class LiveInputTests
         ];
         IEnumerable<ControlValue> extremes = moves.GroupBy(move => move.Control)
             .SelectMany(own => (ControlValue[])[own.First(), own.Last()])
-            .Where(move => !string.Equals(move.Text, move.Control.Read(Valid(session).Now), StringComparison.Ordinal));
+            .Where(move => move.Text != move.Control.Read(Valid(session).Now));
         Assert.That(
             from move in Sizes.Of(extremes, full: moves)
             let error = ErrorOf(move)

@@ -83,7 +83,7 @@ public sealed class LiveSessionTests
             (string id, string value) = original.Scenario.OrderingArms.Count > 0
                 ? ("upgrade-study.change.release", "patch")
                 : scenario.IsStudy ? ("never", "7%") : ("hotstuff-min-timeout", "2345ms");
-            LiveControl control = scenario.Controls.First(one => one.Id.Equals(id, StringComparison.Ordinal));
+            LiveControl control = scenario.Controls.First(one => one.Id == id);
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, value));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
@@ -139,7 +139,7 @@ public sealed class LiveSessionTests
         Assert.That(session.State.IsValid, Is.False);
         Assert.That(session.State.Error!.Control!.Id, Is.EqualTo(control));
         Assert.That(session.State.Error.Message, Does.Contain(message));
-        Assert.That(session.State.Error.Message.Contains(session.State.Scenario!.FileName, StringComparison.Ordinal),
+        Assert.That(session.State.Error.Message.Contains(session.State.Scenario!.FileName),
             Is.False, "a place in the generated text means nothing to the user");
         session.Set(control, "");
         Assert.That(Valid(session).Now.Set.Parameters.CruiseControl.Kd, Is.EqualTo(2));
@@ -183,7 +183,7 @@ public sealed class LiveSessionTests
         Assert.That(Valid(session).IsOriginal);
         session.Load(() => ScenarioFile.Of("s.yaml", "format: 2"), All);
         Assert.That(session.State.IsValid, Is.False);
-        session.Load(() => ScenarioFile.Of("s.yaml", two.Replace("1..3", "1..4", StringComparison.Ordinal)), All);
+        session.Load(() => ScenarioFile.Of("s.yaml", two.Replace("1..3", "1..4")), All);
         session.Select("tiny");
         Scenario scenario = Valid(session).File.Scenarios.Single();
         Assert.That(scenario.Seeds, Has.Count.EqualTo(4));
@@ -194,7 +194,7 @@ public sealed class LiveSessionTests
     [Test]
     public void The_download_names_the_files_that_it_needs()
     {
-        using Tiny tiny = new(With("").Replace("*few", "nodes.csv", StringComparison.Ordinal));
+        using Tiny tiny = new(With("").Replace("*few", "nodes.csv"));
         File.WriteAllText(tiny.PathOf("nodes.csv"), "id,role,weight,region\n"
             + string.Concat("abcd".Select(name => $"{name},consensus,100,us-east-1\n")));
         using LiveSession session = new();
@@ -262,7 +262,7 @@ public sealed class LiveSessionTests
         Assert.That((session.State.IsCurrent, session.State.Tried), Is.EqualTo((false, 0)));
 
         session.Load(() => ScenarioFile.Of("s.yaml", With("").Replace("60, target-duration: 48s",
-            "1000000, target-view-time: 800ms", StringComparison.Ordinal)), All);
+            "1000000, target-view-time: 800ms")), All);
         stale = session.State;
         Assert.That(() => new LiveStudy(stale.Scenario!, stale.Draft!, records, OptionsOf(tiny))
             .Run((_, _) => session.Reset(), stale.Outdated), Throws.InstanceOf<OperationCanceledException>());
@@ -272,7 +272,7 @@ public sealed class LiveSessionTests
     [Test]
     public void Each_confirmation_has_seeds_of_its_own_and_a_change_returns_to_those_of_the_file()
     {
-        using LiveSession session = Open(With("").Replace("1..3", "[5, 1001, 2003]", StringComparison.Ordinal));
+        using LiveSession session = Open(With("").Replace("1..3", "[5, 1001, 2003]"));
         List<ulong> used = [.. Valid(session).Scenario.Seeds];
         foreach (string gain in (string[])["0.1", "0.2", "0.2"])
         {
@@ -289,7 +289,7 @@ public sealed class LiveSessionTests
     public void A_confirmation_of_screened_seeds_keeps_the_size_of_the_study()
     {
         using LiveSession session = Open(Study.Replace("every: 15m, backup-age: 1m..4m }",
-            "every: 20h }, rare-cause: { event: restore }", StringComparison.Ordinal));
+            "every: 20h }, rare-cause: { event: restore }"));
         IReadOnlyList<ulong> before = Valid(session).Scenario.Seeds;
         session.Confirm();
         Assert.That(Valid(session).Scenario.Seeds.Except(before).Count(), Is.EqualTo(before.Count));

@@ -93,7 +93,7 @@ public sealed class LiveUpgradeStudyTests
     ];
 
     private static string Values(LiveSession session) => string.Join('|', Usual.Join(session.State.Scenario!.Controls,
-        id => id, control => control.Id, (_, control) => control.Read(Valid(session).Now), StringComparer.Ordinal));
+        id => id, control => control.Id, (_, control) => control.Read(Valid(session).Now)));
 
     private static string Study(string strategies, string keys) => $$"""
         format: 2

@@ -42,7 +42,7 @@ public sealed class MisreadInputTests
     [TestCase("sets: [ { name: 1s 2s } ]", null)]
     public void Values_that_are_joined_get_a_note(string keys, string? said) => Assert.That(
         PlanNotes.Of(Plan.Of(Written.Load(SomeRules.Scenario(keys))))
-            .Where(note => note.Contains("read as one value", StringComparison.Ordinal)),
+            .Where(note => note.Contains("read as one value")),
         said is null ? Is.Empty : Has.One.Contain(said));
 
     [Test]
@@ -60,7 +60,7 @@ public sealed class MisreadInputTests
     {
         ScenarioFile file = Written.Load(SomeStudy.Text(Hcu,
             "nodes: { consensus: 4, collection: 2, execution: 3, verification: 4, access: 1 }")
-            .Replace("mainnet-2025", "testnet-2026", StringComparison.Ordinal));
+            .Replace("mainnet-2025", "testnet-2026"));
         VariedWorlds varied = new(file, file.Scenarios[0]);
         Assert.That(varied.Names, Is.EqualTo(
             ["emergency-sealing=on", "build-collection=grows-with-load", "build-collection=700ms"]));

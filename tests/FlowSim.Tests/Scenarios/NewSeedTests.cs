@@ -34,8 +34,7 @@ public sealed class NewSeedTests
         (int code, string output, string error) = Call([.. check, "--new-seeds", "10", "--night", "2026-12-27"]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
 
-        File.WriteAllText(tiny.Scenario,
-            LateEpochs.Replace("1..3", "20261227001..20261227010", StringComparison.Ordinal));
+        File.WriteAllText(tiny.Scenario, LateEpochs.Replace("1..3", "20261227001..20261227010"));
         string[] late = [.. Regex.Matches(tiny.Run().Error, @"seed (\d+) is").Select(found => found.Groups[1].Value)];
         Assert.That(late, Has.Length.InRange(1, 9));
         Assert.That(output, Does.Contain("New seeds 20261227001..20261227010")
@@ -49,7 +48,7 @@ public sealed class NewSeedTests
         {
             foreach (JsonNode run in found)
                 Assert.That(text, Does.Contain((string)run["finding"]!).And.Contain(
-                    ((string)run["replay"]!).Replace(" replay ", " explain ", StringComparison.Ordinal)));
+                    ((string)run["replay"]!).Replace(" replay ", " explain ")));
         }
 
         Assert.That(Pasted((string)found[0]["replay"]!), Does.Contain($"seed {late[0]}"));
@@ -77,7 +76,7 @@ public sealed class NewSeedTests
                 may-halt: true
                 faults: [ { crash: { role: consensus, count: 3 }, during: 10s.. } ]
                 sets:
-            """, StringComparison.Ordinal));
+            """));
         (int code, string output, _) =
             tiny.Call("check", "--workers", "1", "--accept", "first", "--new-seeds", "2", "--night", "2026-12-27");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));

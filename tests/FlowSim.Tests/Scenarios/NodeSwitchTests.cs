@@ -30,11 +30,11 @@ public sealed class NodeSwitchTests
     [TestCaseSource(nameof(Keys))]
     public void Every_key_reaches_one_role_and_changes_the_run_id(string key)
     {
-        Field field = OwnSwitchesFormat.Section.Fields.Single(one => one.Key.Equals(key, StringComparison.Ordinal));
+        Field field = OwnSwitchesFormat.Section.Fields.Single(one => one.Key == key);
         string[] values = [key.EndsWith("lag", StringComparison.Ordinal) ? "400" : "3", "1500ms", "true", "false",
             "pre-fix", "refuses-seals", "failover"];
         string value = key is "ledger" ? "in-process" : values.First(
-            one => field.Shape.Takes(Yaml.Word(one)) && !one.Equals(field.Default, StringComparison.Ordinal));
+            one => field.Shape.Takes(Yaml.Word(one)) && one != field.Default);
         PlannedRun run = Planned(Piped(On("count: 1", $"{key}: {value}")));
         NodeSwitches own = run.Spec.Pipeline!.OfNodes.Single();
         PipelineSpec all = Planned(Piped($"switches: {{ {key}: {value} }}")).Spec.Pipeline!;

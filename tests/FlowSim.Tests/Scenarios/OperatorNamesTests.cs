@@ -114,7 +114,7 @@ public sealed class OperatorNamesTests
     /// <summary>What a tool does not run without. It marks most as required (recover.go:93 to 117,
     /// rollback_executed_height.go:37 and 43), and fails without the key and the two paths
     /// (module/grpcclient/flow_client.go:42, cmd/util/cmd/common/node_info.go:129 and 136).</summary>
-    private static readonly Dictionary<string, string[]> Required = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> Required = new()
     {
         ["util epochs efm-recover-tx-args"] =
         [
@@ -140,7 +140,7 @@ public sealed class OperatorNamesTests
         ]).Select(input => Output(files, ["recover", .. input, "--seeds", "1", "--workers", "1", "--out",
             files.PathOf("results")]) + File.ReadAllText(files.PathOf("results/recover/recover.md"))));
         Assert.That(text, Does.Contain("too late for the current extension").And.Contain("Lift the limit"));
-        text = text.Replace(Path.GetFileName(files.Root), "", StringComparison.Ordinal);
+        text = text.Replace(Path.GetFileName(files.Root), "");
         // The manual says from which metrics to read the options.
         string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "runbooks.md"))
             .Where(line => line.StartsWith("| `--", StringComparison.Ordinal)));
@@ -155,7 +155,7 @@ public sealed class OperatorNamesTests
         DateTime noon = new(2999, 1, 13, 12, 0, 0);
         EpochAhead keys = new(noon.AddMinutes(2), noon.AddHours(2), noon.AddHours(8));
         string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"))
-            .Replace("-without-adx", "-without-netgo-without-adx", StringComparison.Ordinal);
+            .Replace("-without-adx", "-without-netgo-without-adx");
         foreach ((Playbook playbook, string nodes, long window, EpochAhead? epoch) in
             from playbook in Playbook.All
             from nodes in (string[])[list, Regex.Replace(list, @"(?<=execution-1,.*)0\.49\.0", "0.50.0")]
@@ -181,8 +181,8 @@ public sealed class OperatorNamesTests
     {
         string text = NodeScripts.TextOf(NodeScripts.Check) + NodeScripts.TextOf(NodeScripts.Watch);
         Assert.That(Regex.Matches(text, @"\b[a-z]+(_[a-z]+){2,}|(?<=\bask )[a-z-]+").Select(match => match.Value)
-            .Except(OfScripts.Select(one => one.Name), StringComparer.Ordinal), Is.Empty);
-        Assert.That(OfScripts.Where(one => !text.Contains(one.Name, StringComparison.Ordinal)), Is.Empty);
+            .Except(OfScripts.Select(one => one.Name)), Is.Empty);
+        Assert.That(OfScripts.Where(one => !text.Contains(one.Name)), Is.Empty);
     }
 
     [Test]
@@ -192,8 +192,7 @@ public sealed class OperatorNamesTests
             + "KP: 1, KI: 1, KD: 1, observe-own-block: at-construction, max-timeout: 9s, max-rebroadcast-interval: 4s "
             + "}, epoch: { target-view-time: 500ms }, hotstuff-min-timeout: 2s, hotstuff-timeout-adjustment-factor: 2, "
             + "hotstuff-happy-path-max-round-failures: 3, cruise-ctl-fallback-proposal-duration: 1s, "
-            + "cruise-ctl-min-view-duration: 10ms, cruise-ctl-max-view-duration: 1s, cruise-ctl-enabled: false }",
-            StringComparison.Ordinal));
+            + "cruise-ctl-min-view-duration: 10ms, cruise-ctl-max-view-duration: 1s, cruise-ctl-enabled: false }"));
         Scenario scenario = ScenarioFile.Load(tiny.Scenario).Scenarios[0];
         string[] lines = CopiedFlags.Of(scenario, scenario.Sets[0]).Split('\n');
         AssertListed(lines[1], "watch", [.. NodeFlags.Select(flag => flag with { Name = $"--{flag.Name}" })]);
@@ -245,7 +244,7 @@ public sealed class OperatorNamesTests
     /// </summary>
     private static void AssertListed(string text, string verb, (string Name, string File, int Line)[] listed)
     {
-        Assert.That(NamesIn(text, verb).Except(listed.Select(one => one.Name), StringComparer.Ordinal), Is.Empty);
+        Assert.That(NamesIn(text, verb).Except(listed.Select(one => one.Name)), Is.Empty);
         foreach ((string name, string file, int line) in listed)
             Assert.That(Unescaped(text), Does.Contain(name), $"{file}:{line} is listed, but not printed");
         foreach ((string tool, string[] flags) in Required)
@@ -262,16 +261,16 @@ public sealed class OperatorNamesTests
                 + @"|\b[a-z]+(-[a-z]\w*){2,}|\b[A-Za-z]+_\w+(\.cdc)?|\b[A-Za-z][a-z]+([A-Z][a-z]+)+\b|\bK[PID]\b")
             .Select(match => match.Value).Except(
             [
-                .. CommandLine.Verbs.Subcommands.Single(one => one.Name.Equals(verb, StringComparison.Ordinal)).Options
+                .. CommandLine.Verbs.Subcommands.Single(one => one.Name == verb).Options
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
                 // Placeholders for the operator's values.
                 "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "HEIGHT_MINUS_1", "NEW_HEIGHT", "TRIE_DIR", "EMPTY_DIR",
                 "BLOCK_ID",
-            ], StringComparer.Ordinal),
+            ]),
     ];
 
-    private static string Unescaped(string markdown) => markdown.Replace("\\", "", StringComparison.Ordinal);
+    private static string Unescaped(string markdown) => markdown.Replace("\\", "");
 
     private static string Output(Written files, params string[] words)
     {

@@ -62,8 +62,8 @@ public sealed class PastedFlagsTests
     [Test]
     public void Every_profile_that_a_runbook_accepts_has_the_verifiers_that_it_assumes() => Assert.That(
         Profile.BuiltIn.Where(name => Profile.Named(name).World.Find("pipeline") is not null)
-            .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name,
-                StringComparison.Ordinal)).Scenarios[0].Pipeline!.Spec)
+            .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name)).Scenarios[0]
+                .Pipeline!.Spec)
             .Select(spec => (spec.Verification.PerChunk, spec.Sealing.RequiredApprovals)).Distinct(),
         Is.EqualTo([(Preparations.PerChunk, 1)]));
 
@@ -152,7 +152,7 @@ public sealed class PastedFlagsTests
     [Test]
     public void A_profile_takes_flags_too()
     {
-        using Tiny tiny = new(TextOf(Plain).Replace("mainnet-2026", "own.yaml", StringComparison.Ordinal));
+        using Tiny tiny = new(TextOf(Plain).Replace("mainnet-2026", "own.yaml"));
         YamlMapping profile = (YamlMapping)YamlText.Parse(InputFile.BuiltIn("Profiles", "mainnet-2026.yaml"));
         File.WriteAllText(tiny.PathOf("own.yaml"),
             BlockText.Of(profile.With("parameters", Yaml.Mapping(("flags", "--chunk-workers=7")))));

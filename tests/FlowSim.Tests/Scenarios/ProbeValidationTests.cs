@@ -105,7 +105,7 @@ public sealed class ProbeValidationTests
         bench.DoAll(Testnet.Id, 1, CancellationToken.None);
         Finding[] findings = [.. compare().Findings];
         double Simulated(string value) => findings
-            .Single(one => one.Target.Id.Equals($"testnet-calm-{value}", StringComparison.Ordinal)).Simulated.Value;
+            .Single(one => one.Target.Id == $"testnet-calm-{value}").Simulated.Value;
 
         foreach (string quantile in (string[])["p10", "p50", "p90"])
         {
@@ -144,7 +144,7 @@ public sealed class ProbeValidationTests
     {
         int column = Array.IndexOf(Lines("Data", "probe-quantiles.csv")[0].Split(','), quantile);
         return [.. Quantiles().Where(row => row[3] is not "all")
-            .Where(row => string.Join(',', row[..3]).Equals(sample, StringComparison.Ordinal))
+            .Where(row => string.Join(',', row[..3]) == sample)
             .Select(row => Number(row[column]))];
     }
 

@@ -65,7 +65,7 @@ public sealed class RealFileTests
     [TestCase(Config, $"```json\n{Config}\n```")]
     public void Addresses_name_the_nodes_of_a_bootstrap_configuration(string from, string to)
     {
-        NodeList list = NodeList.Read(File(Config.Replace(from, to, StringComparison.Ordinal)));
+        NodeList list = NodeList.Read(File(Config.Replace(from, to)));
 
         Assert.That(list.Nodes.Select(node => (node.Id.Text, node.Role, node.Weight, node.Operator.Text)), Is.EqualTo(
         [
@@ -80,7 +80,7 @@ public sealed class RealFileTests
     [TestCase("Address", "Host", "each needs the fields 'Role', and 'NodeID' or 'Address'")]
     [TestCase("\"Weight\": 1000", "\"Weight\": 1, \"Stake\": 1", "both a weight and a stake")]
     public void A_faulty_configuration_is_refused(string from, string to, string error) => Assert.That(
-        () => NodeList.Read(File(Config.Replace(from, to, StringComparison.Ordinal))),
+        () => NodeList.Read(File(Config.Replace(from, to))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(error));
 
     [Test]

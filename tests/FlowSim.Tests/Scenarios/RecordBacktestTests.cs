@@ -32,7 +32,7 @@ public sealed class RecordBacktestTests
         int halts, double outageMinutes, FigureVerdict verdict, string share)
     {
         // Even seeds have a fork. The others' outages are of another kind, and must not count.
-        RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>(StringComparer.Ordinal)
+        RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>()
         {
             ["halted"] = run.Key is { Scenario: "spread", Set: "1%" } && (int)run.Key.Seed <= halts ? 1 : 0,
             ["execution-pause"] = 10,
@@ -41,7 +41,7 @@ public sealed class RecordBacktestTests
         });
         var rows = RecordBacktest.Compare([.. Planned.GroupBy(run => (run.Key.Scenario, run.Key.Set), Of)
                 .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))])
-            .Findings.ToDictionary(finding => finding.Target.Id, StringComparer.Ordinal);
+            .Findings.ToDictionary(finding => finding.Target.Id);
         Assert.That((rows["halts-planned"].Verdict, rows["outage-length"].Verdict), Is.EqualTo((verdict, verdict)));
         Assert.That(rows["outage-length"].Simulated.Value, Is.EqualTo(outageMinutes + 42.5).Within(1e-9));
         Assert.That(rows.Values.Select(row => row.Target.Source), Is.EquivalentTo((string[])[
@@ -55,7 +55,7 @@ public sealed class RecordBacktestTests
     [Test]
     public void Each_way_of_sealing_has_its_own_row()
     {
-        static RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>(StringComparer.Ordinal)
+        static RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>()
         {
             ["halted"] = run.Key.Scenario is "spread" ? 1 : 0,
             ["execution-pause"] = 10,
@@ -89,7 +89,7 @@ public sealed class RecordBacktestTests
     {
         Workbench bench = new();
         Func<RunFigures> Ask(string scenario) => RecordBacktest.Ask(
-            bench, Planned.First(run => run.Key.Scenario.Equals(scenario, StringComparison.Ordinal)));
+            bench, Planned.First(run => run.Key.Scenario == scenario));
         (Func<RunFigures> planned, Func<RunFigures> outage) = (Ask("spread"), Ask("outage"));
         bench.DoAll("hcu-record", 1, CancellationToken.None);
         Assert.That((planned().Values["halted"], outage().Values["halted"]), Is.EqualTo((0, 1)));

@@ -27,8 +27,7 @@ public sealed class RecoverRunbookTests
         RecoverOrder order = OrderOf(files, SomeSnapshot.Mainnet, profile);
         Assert.That(order.Recovery,
             Is.EqualTo(new RecoveryEpoch(8_516_000, 756_000, 739_500, 604_800, 1_800_160_000 + 604_800)));
-        Assert.That(order.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views", StringComparer.Ordinal),
-            Is.EqualTo(conflicts));
+        Assert.That(order.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views"), Is.EqualTo(conflicts));
     }
 
     [Test]

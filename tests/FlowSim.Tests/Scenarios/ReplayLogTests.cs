@@ -68,15 +68,15 @@ public sealed class ReplayLogTests
     [Test]
     public void The_way_a_log_was_saved_does_not_matter()
     {
-        string coloured = Sample.Replace("INF ", "\e[32mINF\e[0m \e[1m", StringComparison.Ordinal)
-            .Replace(" height=", "\e[0m \e[36mheight=\e[0m", StringComparison.Ordinal)
-            .Replace(" error=", " \e[36merror=\e[0m\e[31m", StringComparison.Ordinal);
+        string coloured = Sample.Replace("INF ", "\e[32mINF\e[0m \e[1m")
+            .Replace(" height=", "\e[0m \e[36mheight=\e[0m")
+            .Replace(" error=", " \e[36merror=\e[0m\e[31m");
         string[] texts =
         [
             coloured, Sample.ReplaceLineEndings("\r\n"), Sample.ReplaceLineEndings("\nJan 13 util[7]: "),
             Without("matching"), "INF look for 'could not verify' in the log\n" + Sample,
-            Sample.Replace("differs", new string('f', 50_000), StringComparison.Ordinal),
-            Sample.Replace("differs", "verified chunk (index: 0) at block 1 (", StringComparison.Ordinal),
+            Sample.Replace("differs", new string('f', 50_000)),
+            Sample.Replace("differs", "verified chunk (index: 0) at block 1 ("),
             string.Concat(Lines("ox", 0).Take(2)) + Sample, Encoding.UTF8.GetString(Read(Sample).Digest),
             "verifying height height=7\nexecution result not found block_id=ab height=7\n"
                 + "verified height successfully height=7\n" + Sample,
@@ -91,7 +91,7 @@ public sealed class ReplayLogTests
         string text = Log("ox oxoo x");
         int first = string.Concat(Lines("ox", 0)).Length;
         Assert.That(Enumerable.Range(first, text.Length - first).Select(end => Counts(Read(text[..end])))
-                .Distinct(StringComparer.Ordinal),
+                .Distinct(),
             Is.EqualTo(["1/1 0/1", "1/1 1/3", "1/1 1/4", "1/2 1/4", "2/3 1/4"]));
     }
 
@@ -104,7 +104,7 @@ public sealed class ReplayLogTests
             (Without("verified chunk"), "r.log:2:1: a chunk of block 9001 is missing"),
             (Sample + Sample, "block 9001 is verified a second time"),
             (Without("9001"), "counts 4 mismatched chunks, but only 3"),
-            (Sample.Replace("00) at", "00)\nat", StringComparison.Ordinal), "r.log:3:1: this line is incomplete"),
+            (Sample.Replace("00) at", "00)\nat"), "r.log:3:1: this line is incomplete"),
             ("ERR error encountered error=\"could not verify chunk (index: 0) at block 1 (\"", "--stop_on_mismatch"),
             (Sample + Aborted("no"), "r.log:15:1: the replay could not read the node's data for block 9004"),
             (Sample + Aborted(Pruned), "chunk data of block 9004 is pruned or missing, which says nothing about the"),
@@ -131,8 +131,8 @@ public sealed class ReplayLogTests
         (string Text, string Message)[] cases =
         [
             (Aborted(Pruned) + crash, "execute block 9002"), (Sample + crash, "execute block 9002"),
-            (crash.Split('\n').Single(line => line.Contains("ERR", StringComparison.Ordinal)), "execute block 9002"),
-            (crash.Replace("error=", "\e[36merror=\e[0m\e[31m", StringComparison.Ordinal), "execute block 9002"),
+            (crash.Split('\n').Single(line => line.Contains("ERR")), "execute block 9002"),
+            (crash.Replace("error=", "\e[36merror=\e[0m\e[31m"), "execute block 9002"),
             (Aborted($"could not verify chunk (index: 0, ID: 00) at block 9004 (ab): {Failure}"), "execute block 9004"),
             (Sample + Begun + "panic: runtime error\n", "r.log:16:1: the release crashed in block 9004 (panic: run"),
             (Sample + Begun + "SIGSEGV: segmentation violation\n", "crashed in block 9004"),
@@ -169,8 +169,7 @@ public sealed class ReplayLogTests
         using StringWriter output = new();
         using StringWriter error = new();
         Assert.That(CommandLine.Run([command, .. arguments], output, error), Is.Not.EqualTo(ExitCode.Ok));
-        Assert.That((output.ToString(), error.ToString().Contains("execute block 9002", StringComparison.Ordinal)),
-            Is.EqualTo(("", true)));
+        Assert.That((output.ToString(), error.ToString().Contains("execute block 9002")), Is.EqualTo(("", true)));
     }
 
     [Test]
@@ -254,8 +253,7 @@ public sealed class ReplayLogTests
         Assert.That(order.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");
     }
 
-    private static string Failing(string blocks, string error) =>
-        Log(blocks).Replace("it differs", error, StringComparison.Ordinal);
+    private static string Failing(string blocks, string error) => Log(blocks).Replace("it differs", error);
 
     private static string Aborted(string error) =>
         $"09:30:02 ERR error encountered while verifying height error=\"{error}\" height=9004\n";
@@ -292,7 +290,7 @@ public sealed class ReplayLogTests
     private static string[] Ids(ScenarioFile file) => [.. Plan.Of(file).Select(run => run.Id)];
 
     private static string Without(string word) =>
-        string.Join('\n', Sample.Split('\n').Where(line => !line.Contains(word, StringComparison.Ordinal)));
+        string.Join('\n', Sample.Split('\n').Where(line => !line.Contains(word)));
 
     private static string Counts(ReplayLog log) =>
         Invariant($"{log.System.Changed}/{log.System.Total} {log.User.Changed}/{log.User.Total}");

@@ -71,7 +71,7 @@ public sealed class RestartRuleTests
     public void A_cluster_counts_by_its_own_weight(int collectors, int weight, string said)
     {
         using RunbookFleet fleet = new("rolling", 30, [7, collectors, 3, 3, 2],
-            edit: row => row.Replace("-0,collection,100", $"-0,collection,{weight}", StringComparison.Ordinal));
+            edit: row => row.Replace("-0,collection,100", $"-0,collection,{weight}"));
         Assert.That(RestartText.Warning(fleet.Order), Does.Contain(said));
     }
 
@@ -79,8 +79,8 @@ public sealed class RestartRuleTests
     public void Limits_count_nodes_whatever_their_weight()
     {
         using RunbookFleet fleet = new("rolling", 1, [1, 1, 2, 4, 3], edit: row => Upgraded("co|execution")(row)
-            .Replace("-0,verification,100", "-0,verification,900", StringComparison.Ordinal)
-            .Replace("-0,access,100", "-0,access,900", StringComparison.Ordinal));
+            .Replace("-0,verification,100", "-0,verification,900")
+            .Replace("-0,access,100", "-0,access,900"));
         var (_, trace) = fleet.Run(fleet.Scenario());
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 7]));
     }
@@ -182,8 +182,7 @@ public sealed class RestartRuleTests
     [TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0"), TestCase("protocol-version", "0.49.0")]
     public void The_recovery_is_written_even_if_no_bug_struck(string strategy, string version)
     {
-        using RunbookFleet fleet =
-            new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version, StringComparison.Ordinal));
+        using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         Rehearsal trial =
             Trouble.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
@@ -217,8 +216,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("rolling", 10, [7, 25, 3, 19, 2]);
         string path = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "Studies", $"{file}.yaml");
-        RunSpec spec =
-            Plan.Of(ShippedFile.Load(path)).Last(run => run.Set.Name.Equals(set, StringComparison.Ordinal)).Spec;
+        RunSpec spec = Plan.Of(ShippedFile.Load(path)).Last(run => run.Set.Name == set).Spec;
         Rollout rollout = spec.Upgrade!.Rollouts[0];
         NodeSpec node = spec.Nodes[rollout.Nodes.Members[0]];
         int together =

@@ -53,7 +53,7 @@ public sealed class ReusedNameTests
     public void A_long_scenario_under_a_long_condition_gets_a_folder()
     {
         (string name, string condition) = (new string('ж', 100), new string('я', 40));
-        using Tiny tiny = new(Tiny.Text.Replace("tiny", name, StringComparison.Ordinal)
+        using Tiny tiny = new(Tiny.Text.Replace("tiny", name)
             + $"\n    conditions: [ {{ name: {condition}, processing: {{ build: 5ms }} }} ]");
         (int code, _, string error) = tiny.Run("--scenario", $"{name}@{condition}", "--seed", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);

@@ -49,7 +49,7 @@ public sealed class RolePlacementTests
         Throws.InstanceOf<ScenarioException>().With.Message.Contains(message));
 
     private static string Regions(Scenario scenario, Role role) => string.Join(", ", scenario.Nodes
-        .Where(node => node.Role == role).CountBy(node => scenario.Network.Regions[node.Region], StringComparer.Ordinal)
+        .Where(node => node.Role == role).CountBy(node => scenario.Network.Regions[node.Region])
         .Select(region => FormattableString.Invariant($"{region.Key} {region.Value}")).Order(StringComparer.Ordinal));
 
     private static ScenarioFile Load(string network, string profile = "mainnet-2026") =>

@@ -16,7 +16,7 @@ public sealed class RollingPlanTests
     [TestCase("Scenarios/Templates/bugs.yaml"), TestCase("Scenarios/Library/Studies/rolling-plan.yaml"), Long]
     public void A_shipped_study_runs_the_plan(string file) => AssertIsPlan(RollingPlan.Tested,
         Plan.Of(ShippedFile.Load(Path.Combine(SchemaTests.Repository(), file)))
-            .First(run => run.Set.Name.Contains("one-by-one", StringComparison.Ordinal)).Spec);
+            .First(run => run.Set.Name.Contains("one-by-one")).Spec);
 
     [Test]
     public void A_working_day_gives_a_runbook_and_a_study_of_one_plan()
@@ -180,7 +180,7 @@ public sealed class RollingPlanTests
 
     private static PlannedRun RunOf(Written files, BriefOrder order, string scenario) => Plan.Of(files.With("s.yaml",
             Rehearsal.FileOf(order, "flowsim", "nodes.csv", order.Playbook.Rehearsals(order))).Load())
-        .Single(run => run.Scenario.Name.Equals(scenario, StringComparison.Ordinal));
+        .Single(run => run.Scenario.Name == scenario);
 
     private static Outcome OutcomeOf(Written files, BriefOrder order, string scenario)
     {

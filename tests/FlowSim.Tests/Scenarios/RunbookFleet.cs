@@ -21,7 +21,7 @@ internal sealed class RunbookFleet : IDisposable
             .Select(row => $"{edit?.Invoke(row) ?? row},{Regions[random.Next(5)]},op{random.Next(operators)}")
             .Prepend("id,role,weight,version,region,operator")));
         Order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-            Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal)),
+            Playbook.All.Single(one => one.Name == strategy),
             SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Checked();
     }
 
@@ -34,7 +34,7 @@ internal sealed class RunbookFleet : IDisposable
         .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
 
     public Rehearsal Scenario(string name = "as-planned") =>
-        Order.Playbook.Rehearsals(Order).Single(one => one.Name.Equals(name, StringComparison.Ordinal));
+        Order.Playbook.Rehearsals(Order).Single(one => one.Name == name);
 
     public PlannedRun Planned(Rehearsal scenario) =>
         Plan.Of(files.With("s.yaml", Rehearsal.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];

@@ -59,7 +59,7 @@ internal sealed class ScriptedNode(Role role)
     {
         (int code, string output) = await MockNode.Shell(script, $"sh {script} {arguments}", Answer,
             edit: text => Invariant($"date() {{ echo {Now}; }}\n")
-                + text.Replace("INTERVAL=5", "INTERVAL=20", StringComparison.Ordinal));
+                + text.Replace("INTERVAL=5", "INTERVAL=20"));
         return Invariant($"{code} {output}");
     }
 

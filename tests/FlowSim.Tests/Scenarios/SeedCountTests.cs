@@ -92,6 +92,5 @@ public sealed class SeedCountTests
         Assert.That(error, Does.StartWith("--seeds: "));
     }
 
-    private static string Listing(string seeds) =>
-        Tiny.Text.Replace("seeds: 1..2", $"seeds: {seeds}", StringComparison.Ordinal);
+    private static string Listing(string seeds) => Tiny.Text.Replace("seeds: 1..2", $"seeds: {seeds}");
 }

@@ -51,7 +51,7 @@ public sealed class SetConfigKeyTests
     public void A_study_keeps_the_changes_and_is_not_compressed(string keys)
     {
         PlannedRun run = Plan.Of(ScenarioFile.Of("s.yaml", Inputs.ConditionCases.File(
-            keys.Replace("KEY", Set(At("3m", Faster)), StringComparison.Ordinal)
+            keys.Replace("KEY", Set(At("3m", Faster)))
             + $"; {Small}; upgrade-study: {{ strategies: rolling, rollout: {{ over: 2h }} }}")))[0];
 
         Assert.That(run.Spec.LiveChanges.Single().At.TotalSeconds, Is.EqualTo(180));

@@ -47,7 +47,7 @@ public sealed class SizeLimitTests
     public void A_file_above_a_limit_is_not_planned(string[] keys, string error)
     {
         string text = "format: 2\nscenarios:\n  - name: s\n    question: q\n    profile: missing.yaml\n    "
-            + string.Join("\n    ", keys.Append("seeds: 1").DistinctBy(key => key[..5], StringComparer.Ordinal));
+            + string.Join("\n    ", keys.Append("seeds: 1").DistinctBy(key => key[..5]));
         Assert.That(Assert.Throws<ScenarioException>(() => ScenarioFile.Of("s.yaml", text))!.Report(),
             Does.Contain(error).And.Not.Contain("\n"));
     }
@@ -73,7 +73,7 @@ public sealed class SizeLimitTests
     {
         IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", Sweep(33)));
 
-        Assert.That(runs.Select(run => run.Id).Distinct(StringComparer.Ordinal).Count(), Is.EqualTo(2 * 1_089));
+        Assert.That(runs.Select(run => run.Id).Distinct().Count(), Is.EqualTo(2 * 1_089));
         Assert.That(runs.Select(run => run.Spec.Processing.BuildProposal).Distinct(ReferenceEqualityComparer.Instance)
             .Count(), Is.LessThan(10), "sets share the tables of their distributions");
     }

@@ -46,8 +46,7 @@ public sealed class SnapshotReaderTests
     [Test]
     public void A_grpc_response_and_numbers_in_other_notations_are_read()
     {
-        string json = SomeSnapshot.Testnet.Json.Replace("1800000000", "1.8e+09", StringComparison.Ordinal)
-            .Replace("43200", "\"43200\"", StringComparison.Ordinal);
+        string json = SomeSnapshot.Testnet.Json.Replace("1800000000", "1.8e+09").Replace("43200", "\"43200\"");
         string response = $$"""{ "serializedSnapshot": "{{Convert.ToBase64String(Encoding.UTF8.GetBytes(json))}}" }""";
         Assert.That(SnapshotReader.Read(Of(response)).Timing,
             Is.EqualTo(SnapshotReader.Read(SomeSnapshot.Testnet.File).Timing));
@@ -106,7 +105,7 @@ public sealed class SnapshotReaderTests
     [TestCase("042,", ",", "Timestamp must be in UNIX milliseconds")]
     [TestCase("\"Params\":{}}", "\"Par", "truncated or not valid JSON at line 1")]
     public void Damage_is_refused_by_name(string from, string to, string message) => Assert.That(
-        () => SnapshotReader.Read(Of(SomeSnapshot.Testnet.Json.Replace(from, to, StringComparison.Ordinal))),
+        () => SnapshotReader.Read(Of(SomeSnapshot.Testnet.Json.Replace(from, to))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
 
     [Test, Long]

@@ -88,8 +88,7 @@ public sealed class SnapshotStateTests
         using Written files = Files(SomeSnapshot.Testnet.Healthy with { IsSetUp = true, ViewsLeft = 5_000 });
         const string State = "state: { view: 7637999, final-view: 7646399, staking-ends: 7637999 }";
         Assert.That(() => Plan.Of(files.Load()), Throws.TypeOf<ScenarioException>().With.Message.Contains(State));
-        files.With("s.yaml", File.ReadAllText(files.PathOf("s.yaml"))
-            .Replace("state: snapshot.json", State, StringComparison.Ordinal));
+        files.With("s.yaml", File.ReadAllText(files.PathOf("s.yaml")).Replace("state: snapshot.json", State));
         Assert.That(Plan.Of(files.Load())[0].Spec.Protocol!.FirstStakingViews, Is.EqualTo(1));
     }
 

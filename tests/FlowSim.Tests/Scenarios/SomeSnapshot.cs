@@ -106,7 +106,7 @@ internal sealed record SomeSnapshot
                     ["ActiveIdentities"] = List(Nodes.Select(node => new JsonObject
                     {
                         ["NodeID"] = node.Id,
-                        ["Ejected"] = Ejected.Contains(node.Id, StringComparer.Ordinal),
+                        ["Ejected"] = Ejected.Contains(node.Id),
                     })),
                     ["EpochExtensions"] = Extensions.Length == 0 ? null : List(Extensions.Select(
                         views => new JsonObject { ["FirstView"] = next, ["FinalView"] = (next += views) - 1 })),

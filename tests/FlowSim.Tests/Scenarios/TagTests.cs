@@ -16,7 +16,7 @@ public sealed class TagTests
 
     [Test]
     public void Tags_change_no_run() => Assert.That(Plan.Of(ScenarioFile.Of("s.yaml", Text)).Select(run => run.Id),
-        Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", Text.Replace("main]", "x]", StringComparison.Ordinal)))
+        Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", Text.Replace("main]", "x]")))
             .Select(run => run.Id)));
 
     [TestCase("{ strategies: [hcu] }")]
@@ -40,7 +40,7 @@ public sealed class TagTests
     {
         using Tiny tiny = new(Text);
         tiny.Call("check", "--accept", "first");
-        File.WriteAllText(tiny.Scenario, Text.Replace("consensus: 4", "consensus: 7", StringComparison.Ordinal));
+        File.WriteAllText(tiny.Scenario, Text.Replace("consensus: 4", "consensus: 7"));
         Assert.That(tiny.Call("check", "--tag", "b").Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(tiny.Call("check", "--tag", "main").Code, Is.Not.EqualTo(ExitCode.Ok));
         tiny.Call("check", "--tag", "main", "--accept", "second");
@@ -51,7 +51,7 @@ public sealed class TagTests
     public void Every_command_that_takes_a_scenario_takes_a_tag()
     {
         string[] commands = [.. Tidy.Repository.Text("docs/reference/commands.md").Split("\n## ")
-            .Where(text => text.Contains("| `--scenario", StringComparison.Ordinal))];
+            .Where(text => text.Contains("| `--scenario"))];
         Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("| `--tag"));
     }
 

@@ -50,7 +50,7 @@ public sealed class TypedInputTests
     [TestCase("timeout 1.5s", "timeout-1-5s")]
     public void A_set_has_its_name_wherever_it_is_referred_to(string typed, string name)
     {
-        Scenario scenario = Written.Load(Written.Good.Replace(": one", $": {typed}", StringComparison.Ordinal)
+        Scenario scenario = Written.Load(Written.Good.Replace(": one", $": {typed}")
             + $"\n    limits: [ {{ metric: finality-p50, max: 1s, than: {typed} }} ]").Scenarios[0];
         Assert.That(new[] { scenario.Sets[0].Name, scenario.Expectations[0].Set, scenario.Limits[0].Than!.Text },
             Is.All.EqualTo(name));
@@ -68,9 +68,9 @@ public sealed class TypedInputTests
     [Test]
     public void Typed_names_reach_the_reports()
     {
-        using Tiny tiny = new(Tiny.Text.Replace("name: tiny", "name: 2 años", StringComparison.Ordinal)
-            .Replace("name: base", "name: 900ms", StringComparison.Ordinal)
-            .Replace(": slow", ": rápido", StringComparison.Ordinal));
+        using Tiny tiny = new(Tiny.Text.Replace("name: tiny", "name: 2 años")
+            .Replace("name: base", "name: 900ms")
+            .Replace(": slow", ": rápido"));
         Assert.That(tiny.Run().Code, Is.Zero);
         Assert.That(File.ReadAllText(Path.Combine(tiny.Results, "s", "2-años", "runs.csv")),
             Does.Contain("900ms").And.Contain("rápido"));
@@ -82,8 +82,8 @@ public sealed class TypedInputTests
     [TestCase("300 views", "{ views: 300 }")]
     [TestCase("1 Epoch", "{ epochs: 1 }")]
     public void A_run_length_needs_no_key_if_it_has_a_unit(string typed, string clean) => Assert.That(
-        Ids(Written.Good.Replace("{ epochs: 1 }", typed, StringComparison.Ordinal)),
-        Is.EqualTo(Ids(Written.Good.Replace("{ epochs: 1 }", clean, StringComparison.Ordinal))));
+        Ids(Written.Good.Replace("{ epochs: 1 }", typed)),
+        Is.EqualTo(Ids(Written.Good.Replace("{ epochs: 1 }", clean))));
 
     [TestCase("a,consensus,100,us-east-1,Acme \"West\"\n", "Acme \"West\"")]
     [TestCase("a,consensus,100,us-east-1,\"Acme \"\"West\"\", Inc.\"\n", "Acme \"West\", Inc.")]

@@ -42,7 +42,7 @@ public sealed class UpgradePlanTests
         using Written files = new();
         files.With("nodes.csv", Fleet);
         BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-            Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal)),
+            Playbook.All.Single(one => one.Name == strategy),
             SimDuration.FromSeconds(600), null, null, "mainnet-2025", 1);
         IReadOnlyList<Rehearsal> typed = order.Playbook.Rehearsals(order);
         Rehearsal[] copies = [.. typed.Select(one => new Rehearsal(one.Name, one.If)

@@ -87,8 +87,7 @@ public sealed class LargeStudyTests
         using Tiny tiny = new();
         tiny.Run("--shard", "1/1");
         string file = Path.Combine(tiny.Results, "records", "1-of-1.shard");
-        File.WriteAllText(file.Replace(".shard", "-2.shard", StringComparison.Ordinal),
-            File.ReadAllText(file).ReplaceLineEndings("\r\n"));
+        File.WriteAllText(file.Replace(".shard", "-2.shard"), File.ReadAllText(file).ReplaceLineEndings("\r\n"));
         tiny.Run("--fresh", "--seed", "1");
         Assert.That(Call("records", "--out", tiny.Results).Output, Does.StartWith($"{tiny.Results}: 4 runs, "));
         File.Delete(file);
@@ -110,15 +109,15 @@ public sealed class LargeStudyTests
             File.SetUnixFileMode(folder.PathOf(tool), UnixFileMode.UserRead | UnixFileMode.UserExecute);
         string script = Call("shards", scheduler, folder.PathOf(Name), "--out", "r{#}", "--parts", "1").Output;
         if (scheduler is "kubernetes")
-            script = script.Split('\n').Single(line => line.Contains("exec ", StringComparison.Ordinal))
-                .Replace("$$", "$", StringComparison.Ordinal).Replace("$(HOME)", "expanded", StringComparison.Ordinal);
+            script = script.Split('\n').Single(line => line.Contains("exec "))
+                .Replace("$$", "$").Replace("$(HOME)", "expanded");
         ProcessStartInfo start = new("bash", ["-c", script]) { Environment = { ["JOB_COMPLETION_INDEX"] = "0" } };
         start.Environment["PATH"] = $"{folder.Root}:{start.Environment["PATH"]}";
         Assert.That(Finish(start).Output, Is.EqualTo($"{folder.PathOf(Name)}\nr{{#}}\n1/1\n"));
     }
 
     private static string WithSeeds(string text, int seeds) =>
-        text.Replace("1..2", FormattableString.Invariant($"1..{seeds}"), StringComparison.Ordinal);
+        text.Replace("1..2", FormattableString.Invariant($"1..{seeds}"));
 
     /// <summary>Calls the program with a heap of 256 MiB.</summary>
     private static (int Code, string Output) Limited(params string[] words) =>

@@ -21,7 +21,7 @@ public sealed class CompatibilityTests
 
     [Test]
     public void Only_readers_and_writers_of_released_formats_use_it() => Assert.That(
-        Uses(file => !IsLegacy(file), IsLegacy).Select(use => use.File).Distinct(StringComparer.Ordinal),
+        Uses(file => !IsLegacy(file), IsLegacy).Select(use => use.File).Distinct(),
         Is.EquivalentTo(Formats), string.Join('\n', Uses(file => !IsLegacy(file), IsLegacy)));
 
     [TestCase(typeof(JudgedStudy), "get_Ahead")]
@@ -42,15 +42,14 @@ public sealed class CompatibilityTests
         bool Evaluates(MemberInfo member) => evaluators.Contains(member.DeclaringType)
             || (member.DeclaringType == typeof(OnRecord) && member.Name is "get_Judged" or "get_Costs");
         Assert.That(Uses(file => Path.GetFileName(file) is "RunCommand.cs", Evaluates), Is.Not.Empty);
-        Assert.That(Uses(file => exporters.Contains(Path.GetFileName(file), StringComparer.Ordinal), Evaluates),
-            Is.Empty);
+        Assert.That(Uses(file => exporters.Contains(Path.GetFileName(file)), Evaluates), Is.Empty);
     }
 
     private static bool IsLegacy(string path) => Path.GetFileName(Path.GetDirectoryName(path)) is "Compatibility";
 
     private static bool IsLegacy(MemberInfo member) => SourceMap.FileOf(member) is { } file ? IsLegacy(file)
         : (member as Type ?? member.DeclaringType) is { } type && Repository.Assemblies.Contains(type.Assembly)
-            && Types.Contains(type.Name, StringComparer.Ordinal);
+            && Types.Contains(type.Name);
 
     private static (string File, string Member)[] Uses(Func<string, bool> isUser, Func<MemberInfo, bool> isUsed) =>
     [

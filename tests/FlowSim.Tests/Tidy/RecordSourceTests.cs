@@ -26,7 +26,7 @@ public sealed class RecordSourceTests
             Repository.Text(path),
             @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*)|delegate .*? (?<1>\w+)(?:<\w+>)?\()",
             RegexOptions.Multiline).Select(match => (Name: match.Groups[1].Value, Path: path)))
-        .ToLookup(one => one.Name, one => one.Path, StringComparer.Ordinal);
+        .ToLookup(one => one.Name, one => one.Path);
 
     private static readonly Type[] Types = [.. Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
         .Where(type => IsOwn(type) && !type.IsNested)];
@@ -53,15 +53,15 @@ public sealed class RecordSourceTests
             where IsOwn(type) && !IsHashed(Outermost(type))
             from field in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
             where field.IsLiteral && !field.IsPrivate
-            select $"{type.Name}.{field.Name}", StringComparer.Ordinal);
-        HashSet<string> others = new(Types.Where(type => !IsHashed(type)).Select(NameOf), StringComparer.Ordinal);
+            select $"{type.Name}.{field.Name}");
+        HashSet<string> others = new(Types.Where(type => !IsHashed(type)).Select(NameOf));
         Assert.That(Repository.Offences(Sources.Where(IsHashed), line =>
             !line.TrimStart().StartsWith("//", StringComparison.Ordinal)
             && (Regex.Matches(line, @"\b(?=(\w+\.\w+))").Any(match => constants.Contains(match.Groups[1].Value))
                 || (Regex.Match(line, @"^using (?:static|\w+ =) [\w.]*?(\w+);") is { Success: true } import
                     && others.Contains(import.Groups[1].Value)))), Is.Empty, Advice);
         Assert.That(Sources.Where(path => IsHashed(path)
-                && Repository.Text(path).Contains("GetManifestResourceStream", StringComparison.Ordinal)),
+                && Repository.Text(path).Contains("GetManifestResourceStream")),
             Is.EqualTo(["Scenarios/Sources/SourceHashes.cs"]), "the contents of resources are not hashed");
     }
 
@@ -81,7 +81,7 @@ public sealed class RecordSourceTests
         string[] ofRecords = [.. SourceHashes.Listed(SourceHashes.OfRecords).Select(line => line.Split(' ')[0])];
         string[] ofProgram = SourceHashes.Listed(SourceHashes.OfProgram);
         Assert.That(ofRecords, Is.EqualTo(Hashed.Select(HashOf)));
-        Assert.That(ofProgram, Is.Unique.And.SupersetOf(Sources.Union(Hashed, StringComparer.Ordinal).Select(HashOf)));
+        Assert.That(ofProgram, Is.Unique.And.SupersetOf(Sources.Union(Hashed).Select(HashOf)));
 
         static string HashOf(string path) =>
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Repository.Text(path))));
@@ -106,7 +106,7 @@ public sealed class RecordSourceTests
     private static bool IsOwn(Type type) => type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true
         && !Outermost(type).Name.StartsWith('<');
 
-    private static bool IsHashed(string path) => Hashed.Contains(path, StringComparer.Ordinal);
+    private static bool IsHashed(string path) => Hashed.Contains(path);
 
     private static bool IsHashed(Type type) => Files[NameOf(type)].All(IsHashed);
 

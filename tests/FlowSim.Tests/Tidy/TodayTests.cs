@@ -43,12 +43,12 @@ public sealed class TodayTests
     private static IEnumerable<string> Offences(string text, ScenarioFile file)
     {
         string stated = string.Join(' ', text.Split('\n').Take(FirstLines)
-            .SkipWhile(line => !line.Contains("# Not in flow-go:", StringComparison.Ordinal)));
+            .SkipWhile(line => !line.Contains("# Not in flow-go:")));
         return Plan.Of(file).SelectMany(run => Additions(run.Spec.Upgrade?.Strategy).Select(key =>
                 Claim.IsMatch($"{run.Key.Scenario} {run.Key.Set}") ? $"{run.Key.Scenario}/{run.Key.Set} adds '{key}'"
-                : stated.Contains(key, StringComparison.Ordinal) ? null
+                : stated.Contains(key) ? null
                 : $"does not state '{key}'"))
-            .OfType<string>().Distinct(StringComparer.Ordinal);
+            .OfType<string>().Distinct();
     }
 
     /// <summary>What flow-go's upgrade lacks, by the word that a scenario file has for it.</summary>

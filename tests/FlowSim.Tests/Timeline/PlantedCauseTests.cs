@@ -181,7 +181,7 @@ public sealed class PlantedCauseTests
     {
         const string keys = Protocol + "faults: [ { crash: NODES, during: 40s..42s } ]";
         const string nodes = "consensus-001, consensus-003, consensus-004";
-        Told told = new(keys.Replace("threshold: 20", "threshold: 1", StringComparison.Ordinal), nodes, seconds: 170);
+        Told told = new(keys.Replace("threshold: 20", "threshold: 1"), nodes, seconds: 170);
 
         told.AssertHalt("no-committed-epoch", told.Last.Height.Next, "");
         Assert.That(new Told(keys, nodes, seconds: 170).IsHalted, Is.False);
@@ -211,7 +211,7 @@ public sealed class PlantedCauseTests
     {
         string keys = AtHeight60("like-execution", members);
         Told told = new(keys + mistake, "execution-003");
-        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges ", StringComparison.Ordinal));
+        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges "));
 
         Assert.That(chapter.Text, Does.Contain(cause));
         Assert.That(chapter.Nodes, Is.EqualTo((string[])["execution-003"]));
@@ -224,7 +224,7 @@ public sealed class PlantedCauseTests
     public void Verifiers_that_stay_on_the_old_version_diverge()
     {
         Told told = new(AtHeight60("none"), "");
-        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverge", StringComparison.Ordinal));
+        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverge"));
 
         Assert.That(chapter.Text, Does.Contain("by passing the activation on image old"));
         Assert.That(chapter.Nodes, Has.Exactly(4).StartsWith("verification-"));
@@ -257,7 +257,7 @@ public sealed class PlantedCauseTests
                     warmup-views: 5
                     sets: [ { name: base } ]
                     may-halt: true
-                    {{keys.Replace("NODES", $"{{ nodes: [{nodes}] }}", StringComparison.Ordinal)}}
+                    {{keys.Replace("NODES", $"{{ nodes: [{nodes}] }}")}}
                 """))).Single().Spec)
         {
         }
@@ -302,11 +302,11 @@ public sealed class PlantedCauseTests
         public void AssertTold(Disruption found, string cause, Height block, string nodes)
         {
             Chapter chapter = Story.Chapters.Single(one => one.Kind is ChapterKind.Cause
-                && one.Text.Contains(CauseText.Because(found.Obstacle), StringComparison.Ordinal));
+                && one.Text.Contains(CauseText.Because(found.Obstacle)));
             IEnumerable<string> bystanders =
                 found.Obstacle.Nodes.Where(node => node.How is Involvement.Result).Select(node => node.Name);
             Assert.That((Strings.NameOf(found.Obstacle.Cause), chapter.Block!.Value,
-                    string.Join(", ", chapter.Nodes.Except(bystanders, StringComparer.Ordinal))),
+                    string.Join(", ", chapter.Nodes.Except(bystanders))),
                 Is.EqualTo((cause, block.Value, nodes)));
             foreach (string node in chapter.Nodes) Assert.That(chapter.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));
         }

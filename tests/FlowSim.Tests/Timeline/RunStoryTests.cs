@@ -28,7 +28,7 @@ public sealed class RunStoryTests
     [Test, Long]
     public void Without_a_selection_it_tells_the_worst_run_whether_cached_or_not()
     {
-        using Tiny tiny = new(Healthy.Replace("name: tiny", "name: fine", StringComparison.Ordinal)
+        using Tiny tiny = new(Healthy.Replace("name: tiny", "name: fine")
             + Halting[Halting.IndexOf("\n  - name", StringComparison.Ordinal)..]);
         (int code, string story, string error) = tiny.Call("explain");
 

@@ -61,8 +61,7 @@ public sealed class StoryCaseTests
     [TestCase("partition: [ONE, rest]", "from consensus-001 to all other nodes and back are lost")]
     public void A_link_fault_has_its_nodes_and_direction(string fault, string text)
     {
-        fault = fault.Replace("ONE", "{ nodes: [consensus-001] }", StringComparison.Ordinal)
-            .Replace("TWO", "{ nodes: [consensus-002] }", StringComparison.Ordinal);
+        fault = fault.Replace("ONE", "{ nodes: [consensus-001] }").Replace("TWO", "{ nodes: [consensus-002] }");
         Told told = new("4 0 0 0 0", $"{Epoch}; duration: 40s; faults: [ {{ {fault}, during: 10s..20s }} ]");
 
         Assert.That(told.Text, Does.Contain($"Injected fault, until 20 s: messages {text}."));
@@ -156,7 +155,7 @@ public sealed class StoryCaseTests
         Told told = new("8 1 7 4 2", "upgrade-study: { strategies: [hcu], change: { chunks-affected: 5% }, "
             + $"rollout: {{ waves: [25%, 25%, 25%, rest], over: 2m, across: epoch-switchover }}, {procedure}, "
             + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }");
-        var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural, StringComparer.Ordinal);
+        var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural);
         DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(one => one.Divergence is not null);
         Chapter outage = rows["injected faults"].Single();
 
@@ -181,7 +180,7 @@ public sealed class StoryCaseTests
         };
 
         Assert.That(RunStory.Of(told.Spec, run, told.Course).Timeline()
-            .Any(row => row.Text.Contains("as planned", StringComparison.Ordinal)), Is.EqualTo(isPlanned));
+            .Any(row => row.Text.Contains("as planned")), Is.EqualTo(isPlanned));
     }
 
     [Test]
@@ -245,7 +244,7 @@ public sealed class StoryCaseTests
             "upgrade-study: { strategies: [hcu], rollout: { waves: [25%, 40%, rest], over: 3m } }");
         Chapter[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
         SimTime Restart(string node) => told.Course.Events.First(one => one is { Kind: LandmarkKind.Runs, Value: 1 }
-            && told.Spec.Nodes[one.Node].Name.Equals(node, StringComparison.Ordinal)).At;
+            && told.Spec.Nodes[one.Node].Name == node).At;
 
         Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
         Assert.That(waves[2].Nodes, Does.Contain("access-002").And.Contain("consensus-002"));
@@ -266,7 +265,7 @@ public sealed class StoryCaseTests
     [TestCase("4 3 2 3 2", "duration: 600s; faults: [ { crash: { role: access }, during: 60s.. } ]",
         @"^Collection stalled .* access nodes .* 9\d% of transactions were not sealed\.")]
     public void The_headline_names_every_symptom(string nodes, string keys, string headline) => Assert.That(
-        new Told(nodes, $"{Epoch}; {keys.Replace("ONE", "{ nodes: [execution-001] }", StringComparison.Ordinal)}")
+        new Told(nodes, $"{Epoch}; {keys.Replace("ONE", "{ nodes: [execution-001] }")}")
             .Story.Headline, Does.Match(headline).And.Not.Contain("did not halt"));
 
     [Test]
@@ -310,7 +309,7 @@ public sealed class StoryCaseTests
                     profile: mainnet-2026
                     nodes: { {{string.Join(", ", roles.Zip(nodes.Split(' '), (role, count) => $"{role}: {count}"))}} }
                     seeds: [{{seed}}]
-                    {{keys.Replace("; ", "\n    ", StringComparison.Ordinal)}}
+                    {{keys.Replace("; ", "\n    ")}}
                 """))).Single();
             RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
             Run = run.Judged(observer.Measure(Simulation.Run(Spec, [observer])));
@@ -331,7 +330,6 @@ public sealed class StoryCaseTests
 
         public double Real(string text) => Story.Clock!.Real(Chapter(text).At.TotalSeconds);
 
-        public Chapter Chapter(string text) =>
-            Story.Chapters.Single(one => one.Text.Contains(text, StringComparison.Ordinal));
+        public Chapter Chapter(string text) => Story.Chapters.Single(one => one.Text.Contains(text));
     }
 }

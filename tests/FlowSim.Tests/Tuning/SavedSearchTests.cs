@@ -72,7 +72,7 @@ public sealed class SavedSearchTests
     public void A_search_of_other_inputs_is_not_used()
     {
         Assert.That(Find("# a comment\n" + Text), Is.Not.Null);
-        Assert.That(Find(Text.Replace("900ms..3s", "1s..3s", StringComparison.Ordinal)), Is.Null);
+        Assert.That(Find(Text.Replace("900ms..3s", "1s..3s")), Is.Null);
 
         SavedSearch? Find(string text)
         {

@@ -33,7 +33,7 @@ public sealed class SharedReportTests
         Assert.That(Reported(), Is.EqualTo(all));
         string[][] rows = [.. File.ReadLines(Path.Combine(tiny.Results, "s.csv")).Select(line => line.Split(','))];
         Assert.That(rows.Skip(1).Select(row => row[Array.IndexOf(rows[0], "scenario")])
-            .Distinct(StringComparer.Ordinal), Is.EquivalentTo(all));
+            .Distinct(), Is.EquivalentTo(all));
         foreach (string one in (string[])["plain", "first"])
         {
             Assert.That(tiny.Run("--scenario", one).Code, Is.Zero);
@@ -47,7 +47,7 @@ public sealed class SharedReportTests
     [Test]
     public void A_budget_that_is_too_small_is_refused_before_any_scenario_runs()
     {
-        using Tiny tiny = new(Text.Replace("runs: 250", "runs: 40", StringComparison.Ordinal));
+        using Tiny tiny = new(Text.Replace("runs: 250", "runs: 40"));
         (int code, _, string error) = tiny.Run();
         Assert.That((code, Directory.Exists(tiny.Results)), Is.EqualTo((ExitCode.BadInput, false)));
         Assert.That(error, Does.Contain("40 runs are too few"));

@@ -92,7 +92,7 @@ public sealed class BugConditionTests
         Assert.That(Nodes("nodes: [execution-002]", "[1]").Single(), Is.EqualTo(["execution-002"]));
         string[][] drawn = Nodes("role: execution, count: 1", "1..6");
         Assert.That(drawn, Has.All.Length.EqualTo(1));
-        Assert.That(drawn.Select(one => one[0]).Distinct(StringComparer.Ordinal).Count(), Is.GreaterThan(1));
+        Assert.That(drawn.Select(one => one[0]).Distinct().Count(), Is.GreaterThan(1));
 
         static string[][] Nodes(string of, string seeds) =>
             [.. Runs(Text(5, seeds, Scripted($"{Block50}, of: {{ {of} }}", 50)))

@@ -28,7 +28,7 @@ public sealed class CatchUpTests
     [TestCase("gate: true, waves: [ { canaries: 1, soak: 3m }, { rest: true } ]", null)]
     public void The_plan_notes_where_loading_defeats_the_rollout(string keys, string? start) => Assert.That(
         PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", Text(keys))))
-            .SingleOrDefault(note => note.Contains("wait-for", StringComparison.Ordinal)),
+            .SingleOrDefault(note => note.Contains("wait-for")),
         start is null ? Is.Null : Does.StartWith(start));
 
     [Test]

@@ -92,7 +92,7 @@ public sealed class DifferenceTests
         Measurement measured = Measured(Of("bug", "events", Executors, 150).Replace("upgrade: { ",
             $"{RunbookWorld.QuickLoad}\n    upgrade: {{ "
             + "operators: { downtime: 2s, swap-delay: 2s }, recovery: [ { when: no-seal, for: 30s, diagnosis: 1s, "
-            + "steps: [ { act: install, image: right }, { act: roll-back } ] } ], ", StringComparison.Ordinal));
+            + "steps: [ { act: install, image: right }, { act: roll-back } ] } ], "));
         Assert.That(Diverged(measured).Select(one => one.Divergence!.RepairedAt), Is.Not.Empty.And.All.Not.Null);
         Assert.That(measured.UnsealedSince ?? measured.Divergence!.WrongSealAt, Is.Null);
     }
@@ -109,7 +109,7 @@ public sealed class DifferenceTests
     [Test]
     public void The_default_names_the_same_run_and_each_other_kind_another([ValueSource(nameof(Causes))] string by)
     {
-        string plain = IdOf(Of(by, "state", Two).Replace(", difference: state", "", StringComparison.Ordinal));
+        string plain = IdOf(Of(by, "state", Two).Replace(", difference: state", ""));
         Assert.That(IdOf(Of(by, "state", Two)), Is.EqualTo(plain));
         Assert.That(new[] { plain, IdOf(Of(by, "events", Two)), IdOf(Of(by, "register", Two)) }, Is.Unique);
 
@@ -145,5 +145,5 @@ public sealed class DifferenceTests
         + "{ name: other, version: 0.41.0, " + (by is "bug"
             ? "bugs: [ { name: x, chance: 1, from-height: 20, below-height: 21"
             : "behaviours: [ { name: x, sensitivity: 1") + $", difference: {difference} }} ] }} ]", seconds)
-        .Replace("execution: 3", "execution: 4", StringComparison.Ordinal);
+        .Replace("execution: 3", "execution: 4");
 }

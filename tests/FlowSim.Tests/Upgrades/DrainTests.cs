@@ -24,7 +24,7 @@ public sealed class DrainTests
         Assert.That(run.Stops(Role.Verification), Has.Length.EqualTo(4).And.All.InRange(seal, seal + 21));
         Assert.That(run.Stops(Role.Execution), Has.Length.EqualTo(3).And.All.EqualTo(run.Stops(Role.Verification)[3]));
         Assert.That((run.IsUpgraded, run.Trace.Who<Notice.ChunkFault>().Length), Is.EqualTo((true, 0)));
-        Assert.That(run.Story.Count(line => line.Contains("Drain: ", StringComparison.Ordinal)), Is.EqualTo(4));
+        Assert.That(run.Story.Count(line => line.Contains("Drain: ")), Is.EqualTo(4));
         Assert.That(run.Executors.Select(node => (node.At(SimTime.FromSeconds((long)seal)).Flags,
             node.States[^1].Flags)), Has.Exactly(3).EqualTo((NodeFlags.Paused, NodeFlags.None)));
     }

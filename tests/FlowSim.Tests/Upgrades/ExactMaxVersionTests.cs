@@ -48,8 +48,8 @@ public sealed class ExactMaxVersionTests
             SomeStudy.Runs($"strategies: hcu, change: {{ release: {release} }}, max-version: {cap}, {Restores}");
         Assert.That(StructuralZeros.Of([runs[0].Spec], Role.Execution, null, null),
             Is.EqualTo(covers ? StructuralZero.VersionRanges : null));
-        Assert.That(SomeStudy.Warnings(runs).Where(note => note.Contains("'max-version: exact'",
-            StringComparison.Ordinal)), covers ? Is.Empty : Is.Not.Empty);
+        Assert.That(SomeStudy.Warnings(runs).Where(note => note.Contains("'max-version: exact'")),
+            covers ? Is.Empty : Is.Not.Empty);
     }
 
     [Test]
@@ -58,8 +58,7 @@ public sealed class ExactMaxVersionTests
         string text =
             Text("0.44.7", "0.44.10", "exact", 1, "{ act: swap, of: { role: execution }, at: 55s, image: new }");
         string wider = text.Replace("freeze-period: 10 },", "freeze-period: 10 }, "
-            + "{ at: 10s, version-boundary: { height: 50, version: 0.44.7, max-version: true } },",
-            StringComparison.Ordinal);
+            + "{ at: 10s, version-boundary: { height: 50, version: 0.44.7, max-version: true } },");
         Assert.That(ZeroOf(text), Is.EqualTo(StructuralZero.VersionRanges));
         Assert.That(ZeroOf(wider), Is.Null);
 

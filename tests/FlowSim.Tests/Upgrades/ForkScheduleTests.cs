@@ -54,7 +54,7 @@ public sealed class ForkScheduleTests(string strategy)
     public void A_release_that_no_node_runs_in_time_moves_nothing()
     {
         string text = Of("rollouts: [ { image: r1, of: { nodes: [execution-003] }, from: 15s, window: 0s } ]",
-            "a@20", "a@35").Replace("downtime: 2s", "downtime: 8s", StringComparison.Ordinal);
+            "a@20", "a@35").Replace("downtime: 2s", "downtime: 8s");
         DivergenceLog log = Measured(text).Divergence!;
         Assert.That(log.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
             Is.EqualTo(["execution-003"]));
@@ -70,7 +70,7 @@ public sealed class ForkScheduleTests(string strategy)
     public void Build_metadata_makes_no_later_release()
     {
         string text = Of("initial: [ { image: r1, of: { nodes: [execution-003] } } ]", "a@20", "a@35")
-            .Replace("0.42.1", "0.42.0+b", StringComparison.Ordinal);
+            .Replace("0.42.1", "0.42.0+b");
         Assert.That(Measured(text).Divergence!.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
             Is.EqualTo(["execution-003"]));
     }
@@ -140,7 +140,7 @@ public sealed class ForkScheduleTests(string strategy)
     {
         string text = Of("rollouts: [ { image: r1, from: 15s, of: { nodes: [execution-003] } } ]", "a@20", "")
             .Replace("name: base", "name: base, cruise-ctl-enabled: false, "
-                + "cruise-ctl-fallback-proposal-duration: 300ms", StringComparison.Ordinal);
+                + "cruise-ctl-fallback-proposal-duration: 300ms");
         string[] diverged = [.. Measured(text).Divergence!.Cases
             .Where(one => one is { Divergence: not null, Role: Role.Execution }).Select(one => one.Node)];
         string[] expected = IsByTime ? ["execution-001", "execution-002"] : ["execution-003"];

@@ -46,7 +46,7 @@ public sealed class GateTests
         Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
 
     private static int Upgraded(Measurement run) =>
-        run.Starts.Where(start => start.Image is "new").DistinctBy(start => start.Node, StringComparer.Ordinal).Count();
+        run.Starts.Where(start => start.Image is "new").DistinctBy(start => start.Node).Count();
 
     private static Measurement Run(string rollout, string bug, string downtime, string soak, params string[] keys) =>
         new RunbookWorld(RunbookWorld.Script(

@@ -15,8 +15,7 @@ public sealed class ImageCostTests
     public void Every_cost_can_be_multiplied_or_replaced_and_the_others_stay(
         [ValueSource(typeof(ProcessingFormat), nameof(ProcessingFormat.Keys))] string key)
     {
-        Setting<ProcessingSpec, Quantiles> cost =
-            ProcessingFormat.Costs.Single(one => one.Field.Key.Equals(key, StringComparison.Ordinal));
+        Setting<ProcessingSpec, Quantiles> cost = ProcessingFormat.Costs.Single(one => one.Field.Key == key);
         foreach ((string written, long expected) in ((string, long)[])[("1.5x", 6), ("x2", 8), ("3ms", 3)])
         {
             RunSpec spec = Planned(Text(Images($"processing: {{ {key}: {written} }}"), 40,
@@ -112,7 +111,7 @@ public sealed class ImageCostTests
     {
         using Scenarios.Tiny tiny = new(Text(Images("processing: { validate: 160ms }", from: 60), 240,
             "processing: { validate: 10ms }", "divergence-window: 0s..150s")
-            .Replace("1..1", "1..5", StringComparison.Ordinal));
+            .Replace("1..1", "1..5"));
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.Zero);
         string Read(string name) =>
@@ -123,7 +122,7 @@ public sealed class ImageCostTests
         Assert.That(value, Is.GreaterThan(0.05).And.InRange((double)change["low"]!, (double)change["high"]!));
         using StreamReader page = new(new ZLibStream(new MemoryStream(
             Convert.FromBase64String(PageBlock.In(Read("s.html")).Single().Data)), CompressionMode.Decompress));
-        string markdown = Read("divergence.md").Replace("\\", "", StringComparison.Ordinal);
+        string markdown = Read("divergence.md").Replace("\\", "");
         string[] formats = [output, markdown, page.ReadToEnd()];
         Assert.That(formats, Has.All.Match(@"block finalization time is 1\.[78]\d s vs 1\.6\d s before"));
 

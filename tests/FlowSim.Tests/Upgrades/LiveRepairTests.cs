@@ -45,7 +45,7 @@ public sealed class LiveRepairTests
     public void Each_execution_node_is_reverted_after_the_one_before_has_loaded_its_state()
     {
         RunbookWorld world = Scripted(executors: 4, "processing: { load-state: 90s }",
-            Idle.Replace("service", "in-process", StringComparison.Ordinal), "duration: 12m");
+            Idle.Replace("service", "in-process"), "duration: 12m");
         double[] stops = [.. world.Deeds.Where(entry => entry.At > DiagnosedAt(world)
             && entry.Notice is Notice.Ending { Cause: StopCause.Plan }
             && world.Spec.Nodes[entry.Node.Index].Role is Role.Execution).Select(entry => entry.At.TotalSeconds)];

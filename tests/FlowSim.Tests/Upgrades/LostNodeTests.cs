@@ -41,7 +41,7 @@ public sealed class LostNodeTests
     [TestCase(", access-migration: 5s")]
     public void A_canary_that_starts_in_the_instant_of_the_review_passes(string migration)
     {
-        OperatorWorld run = Run(Upgrade.Replace("0.41.1", "0.41.1, schema: 1", StringComparison.Ordinal),
+        OperatorWorld run = Run(Upgrade.Replace("0.41.1", "0.41.1, schema: 1"),
             "gate: true, max-offline: 50%, of: { role: access }, waves: [ { canaries: 1 }, { rest: true } ]",
             operators: migration);
         Assert.That(run.All<Notice.WaveReviewed>().Select(review => review.GoesOn), Is.EqualTo(new[] { true, true }));

@@ -26,7 +26,7 @@ public sealed class MaxVersionTests
             Is.LessThan(20));
         Assert.That(run.Measured["outdated-stops"], Is.EqualTo(4 + 5 + 1));
         Assert.That(run.Measured.Starts.Where(start => start.EndedBy == StopCause.Outdated)
-            .DistinctBy(start => start.Node, StringComparer.Ordinal).Count(), Is.EqualTo(4 + 5));
+            .DistinctBy(start => start.Node).Count(), Is.EqualTo(4 + 5));
     }
 
     /// <summary>The crash hits the node while it runs the old image again.</summary>
@@ -66,7 +66,7 @@ public sealed class MaxVersionTests
         Assert.That(Images(run, Third), Is.EqualTo(isStuck ? "old" : "old new"));
         Assert.That(run.Skipped, Is.EqualTo(new[] { SkipReason.NoSuitableImage }));
         Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
-            .Distinct(StringComparer.Ordinal),
+            .Distinct(),
             Is.EqualTo(isStuck ? [Third] : Array.Empty<string>()));
         Assert.That(run.Measured["diverged-nodes"], Is.Zero);
     }
@@ -78,7 +78,7 @@ public sealed class MaxVersionTests
             schema: 1);
         Assert.That(run.Measured["refused-starts"], Is.EqualTo(1));
         Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
-            .Distinct(StringComparer.Ordinal),
+            .Distinct(),
             Is.EqualTo(new[] { Third }));
     }
 
@@ -177,7 +177,7 @@ public sealed class MaxVersionTests
     }
 
     private static string Images(OperatorWorld run, string node) => string.Join(' ', run.Measured.Starts
-        .Where(start => start.Node.Equals(node, StringComparison.Ordinal)).Select(start => start.Image));
+        .Where(start => start.Node == node).Select(start => start.Image));
 
     private static OperatorWorld Run(string upgrade, int seconds, string governance = Boundary, int schema = 0) =>
         new(Upgrade(upgrade, schema), seconds, Protocol(governance));

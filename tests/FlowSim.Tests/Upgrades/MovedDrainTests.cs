@@ -121,8 +121,8 @@ public sealed class MovedDrainTests
         new("strategy: { name: hcu }, releases: [ { image: new, at: 0s } ], images: [ { name: old, version: 0.41.0 }, "
             + "{ name: new, version: 0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ] } ], "
             + $"operators: {{ downtime: {downtime}, swap-delay: {swap} }}, drain: {{ window: 10s, {hazard} }}", 300,
-            OperatorWorld.Boundary.Replace("120", first, StringComparison.Ordinal)
-                .Replace(" ] }", $", {governance} ] }}", StringComparison.Ordinal));
+            OperatorWorld.Boundary.Replace("120", first)
+                .Replace(" ] }", $", {governance} ] }}"));
 
     private static int[] Heights(OperatorWorld run, DrainStep step) =>
         [.. run.All<Notice.Draining>().Where(one => one.Step == step).Select(one => (int)one.Boundary.Value)];

@@ -37,7 +37,7 @@ internal sealed class OperatorWorld
             {{more}}
             seeds: [1]
             duration: { time: {{seconds}}s }
-            {{(upgrade.Contains("roll-back", StringComparison.Ordinal) ? RunbookWorld.QuickLoad : "")}}
+            {{(upgrade.Contains("roll-back") ? RunbookWorld.QuickLoad : "")}}
             sets: [ { name: base } ]
         """);
 

@@ -13,7 +13,7 @@ public sealed class RunbookRemedyTests
     private const string Bug = "change: { bug: { chunks-affected: 10%, effect: random-result } }";
 
     /// <summary>A run for each playbook and each cause that threatens it.</summary>
-    private static readonly Dictionary<string, Func<RunbookWorld>> Troubles = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<RunbookWorld>> Troubles = new()
     {
         ["hcu early-execution"] = () =>
             OfStudy($"{Early}, verifiers: by-operator, verifier-restarts: {{ before: 10s, after: 0s }}"),
@@ -44,8 +44,7 @@ public sealed class RunbookRemedyTests
     public void A_printed_remedy_works_with_one_diagnosis(string playbook, string cause)
     {
         RunbookWorld world = Troubles[$"{playbook} {cause}"]();
-        Assert.That(world.Causes,
-            Is.EqualTo([Cause.All.Single(one => one.Name.Equals(cause, StringComparison.Ordinal)).Diagnosis]));
+        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(one => one.Name == cause).Diagnosis]));
         world.AssertRecovered();
         Assert.That(world.Measured["called-off"], Is.EqualTo(playbook is "rolling" ? 1 : 0));
         Assert.That(world.Measured["executors-not-back"], Is.Zero);
@@ -99,7 +98,7 @@ public sealed class RunbookRemedyTests
     public void A_faulty_release_is_down_until_its_fix()
     {
         double Outage(string wait) => OfStudy($"strategies: hcu, {Bug}, "
-            + Fast.Replace("3m", wait, StringComparison.Ordinal)).Measured["outage-time"]!.Value;
+            + Fast.Replace("3m", wait)).Measured["outage-time"]!.Value;
         Assert.That(Outage("8m") - Outage("3m"), Is.EqualTo(300).Within(45));
     }
 

@@ -42,7 +42,7 @@ internal sealed class RunbookWorld : IProbe
             + string.Join("\n    ", keys.Concat([
                 Nodes, "seeds: [1]", "may-halt: true", "duration: 5m", "protocol: { staking-views: 720000 }",
                 "pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }", QuickLoad,
-            ]).DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal)) + "\n"))[0];
+            ]).DistinctBy(key => key.Split(':')[0])) + "\n"))[0];
 
     /// <summary>The network seals, the upgrade is in effect or called off, and every repaired node matches the seals,
     /// unless a restore has undone its repair.</summary>

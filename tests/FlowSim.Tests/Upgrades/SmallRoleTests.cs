@@ -37,7 +37,7 @@ public sealed class SmallRoleTests
     [Test]
     public void An_error_in_the_only_rollout_is_not_blamed_on_the_runbook()
     {
-        string wrong = Text.Replace("from: 20s", "from: 20m", StringComparison.Ordinal);
+        string wrong = Text.Replace("from: 20s", "from: 20m");
         Assert.That(Assert.Throws<ScenarioException>(() => Plan.Of(ScenarioFile.Of("s.yaml", wrong)))!.Report(),
             Does.Contain("planned to end").And.Not.Contain("runbook"));
     }

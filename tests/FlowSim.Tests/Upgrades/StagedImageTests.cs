@@ -52,7 +52,7 @@ public sealed class StagedImageTests
             + "of: { role: consensus }, from: 5s }, "
             + "{ image: fix, of: { role: execution }, from: 5s, restart: false } ]",
             130, OperatorWorld.Boundary.Replace("version-boundary: { height: 120, version: 0.42.0 }",
-                "protocol-version: { version: 3, view: 120 }", StringComparison.Ordinal));
+                "protocol-version: { version: 3, view: 120 }"));
         Assert.That(run.Trace.Where(e => e is { Notice: Notice.Runs { Image: 2 }, At.TotalSeconds: > 90 })
             .Select(e => run.Spec.Nodes[e.Node.Index].Role), Is.EqualTo(Enumerable.Repeat(Role.Execution, 4)));
     }

@@ -33,7 +33,7 @@ public sealed class StudyBugTests
             foreach (DivergenceCase one in Diverged(run))
             {
                 Assert.That(one, Is.SameAs(run.Divergence!.Cases.Last(other => other.BeganAt <= one.Divergence!.At
-                    && other.Kind.Traits().IsStart && other.Node.Equals(one.Node, StringComparison.Ordinal))));
+                    && other.Kind.Traits().IsStart && other.Node == one.Node)));
             }
         }
 
@@ -117,7 +117,7 @@ public sealed class StudyBugTests
     {
         DivergenceArm arm = Result(Study("chunks-affected: 100%, when: cold, memory: 5", "[1]",
                 "rollout: { roles: execution-and-verification, waves: 1, over: 1m }, drain: { window: 20s }", "hcu")
-            .Replace("verification: 4", "verification: 19", StringComparison.Ordinal)).Divergence!.Arms[0];
+            .Replace("verification: 4", "verification: 19")).Divergence!.Arms[0];
 
         Assert.That((arm.RunsWithWrongSeal.Events, arm.Halts.Count), Is.EqualTo((1, 0)));
     }
@@ -214,7 +214,7 @@ public sealed class StudyBugTests
     [TestCase("bug-in: [new, both]")]
     public void Every_condition_sweeps(string factor) => Assert.That(
         Runs(Study(Cold, "[1]", "rollout: { over: 1m }") + $"    sweep: {{ {factor} }}\n").Select(run => run.Id)
-            .Distinct(StringComparer.Ordinal).Count(), Is.EqualTo(2));
+            .Distinct().Count(), Is.EqualTo(2));
 
     [Test]
     public void A_written_window_lengthens_the_run_by_the_memory()
@@ -230,7 +230,7 @@ public sealed class StudyBugTests
     public void A_soak_that_ends_while_the_canary_loads_its_state_is_noted(string soak, bool isNoted) => Assert.That(
         Runs(Study("chunks-affected: 1%", "[1]", $"rollout: {{ over: 1m, canary: {{ soak: {soak} }} }}", "rolling")
             + "    sets: [ { name: slow, processing: { reach-ledger: 10m, load-state: 10m } } ]\n")[0].Scenario.Notes
-            .Any(note => note.Contains("has executed nothing", StringComparison.Ordinal)), Is.EqualTo(isNoted));
+            .Any(note => note.Contains("has executed nothing")), Is.EqualTo(isNoted));
 
     [Test]
     public void Defaults_that_are_written_out_keep_the_run_id() => Assert.That(

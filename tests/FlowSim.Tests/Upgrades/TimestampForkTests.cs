@@ -102,7 +102,7 @@ public sealed class TimestampForkTests
         RunTimeline writer = new(timeline, new NodeDirectory(run.Spec), new ViewRange(default, new View(1_000)));
         foreach (TraceEvent entry in trace) writer.On(entry);
         Assert.That(timeline.ToString().Split('\n')
-            .Single(line => line.Contains("ACTIVATED", StringComparison.Ordinal)),
+            .Single(line => line.Contains("ACTIVATED")),
             Does.Contain(FormattableString.Invariant($"height {FirstHeight(trace)} ")));
         ActivationText text = new(run.Spec);
         Block block = Block.Root(default);
@@ -116,7 +116,7 @@ public sealed class TimestampForkTests
     [TestCase("compiled-time", "compiled-height", "use the strategy 'compiled-time'")]
     [TestCase("from-time: 30s", "from-time: 30s, from-height: 9", "mutually exclusive")]
     public void A_time_that_cannot_apply_is_refused(string from, string to, string message) =>
-        Assert.That(() => Planned(Text(Everybody.Replace(from, to, StringComparison.Ordinal), 40)),
+        Assert.That(() => Planned(Text(Everybody.Replace(from, to), 40)),
             Throws.InstanceOf<ScenarioException>().With.Message.Contains(message));
 
     private static ulong FirstHeight(List<TraceEvent> trace) => trace.Select(entry => entry.Notice)

@@ -57,8 +57,7 @@ public sealed class ShortcutTests
     public void Upgrades_go_the_same_way(string file, string scenario, bool gossip)
     {
         string path = Path.Combine(Scenarios.SchemaTests.Repository(), "Scenarios", "Library", file + ".yaml");
-        RunSpec spec = Plan.Of(ShippedFile.Load(path))
-            .First(run => string.Equals(run.Scenario.Name, scenario, StringComparison.Ordinal)).Spec;
+        RunSpec spec = Plan.Of(ShippedFile.Load(path)).First(run => run.Scenario.Name == scenario).Spec;
         Assert.That(Compare(Hasty(spec, 0), gossip), Is.True, "timeouts must have been counted late");
     }
 

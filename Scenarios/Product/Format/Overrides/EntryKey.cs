@@ -43,8 +43,7 @@ internal sealed record EntryKey(Field List, Field Kind, Field[] Chain, int? Numb
         if (!int.TryParse(steps.ElementAtOrDefault(at), NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             || number == 0) return null;
         string plain = string.Join('.', steps.Where((_, i) => i != at));
-        EntryKey? key = All.FirstOrDefault(one =>
-            one.Path.Equals(at == 2 ? plain : $"{one.List.Key}.{plain}", StringComparison.Ordinal));
+        EntryKey? key = All.FirstOrDefault(one => one.Path == (at == 2 ? plain : $"{one.List.Key}.{plain}"));
         return key is null ? null : key with { Number = number };
     }
 

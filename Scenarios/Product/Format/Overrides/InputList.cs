@@ -30,22 +30,20 @@ internal static class InputList
 
     /// <summary>The names without a dot, as a pattern of JSON Schema that also admits any path.</summary>
     public static string NamePattern => field ??= @"\.|^(" + string.Join('|', Declared.Keys.Concat(Endings.Keys)
-        .Where(name => !name.Contains('.', StringComparison.Ordinal)).Order(StringComparer.Ordinal)) + ")$";
+        .Where(name => !name.Contains('.')).Order(StringComparer.Ordinal)) + ")$";
 
     private static OrderedDictionary<string, InputPath> Declared => field ??= new(
-        All.SelectMany(input => input.Names, (input, name) => KeyValuePair.Create(name, input)),
-        StringComparer.Ordinal);
+        All.SelectMany(input => input.Names, (input, name) => KeyValuePair.Create(name, input)));
 
     /// <summary>The ends of paths that only one input has, such as <c>uplink</c> and <c>crash.share</c>.</summary>
     private static OrderedDictionary<string, InputPath> Endings => field ??= new(
         All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
-            .GroupBy(one => one.Name, one => one.Input, StringComparer.Ordinal)
+            .GroupBy(one => one.Name, one => one.Input)
             .Select(same => (Name: same.Key, Meant: same.GroupBy(one => one.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
             .Where(one => one.Meant.Length == 1 && !HasOtherMeaning(one.Name, one.Meant[0]))
-            .Select(one => KeyValuePair.Create(one.Name, one.Meant[0])), StringComparer.Ordinal);
+            .Select(one => KeyValuePair.Create(one.Name, one.Meant[0])));
 
-    private static ILookup<string, InputPath> ByLastWord =>
-        field ??= All.ToLookup(one => one.Field.Key.Split('-')[^1], StringComparer.Ordinal);
+    private static ILookup<string, InputPath> ByLastWord => field ??= All.ToLookup(one => one.Field.Key.Split('-')[^1]);
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? Called(string name) => Declared.GetValueOrDefault(name) ?? RowCalled(name)
@@ -95,12 +93,12 @@ internal static class InputList
     private static bool HasOtherMeaning(string name, InputPath input)
     {
         if (Declared.ContainsKey(name)) return true;
-        if (name.Contains('.', StringComparison.Ordinal)) return false;
-        if (input.IsScripted && InStudies.Any(one => one.Field.Synonyms.Contains(name, StringComparer.Ordinal)))
+        if (name.Contains('.')) return false;
+        if (input.IsScripted && InStudies.Any(one => one.Field.Synonyms.Contains(name)))
             return true;
         if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
         return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(OtherWorldFormat.Section.Fields)
-                .Any(key => key.Key.Equals(name, StringComparison.Ordinal))
+                .Any(key => key.Key == name)
             || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);
     }
 }

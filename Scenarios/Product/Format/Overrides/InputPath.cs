@@ -26,11 +26,11 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>Its paths and declared short names, the usual one first.</summary>
     public string[] Names => field ??= [.. ((string?[])[.. ShortNames, Path, ScenarioPath]).OfType<string>()
-        .Distinct(StringComparer.Ordinal)];
+        .Distinct()];
 
     /// <summary>The names that it has unless another input shares them: its flag, and the ends of its path.</summary>
     public IEnumerable<string> Endings => ScenarioPath.Index().Where(letter => letter.Item is '.')
-        .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag], StringComparer.Ordinal);
+        .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag]);
 
     public string Label => Field.Label ?? (IsBare ? Field.Key : Analysis.Report.Digits.Capitalized(string.Join(": ",
         chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(one => one.Key.Replace('-', ' ')))));
@@ -57,7 +57,7 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
-        || DelayingFaults.Contains(Entry?.Kind.Key, StringComparer.Ordinal);
+        || DelayingFaults.Contains(Entry?.Kind.Key);
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
     public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
@@ -158,7 +158,7 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>Whether a value turns the enclosing section off: <c>none</c>, if it is one of the stops.</summary>
     public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Nearest.IsSame(word.Text, Field.None)
-        && Field.Default is not Field.None && Field.Stops?.Contains(Field.None, StringComparison.Ordinal) is true;
+        && Field.Default is not Field.None && Field.Stops?.Contains(Field.None) is true;
 
     /// <summary>A layer with this input's value; null removes it.</summary>
     public YamlMapping Put(YamlMapping keys, YamlNode? value) =>

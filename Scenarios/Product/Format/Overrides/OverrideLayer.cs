@@ -111,7 +111,7 @@ internal static class OverrideLayer
             string key = entry.Key.Text;
             if (entry is { Key.Text: "faults" or "liars", Value: YamlScalar { Text: Field.None } })
                 written = written.With(key, new YamlList(entry.Value.At, []));
-            if (section.Fields.Any(field => field.Key.Equals(key, StringComparison.Ordinal))) continue;
+            if (section.Fields.Any(field => field.Key == key)) continue;
             if (InputList.Called(key) is { } input && input.Root != State) named.Add((entry, input));
         }
 

@@ -60,14 +60,13 @@ internal static class Overrides
         CancelledOverride[] all =
         [
             .. from set in variant.OverridesSets ? [] : sets
-               let keys = Lost(set.Keys).Union(LostEdits(variant, set), StringComparer.Ordinal)
-                   .Except(scenario is null ? [] : Lost(Shared(scenario, set.Keys)), StringComparer.Ordinal).ToArray()
+               let keys = Lost(set.Keys).Union(LostEdits(variant, set))
+                   .Except(scenario is null ? [] : Lost(Shared(scenario, set.Keys))).ToArray()
                where keys.Length > 0
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
         // What every set replaces in a profile is no assumption any more, just as if the scenario replaced it.
-        return scenario is not null && all.Length == sets.Count
-            && all.All(one => one.Keys.Equals(all[0].Keys, StringComparison.Ordinal)) ? [] : all;
+        return scenario is not null && all.Length == sets.Count && all.All(one => one.Keys == all[0].Keys) ? [] : all;
 
         IEnumerable<string> Lost(YamlMapping upper) => Shared(variant.Keys, upper) is { Entries.Count: > 0 } wanted
             ? Replaced(wanted, Merged(wanted, upper), "")

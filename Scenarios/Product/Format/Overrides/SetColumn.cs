@@ -69,7 +69,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
         catch (Exception wrong) when (wrong is FormatException or ScenarioException)
         {
             string why = wrong is ScenarioException placed ? RoleFlag.ReasonOf(placed) : wrong.Message;
-            if (!why.Contains(';', StringComparison.Ordinal))
+            if (!why.Contains(';'))
                 why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
             throw cell.At.Error(FormattableString.Invariant($"row {cell.At.Line}, column '{Heading.Text}': {why}"));
         }
@@ -92,7 +92,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
         (string digits, string own) = (parts["digits"].Value, parts["unit"].Value);
         // Among decimal commas, 1.045s may have been copied from a command line.
         if (sign is DecimalSign.Comma && (own is not "" || Unit is "s")
-            && digits.Contains('.', StringComparison.Ordinal))
+            && digits.Contains('.'))
             sign = DecimalSign.Unknown;
         if (Numeral.Plain(digits, sign) is not { } plain) return text;
         if (own is not "" || Counted.Contains(Unit, StringComparer.OrdinalIgnoreCase)) return plain + own;

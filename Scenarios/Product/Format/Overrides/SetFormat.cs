@@ -103,9 +103,9 @@ public static class SetFormat
 
     /// <summary>The descriptions by the names that sets have in the results; null if there are none.</summary>
     internal static IReadOnlyDictionary<string, string>? Descriptions(IEnumerable<(string Name, WrittenSet Set)> all) =>
-        all.Where(one => one.Set.Description is not null).DistinctBy(one => one.Name, StringComparer.Ordinal)
-            .ToDictionary(one => one.Name, one => ScenarioException.OneLine(one.Set.Description!.Text),
-                StringComparer.Ordinal) is { Count: > 0 } some ? some : null;
+        all.Where(one => one.Set.Description is not null).DistinctBy(one => one.Name)
+            .ToDictionary(one => one.Name, one => ScenarioException.OneLine(one.Set.Description!.Text))
+                is { Count: > 0 } some ? some : null;
 
     private static WrittenSet Build(Values at)
     {

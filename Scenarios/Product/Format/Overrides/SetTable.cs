@@ -73,7 +73,7 @@ internal sealed class SetTable
         if (columns[0] is null && !columns.Any(one => one?.Name is SetColumn.OfNames))
             columns[0] = SetColumn.Of(header[0] with { Text = SetColumn.OfNames });
         foreach (var same in columns.OfType<SetColumn>().Where(one => one.Name is not SetColumn.OfDescriptions)
-            .GroupBy(one => one.Name, StringComparer.Ordinal))
+            .GroupBy(one => one.Name))
         {
             if (same.ToArray() is [var first, var second, ..])
                 throw second.Heading.At.Error(
@@ -88,12 +88,12 @@ internal sealed class SetTable
     private bool IsNote(IReadOnlyList<YamlScalar> row, IReadOnlyList<YamlScalar> above)
     {
         if (row[0] is { IsQuoted: false, Text: ['#', ..] and not ['#', >= '0' and <= '9', ..] }) return true;
-        if (row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text), StringComparer.Ordinal))
+        if (row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text)))
             return true;
         if (row is [{ Text: ['`', ..] }]) return true;
         if (row is not [var only] || header.Count == 1) return false;
         bool isApart = only.At.Line > above[^1].At.Line + 1;
-        return isApart && (only.Text.Split(' ').Length > 3 || only.Text.Contains(": ", StringComparison.Ordinal));
+        return isApart && (only.Text.Split(' ').Length > 3 || only.Text.Contains(": "));
     }
 
     private IEnumerable<YamlMapping> Sets() => rows.Select(SetOf);

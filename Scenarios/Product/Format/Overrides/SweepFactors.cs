@@ -51,7 +51,7 @@ internal static class SweepFactors
             ? scenario.Sets.Select(set => (set.Name, PartsOf(set)))
             : scenario.Arms.Select(arm => (arm.Set, arm.NameParts));
         return sets.SelectMany(set => set.Parts, (set, part) => (set.Name, part))
-            .ToLookup(one => one.Name, one => one.part, StringComparer.Ordinal);
+            .ToLookup(one => one.Name, one => one.part);
 
         static IReadOnlyList<string> PartsOf(ParameterSet set) =>
             set.Cell is [] ? SweepFormat.NameParts(set.Name, [set.Written?.Series], set.Swept) : set.Cell;

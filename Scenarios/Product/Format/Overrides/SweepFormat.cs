@@ -52,7 +52,7 @@ public static class SweepFormat
     internal static string[] NameParts(string name, IEnumerable<string?> series, IReadOnlyList<YamlEntry> levels)
     {
         string[] first = [.. series.OfType<string>().Where(part => part.Length > 0)];
-        if (!name.Equals(string.Join('+', first.Concat(levels.Select(InName))), StringComparison.Ordinal)) return [];
+        if (name != string.Join('+', first.Concat(levels.Select(InName)))) return [];
         return [.. first, .. levels.Select(level => (HasUnit(level) ? $"{level.Key.Text}=" : "") + InName(level))];
     }
 

@@ -13,11 +13,11 @@ internal sealed class SweepLines
     /// <summary>The name of a set means that set, even if a line has it too.</summary>
     private SweepLines(IEnumerable<Point> all, IEnumerable<string> sets)
     {
-        HashSet<string> taken = new(sets.Append(""), StringComparer.Ordinal);
+        HashSet<string> taken = new(sets.Append(""));
         points = [.. all.Where(point => !taken.Contains(point.Line)).Distinct()];
     }
 
-    public IEnumerable<string> Names => points.Select(point => point.Line).Distinct(StringComparer.Ordinal);
+    public IEnumerable<string> Names => points.Select(point => point.Line).Distinct();
 
     public static SweepLines Of(IReadOnlyList<WrittenSet> sets) =>
         new(sets.SelectMany(PointsOf), sets.Select(set => set.Name));
@@ -35,7 +35,7 @@ internal sealed class SweepLines
         if (pairs is [])
             throw bound.Than!.At.Error($"no other set is compared with '{bound.Than.Text}' at a level of the sweep; "
                 + "name another under 'set' or 'than'");
-        return bound with { Pairs = pairs.ToDictionary(StringComparer.Ordinal) };
+        return bound with { Pairs = pairs.ToDictionary() };
     }
 
     /// <summary>A scenario's keys with an entry for each set of such a bound, for a file without the sweep.</summary>
@@ -63,21 +63,21 @@ internal sealed class SweepLines
     /// <summary>Each judged set with its reference; null unless one of the names is a line.</summary>
     private (string Set, string? Than)[]? Pairs(string? set, string? than)
     {
-        var references = On(than).ToDictionary(point => point.Level, point => point.Set, StringComparer.Ordinal);
+        var references = On(than).ToDictionary(point => point.Level, point => point.Set);
         string[] own = [.. On(set).Select(point => point.Set)];
         if (references.Count == 0)
-            return own is [] ? null : [.. own.Where(one => !Same(one, than)).Select(one => (one, than))];
+            return own is [] ? null : [.. own.Where(one => one != than).Select(one => (one, than))];
         return
         [
             .. from point in points
-               where set is null || own.Append(set).Contains(point.Set, StringComparer.Ordinal)
+               where set is null || own.Append(set).Contains(point.Set)
                let reference = references.GetValueOrDefault(point.Level)
-               where reference is not null && !Same(point.Set, reference)
+               where reference is not null && point.Set != reference
                select (point.Set, reference),
         ];
     }
 
-    private IEnumerable<Point> On(string? line) => points.Where(point => Same(point.Line, line));
+    private IEnumerable<Point> On(string? line) => points.Where(point => point.Line == line);
 
     /// <summary>A swept set lies on the line of its listed set, and on a curve's line of the same choices.</summary>
     private static IEnumerable<Point> PointsOf(WrittenSet set)
@@ -90,8 +90,6 @@ internal sealed class SweepLines
         string line = (set.Series is null ? "" : $"{set.Series}+") + SweepFormat.NameOf(isChoice[true]);
         yield return new Point(set.Name, line, SweepFormat.NameOf(isChoice[false]));
     }
-
-    private static bool Same(string one, string? other) => one.Equals(other, StringComparison.Ordinal);
 
     private sealed record Point(string Set, string Line, string Level);
 }

@@ -12,7 +12,7 @@ internal sealed record Troubles(
 
     /// <summary>Whether a layer overrides any of them.</summary>
     public static bool AreIn(YamlMapping layer) => OverrideLayer.SurroundingsIn(layer).Entries
-        .Any(entry => !entry.Key.Text.Equals(WorldFormat.Network.Key, StringComparison.Ordinal));
+        .Any(entry => entry.Key.Text != WorldFormat.Network.Key);
 
     /// <param name="set">Null for the sets that override none.</param>
     /// <param name="variants">In ascending precedence.</param>
@@ -59,7 +59,7 @@ internal sealed record Troubles(
     {
         OtherWorld[][] cases = [[], .. text.Conditions.Select(one => new[] { one })];
         IEnumerable<WrittenSet> sets = text.Map is { HasInputs: true } map ? map.Cells(text.Sets) : text.Sets;
-        return sets.DistinctBy(set => FlowText.Of(set.Surroundings), StringComparer.Ordinal)
+        return sets.DistinctBy(set => FlowText.Of(set.Surroundings))
             .SelectMany(set => cases.SelectMany(variants => Entries(ListsOf(text, set, variants), list))).Distinct();
     }
 

@@ -7,7 +7,7 @@ internal static class IdleDifference
     /// <summary>Whether the runs differ in some keys, and none of those can take effect in them.</summary>
     public static bool IsBetween(PlannedRun one, PlannedRun other)
     {
-        if (!SharesOf(one).SequenceEqual(SharesOf(other), StringComparer.Ordinal)) return false;
+        if (!SharesOf(one).SequenceEqual(SharesOf(other))) return false;
         if (LayersOf(one) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
         bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
         return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
@@ -33,7 +33,7 @@ internal static class IdleDifference
     {
         if (run.Scenario is not { Inputs: { } inputs, OrderingArms.Count: 0 } scenario) return null;
         LayeredRun? own = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
-            .FirstOrDefault(one => one.Set.Equals(run.Set.Name, StringComparison.Ordinal));
+            .FirstOrDefault(one => one.Set == run.Set.Name);
         if (own is null) return null;
         IEnumerable<KeyLayer> variants = scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above)
             .Select(variant => KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant));

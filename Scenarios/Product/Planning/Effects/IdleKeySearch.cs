@@ -21,9 +21,9 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
         get
         {
             string[] heading = [.. files.Root.Text.Split('\n').TakeWhile(line => line.StartsWith('#'))];
-            return heading.Any(line => line.Contains(" overwrites this file", StringComparison.Ordinal))
+            return heading.Any(line => line.Contains(" overwrites this file"))
                 || (heading is [var first, _, ..] && first.StartsWith(Shrunk, StringComparison.Ordinal)
-                    && first.Contains($" run {Path.GetFileName(files.Root.Name)}", StringComparison.Ordinal));
+                    && first.Contains($" run {Path.GetFileName(files.Root.Name)}"));
         }
     }
 
@@ -43,7 +43,7 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
 
     private static IdleKey Describe(KeyVerdict key)
     {
-        KeyNeed[] causes = [.. key.Obstacles.DistinctBy(one => one.Reason, StringComparer.Ordinal)];
+        KeyNeed[] causes = [.. key.Obstacles.DistinctBy(one => one.Reason)];
         return new IdleKey(key.Key.Path, string.Join(", or ", causes.Select(one => one.Reason)), causes[0].Remedy)
         {
             Sets = Distinct(key.Writers.Where(one => one.Layer.Writer == KeyWriter.Set).Select(one => one.Set)),
@@ -56,8 +56,7 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
         };
     }
 
-    private static string[] Distinct(IEnumerable<string?> names) =>
-        [.. names.OfType<string>().Distinct(StringComparer.Ordinal)];
+    private static string[] Distinct(IEnumerable<string?> names) => [.. names.OfType<string>().Distinct()];
 
     private static string? Where(string[] writers) => writers.Length switch
     {
@@ -68,8 +67,8 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
 
     /// <summary>Whether <c>plan --expand</c> wrote a key. The other keys of its output are the user's.</summary>
     private bool IsExpanded(Scenario scenario, WrittenKey key) => key.Root is "upgrade" or "protocol" or "epoch"
-        && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}", StringComparison.Ordinal)
-            || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}", StringComparison.Ordinal));
+        && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}")
+            || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}"));
 
     private Scenario? Resolved(WrittenScenario text, string? world)
     {

@@ -52,7 +52,7 @@ internal sealed class KeyVerdicts
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
         IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
             one.Instead.Select(other => OtherWorlds.NameOf((one.Name.Text, other.Name.Text))));
-        foreach (string world in assumed.Except(variants.Select(one => one.World!), StringComparer.Ordinal)
+        foreach (string world in assumed.Except(variants.Select(one => one.World!))
             .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {
             foreach (LayeredRun run in resolve(text, world) is { } other ? LayeredRun.AllOf(other, common) : [])
@@ -86,7 +86,7 @@ internal sealed class KeyVerdicts
 
     /// <summary>A value, and if it is a command line, each of its words.</summary>
     private static IEnumerable<YamlNode> WithFlagValues(YamlNode node) =>
-        node is YamlScalar line && line.Text.Contains("--", StringComparison.Ordinal)
+        node is YamlScalar line && line.Text.Contains("--")
             ? line.Text.Split(['=', ' ', '\n', '"', '\'']).Select(word => line with { Text = word })
             : [node];
 

@@ -53,7 +53,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     public static IEnumerable<WrittenLevel> LevelsOf(Scenario scenario, ParameterSet cell) =>
         from down in scenario.Map?.Text.Y.Levels ?? []
         from across in scenario.Map!.Text.X.Levels
-        where ScenarioMap.CellOf(across, down).Equals(cell.Name, StringComparison.Ordinal)
+        where ScenarioMap.CellOf(across, down) == cell.Name
         from level in (WrittenLevel[])[across, down]
         select level;
 
@@ -71,7 +71,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     private static IEnumerable<KeyLayer> VariantsOf(Scenario scenario)
     {
         WrittenScenario text = scenario.Inputs!.Text;
-        bool isChallenge = scenario.Challenge.Contains(scenario.World, StringComparer.Ordinal);
+        bool isChallenge = scenario.Challenge.Contains(scenario.World);
         foreach (OtherWorld variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
         {
             if (text.Conditions.Concat(text.Assumed.SelectMany(one => one.Instead)).Contains(variant))
@@ -94,7 +94,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         if (key.Parent is { } parent && Unmet(layer, parent) is { } outer) return outer;
         if (key.Needs.Count == 0) return null;
         int? image = Facts.Spec.Upgrade?.Images.Index()
-            .Where(one => one.Item.Name.Equals(key.Image, StringComparison.Ordinal)).Select(one => (int?)one.Index)
+            .Where(one => one.Item.Name == key.Image).Select(one => (int?)one.Index)
             .FirstOrDefault();
         // Without the image or the pipeline, these runs are not made from the key, and others decide.
         if ((key.Image is not null && image is null) || (key.Root is "pipeline" && Facts.Spec.Pipeline is null))
@@ -103,7 +103,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         {
             Image = image,
             Row = key.IsRow ? key.Name : null,
-            IsOfStudy = key.Root.Equals(StudyFormat.Key.Key, StringComparison.Ordinal),
+            IsOfStudy = key.Root == StudyFormat.Key.Key,
             IsCompared = layer.Writer != KeyWriter.Scenario,
             Others = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
                 .Append(scenario.OfProfile).Select(key.ValueIn).OfType<YamlNode>(),

@@ -14,7 +14,7 @@ internal static class SharedSchedule
     {
         Scenario study = variants[0];
         if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var world })
-            return !AreAlike(study, variants.First(one => string.Equals(one.World, world, StringComparison.Ordinal)));
+            return !AreAlike(study, variants.First(one => one.World == world));
         WrittenScenario text = study.Inputs!.Text, without;
         try
         {

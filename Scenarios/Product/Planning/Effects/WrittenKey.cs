@@ -69,13 +69,13 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
 
     /// <summary>Whether a value differs from the key's at most in spelling.</summary>
     public bool HasValue(YamlNode other) => (!IsRow && Field.AreSame(value, other))
-        || FlowText.Of(value).Equals(FlowText.Of(other), StringComparison.Ordinal);
+        || FlowText.Of(value) == FlowText.Of(other);
 
     private static void Collect(WrittenKey? parent, IEnumerable<Field> fields, YamlMapping keys, List<WrittenKey> all)
     {
         foreach (YamlEntry entry in keys.Entries.Where(entry => !entry.Value.SaysNothing))
         {
-            if (fields.FirstOrDefault(one => one.Key.Equals(entry.Key.Text, StringComparison.Ordinal)) is not { } own)
+            if (fields.FirstOrDefault(one => one.Key == entry.Key.Text) is not { } own)
                 continue;
             WrittenKey key = new(parent, own.Key, own, entry.Value)
             {

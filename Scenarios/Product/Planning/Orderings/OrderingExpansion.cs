@@ -19,7 +19,7 @@ internal static class OrderingExpansion
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),
-        .. Ordering.All.DistinctBy(one => one.Name, StringComparer.Ordinal).Select(OrderingGrid.Case),
+        .. Ordering.All.DistinctBy(one => one.Name).Select(OrderingGrid.Case),
     ];
 
     /// <summary>Whether a scenario requests <c>orderings</c>.</summary>
@@ -49,7 +49,7 @@ internal static class OrderingExpansion
             RefuseOthers(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
         (string Name, OrderingArm Arm, WrittenSet Set)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
         RunLimits.RefuseArms(arms.Length, hasOrderings: true, text.Study!.At);
-        HashSet<string> taken = new(StringComparer.Ordinal);
+        HashSet<string> taken = [];
         arms = [.. arms.Select(arm => arm with { Name = Free(arm.Name) })];
         YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));

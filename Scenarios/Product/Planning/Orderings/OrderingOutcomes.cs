@@ -58,6 +58,5 @@ internal static class OrderingOutcomes
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }
 
-    private static bool IsOf(Ordering ordering, string node) =>
-        node.Equals(OrderingGrid.NodeOf(ordering.Role), StringComparison.Ordinal);
+    private static bool IsOf(Ordering ordering, string node) => node == OrderingGrid.NodeOf(ordering.Role);
 }

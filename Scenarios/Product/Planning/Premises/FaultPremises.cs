@@ -13,7 +13,7 @@ internal static class FaultPremises
 
     public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults)
     {
-        foreach (var same in faults.GroupBy(Clause, fault => fault.During, StringComparer.Ordinal))
+        foreach (var same in faults.GroupBy(Clause, fault => fault.During))
         {
             foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
         }
@@ -33,10 +33,10 @@ internal static class FaultPremises
         (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
             (set.Name, sentences(scenario.In(set with { Faults = [], Liars = [] })).ToArray()))];
         ILookup<string, string> holders = sets
-            .SelectMany(set => set.Sentences.Distinct(StringComparer.Ordinal), (set, text) => (set.Name, Text: text))
-            .ToLookup(one => one.Text, one => one.Name, StringComparer.Ordinal);
+            .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
+            .ToLookup(one => one.Text, one => one.Name);
         string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
-        var own = holders.ExceptBy(shared, same => same.Key, StringComparer.Ordinal).ToArray();
+        var own = holders.ExceptBy(shared, same => same.Key).ToArray();
         if (own.Length <= MostVariants)
             return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
         return [.. shared, $"They vary by set. In {own[^1].First()}, {Digits.InLowerCase(own[^1].Key)}"];

@@ -16,9 +16,8 @@ internal static class LivePremises
             orderby change.At
             from values in change.Values.GroupBy(value => value.Role)
             select (Clause: Clause(change, values) + FaultPremises.Clock(scenario), set.Name))
-            .ToLookup(one => one.Clause, one => one.Name, StringComparer.Ordinal);
-        return setsOf.Select(same =>
-            $"{sets.Text(set => same.Contains(set.Name, StringComparer.Ordinal) ? same.Key : null)}.");
+            .ToLookup(one => one.Clause, one => one.Name);
+        return setsOf.Select(same => $"{sets.Text(set => same.Contains(set.Name) ? same.Key : null)}.");
     }
 
     private static string Clause(WrittenLiveChange change, IGrouping<Role, LiveValue> values)

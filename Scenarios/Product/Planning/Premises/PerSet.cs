@@ -32,13 +32,13 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     {
         if (values.All(one => one is null)) return null;
         (string? Value, string[] Sets)[] groups = [.. items.Select(setOf).Zip(values).Distinct()
-            .GroupBy(one => one.Second, one => one.First, StringComparer.Ordinal)
+            .GroupBy(one => one.Second, one => one.First)
             .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MostNames)];
         if (groups.Length == 1) return unnamed;
 
         var given = Array.FindAll(groups, one => one.Value is not null);
         bool isInAll = given.Length == groups.Length;
-        bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf, StringComparer.Ordinal).Count();
+        bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf).Count();
         bool isShort = given.Length <= MostValues
             && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MostNames);
         if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MostNames } lacking }, _])

@@ -34,8 +34,7 @@ internal static class ScenarioPremises
         [
             .. release.Under("release").Concat(FaultPremises.Timed(scenario).Under("faults"))
                 .Concat(usual).GroupBy(one => one.Label,
-                    one => mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text,
-                    StringComparer.Ordinal)
+                    one => mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text)
                 .OrderBy(same => Array.IndexOf(Labels, same.Key))
                 .Select(same => new Premise(same.Key, string.Join(' ', same))),
         ];
@@ -91,7 +90,7 @@ internal static class ScenarioPremises
 
         IEnumerable<string> Leaves(YamlNode? node, string path)
         {
-            if (node is null || worded.Contains(path, StringComparer.Ordinal)) return [];
+            if (node is null || worded.Contains(path)) return [];
             if (node is YamlMapping keys && (keys.Entries.Count > 0 || path is ""))
                 return keys.Entries.SelectMany(one => Leaves(one.Value, $"{path}.{one.Key.Text}".TrimStart('.')));
             return [$"{path} to {ScenarioException.OneLine(FlowText.Inner(node))}"];

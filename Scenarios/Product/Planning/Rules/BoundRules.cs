@@ -61,7 +61,7 @@ internal static class BoundRules
             if (metric == ExposureMetrics.Diverged || metric == PipelineMetrics.DivergedExecutors)
                 return nodes.Count(node => node.Role is Role.Execution);
             if (metric == DivergenceMetrics.DivergedNodes || metric == WindowMetrics.Stuck) return nodes.Count;
-            return Ratios.Contains(metric.Name, StringComparer.Ordinal) ? null : AmountFormat.Whole(metric);
+            return Ratios.Contains(metric.Name) ? null : AmountFormat.Whole(metric);
         }
     }
 

@@ -22,7 +22,7 @@ internal static class ImageRules
     /// <summary>Rejects image behaviours that can never apply, and different behaviours with the same name.</summary>
     public static void Behaviours(PlannedUpgrade plan)
     {
-        Dictionary<string, WrittenImageBehaviour> known = new(StringComparer.Ordinal);
+        Dictionary<string, WrittenImageBehaviour> known = [];
         foreach (WrittenImage image in plan.Text.ImageTexts)
         {
             for (int i = 0; i < image.Behaviours.Count; i++)
@@ -79,7 +79,7 @@ internal static class ImageRules
     /// <summary>Every bug must be able to trigger, and bugs with the same name must be equal.</summary>
     public static void Bugs(PlannedUpgrade plan)
     {
-        Dictionary<string, WrittenBug> known = new(StringComparer.Ordinal);
+        Dictionary<string, WrittenBug> known = [];
         foreach (WrittenImage image in plan.Text.ImageTexts)
         {
             foreach (WrittenBug bug in image.Bugs)
@@ -203,7 +203,7 @@ internal static class ImageRules
     /// <summary>Warns about images that no node gets in any set or grid cell.</summary>
     public static IEnumerable<Note> Unused(PlannedRun[] sets) => sets
         .Select(run => run.Spec.Upgrade is { } upgrade ? UnusedIn(upgrade).Select(image => image.Name) : [])
-        .Aggregate((some, others) => some.Intersect(others, StringComparer.Ordinal))
+        .Aggregate((some, others) => some.Intersect(others))
         .Select(image => new Note($"unused {image}",
             $"no node gets image '{image}'; write a rollout or release for it, or remove it"));
 

@@ -28,7 +28,7 @@ internal static class MemberRules
             if (pipeline is null || Shortage(pipeline.Spec, own?.Nodes ?? scenario.Nodes) is not var (role, need))
                 continue;
             if (own?.Written.Find(CountKey.For(role).Key) is { } count) throw count.At.Error($"the pipeline {need}");
-            if (string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal))
+            if (pipeline.At.File == scenario.NodesAt.File)
                 throw pipeline.At.Error($"the pipeline {need}");
             throw scenario.NodesAt.Error($"profile {scenario.Profile} has transactions, so it {need}; add nodes, or "
                 + $"use 'profile: {Plain}', whose blocks are empty");

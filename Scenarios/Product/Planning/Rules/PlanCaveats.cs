@@ -13,7 +13,7 @@ internal static class PlanCaveats
     public static PlanCaveat[] Of(IEnumerable<IEnumerable<PlannedRun>> worlds) =>
     [
         .. worlds.SelectMany((runs, i) => Of([.. runs.DistinctBy(run => run.Set)], isBase: i == 0))
-            .DistinctBy(one => one.Sentence, StringComparer.Ordinal),
+            .DistinctBy(one => one.Sentence),
     ];
 
     /// <summary>One caveat for each wording of a rule's notes, naming the sets unless all have it.</summary>
@@ -31,7 +31,7 @@ internal static class PlanCaveats
     }
 
     private static string LabelOf(PlannedRun run) =>
-        run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal))?.Label
+        run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label
         ?? run.Set.Name;
 
     private static IEnumerable<PlanCaveat> OfRules<T>(IReadOnlyList<T> sets, Func<T, string> name) =>

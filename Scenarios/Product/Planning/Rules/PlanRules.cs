@@ -129,7 +129,7 @@ internal static class PlanRules
         IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
         foreach (Refused<T> rule in All.OfType<Refused<T>>())
         {
-            if (skipped.Contains(rule.Name, StringComparer.Ordinal)) continue;
+            if (skipped.Contains(rule.Name)) continue;
             try
             {
                 rule.Refuse(planned);
@@ -197,10 +197,10 @@ public static class PlanNotes
     internal static void Tell(IEnumerable<PlannedRun> runs, TextWriter error, bool marksSets)
     {
         foreach (IGrouping<string, string> note in runs.GroupBy(run => run.Scenario)
-            .SelectMany(asked => Of(asked).Except(Marked(asked), StringComparer.Ordinal),
+            .SelectMany(asked => Of(asked).Except(Marked(asked)),
                 (asked, text) => (Scenario: asked.Key, Text: text))
             .DistinctBy(one => (one.Scenario.NameInFile, one.Text))
-            .GroupBy(one => one.Text, one => one.Scenario.Name, StringComparer.Ordinal))
+            .GroupBy(one => one.Text, one => one.Scenario.Name))
             error.Write($"{string.Join(", ", note)}: note: {note.Key}\n");
         foreach (string note in StudyNotes.Incomparable(runs)) error.Write($"note: {note}\n");
 
@@ -241,7 +241,7 @@ public static class PlanNotes
 
     /// <summary>The topics of a run's warnings, without line numbers or other digits.</summary>
     public static IReadOnlySet<string> Topics(PlannedRun run) => PlanRules.Notes(run)
-        .Select(note => Regex.Replace(note.Topic, "[0-9]+", "")).ToHashSet(StringComparer.Ordinal);
+        .Select(note => Regex.Replace(note.Topic, "[0-9]+", "")).ToHashSet();
 
     private static string Line((string Set, Note Note)[] same, int sets)
     {

@@ -65,8 +65,8 @@ internal static class QuestionRules
         {
             MetricDefinition metric = MetricCatalogue.Named(decides.Text);
             bool isInCondition = all.Runs.Any(run => MetricCatalogue.Lacking(metric, run.Spec) is null
-                && (run.Scenario.World is not { } name || scenario.Conditions.Contains(name, StringComparer.Ordinal)));
-            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.World, StringComparer.Ordinal))
+                && (run.Scenario.World is not { } name || scenario.Conditions.Contains(name)));
+            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.World))
             {
                 bool isChallenged = scenario.Challenge.Any(name => name.Equals(variant.Key ?? name, Ordinal));
                 if (!isInCondition || scenario.Conditions.Count == 0)
@@ -169,7 +169,7 @@ internal static class QuestionRules
         {
             Set = scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(one.Set, Ordinal))?.Label ?? one.Set,
         })
-        .GroupBy(one => one.Variant, StringComparer.Ordinal)
+        .GroupBy(one => one.Variant)
         .Select(variant => new Note(OverrideText.Code, $"{OverrideText.Say(variant)} [{OverrideText.Code}]"));
 
     /// <summary>Warns if there are too few seeds to test the limits.</summary>

@@ -60,7 +60,7 @@ internal static class RolloutRules
     private static void RefuseLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         if (!rollout.IsByOperator || text.Of is { IsDrawn: true }) return;
-        HashSet<string> operators = new(StringComparer.Ordinal);
+        HashSet<string> operators = [];
         foreach (int node in rollout.Nodes.Members)
         {
             if (!operators.Add(nodes[node].Operator)) return;
@@ -118,7 +118,7 @@ internal static class RolloutRules
                 + "this wave, as earlier waves include them all; remove it";
         decimal due = rollout.Waves.Take(wave + 1).Sum(one => one.RaisePerMillion) / 10_000m;
         int Deciders(IEnumerable<NodeSpec> role) =>
-            role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name, StringComparer.Ordinal).Count();
+            role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
         IGrouping<Role, NodeSpec> largest = roles.MaxBy(Deciders)!;
         string of = FormattableString.Invariant($"{Deciders(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
             + $"{NodesFormat.NameOf(largest.Key)} nodes{(roles.Length > 1 ? ", the largest role here," : "")}";

@@ -39,7 +39,7 @@ internal static class SweepRules
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
         if (!isCurve && scenario is { Criteria.Committees.Count: > 0 } or { Decides: [], Arms: [] }) yield break;
         long rivals = !isCurve ? scenario.Sets.Count
-            : Cells(scenario).CountBy(SweepCurve.PlaceOf, StringComparer.Ordinal).Max(one => one.Value);
+            : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int fewest = SequentialTest.Fewest(Family.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= fewest) yield break;

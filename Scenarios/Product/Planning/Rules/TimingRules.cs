@@ -29,7 +29,7 @@ internal static class TimingRules
             (Trouble? early, Trouble? late) = (fast.Of(act), slow.Of(act));
             if ((late ?? early) is not { } trouble) continue;
             string line = Invariant($"line {act.Written.At.Line}");
-            bool isCertain = string.Equals(early?.What, late?.What, StringComparison.Ordinal);
+            bool isCertain = early?.What == late?.What;
             yield return new Note(line, $"{line}: the transaction sent at {PlannedLength.Format(act.Time)} is "
                 + $"{trouble.When}, so {trouble.Who} {(isCertain ? "will" : "may")} {trouble.What}; {trouble.Advice}");
         }

@@ -19,9 +19,8 @@ internal static class BugText
     public static string Of(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
-        IEnumerable<string> bySet = faulty.GroupBy(one => StudyArms.SetOf(one.Set), StringComparer.Ordinal)
-            .Select(same => Merged([.. same]));
-        return string.Join(", or ", bySet.Distinct(StringComparer.Ordinal));
+        IEnumerable<string> bySet = faulty.GroupBy(one => StudyArms.SetOf(one.Set)).Select(same => Merged([.. same]));
+        return string.Join(", or ", bySet.Distinct());
     }
 
     /// <summary>The nodes that can get an image with the bug. A rolling upgrade reaches only its own roles.</summary>
@@ -40,7 +39,7 @@ internal static class BugText
         string heights = Alternatives.Of(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
         string images = Alternatives.Of(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
         string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(Reached(one, bug)))
-            .Distinct(StringComparer.Ordinal)];
+            .Distinct()];
         return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
             + (bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "")
             + (bugs.Any(bug => bug.IsInBoth) ? $", in {images}" : "")
@@ -58,8 +57,7 @@ internal static class BugText
 
     private static bool HasEveryCombination(StudyBug[] bugs)
     {
-        int distinct = bugs.DistinctBy(bug => string.Join('\n', Keys.Select(key => key(bug))), StringComparer.Ordinal)
-            .Count();
+        int distinct = bugs.DistinctBy(bug => string.Join('\n', Keys.Select(key => key(bug)))).Count();
         return distinct >= Keys.Aggregate(1.0, (product, key) => product * bugs.DistinctBy(key).Count());
     }
 

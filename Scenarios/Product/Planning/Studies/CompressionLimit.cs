@@ -41,11 +41,11 @@ internal sealed record CompressionLimit(int Factor, string Why)
     public static IEnumerable<string> Remedies(IReadOnlyList<CompressionLimit> limits, int factor) =>
     [
         .. limits.Select(one => one.Needs).OfType<(string Input, SimDuration PerFactor)>()
-            .GroupBy(need => need.Input, need => need.PerFactor, StringComparer.Ordinal)
+            .GroupBy(need => need.Input, need => need.PerFactor)
             .Select(same => Lengthen(same.Key, StudyText.Of(WholeHours(same.Max().Times(factor))))),
         .. limits.Where(one => one.Needs is null)
             .Select(one => one.Remedy ?? Invariant($"see that {one.Keeps} at a factor of {factor}"))
-            .Distinct(StringComparer.Ordinal),
+            .Distinct(),
     ];
 
     private static string Lengthen(string input, string length) => input switch

@@ -11,12 +11,12 @@ public static class ExpandedFile
     /// <param name="scenarios">The scenarios to include.</param>
     public static string TextOf(ScenarioFile file, IEnumerable<Scenario> scenarios)
     {
-        Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];
+        Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile)];
         if (Array.Find(wanted, scenario => scenario.Strata is not null) is { Strata.Cause.At: var cause })
             throw cause.Error("--expand: an ordinary scenario cannot weight screened seeds; remove 'rare-cause' first");
         StringBuilder text = new();
         List<YamlMapping> written = [];
-        HashSet<string> names = new(file.Scenarios.Select(scenario => scenario.NameInFile), StringComparer.Ordinal);
+        HashSet<string> names = new(file.Scenarios.Select(scenario => scenario.NameInFile));
         foreach (Scenario study in wanted)
         {
             if (study.Expansion is null)
@@ -57,8 +57,7 @@ public static class ExpandedFile
     private static List<YamlMapping> ScenariosOf(
         ScenarioFile file, Scenario study, HashSet<string> names, StringBuilder comments)
     {
-        Scenario[] all =
-            [.. file.Scenarios.Where(one => one.NameInFile.Equals(study.NameInFile, StringComparison.Ordinal))];
+        Scenario[] all = [.. file.Scenarios.Where(one => one.NameInFile == study.NameInFile)];
         if (study.Chances.All.Count == 0 && !all.Any(one => one.VariantLayers.Above.Any(ChangesUpgrade)))
             return [study.Expansion!];
         List<YamlMapping> written = [];

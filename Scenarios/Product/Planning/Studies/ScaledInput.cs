@@ -97,7 +97,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
         YamlMapping Put(YamlMapping own, YamlMapping before, YamlMapping now) => parts.Aggregate(own, (keys, part) =>
             Times(part.QuantityIn(before), factor) is { } value
-                && !FlowText.Of(value).Equals(FlowText.Of(part.ValueIn(now)!), StringComparison.Ordinal)
+                && FlowText.Of(value) != FlowText.Of(part.ValueIn(now)!)
                 ? part.Put(keys, Yaml.At(text.Study!.At, value))
                 : keys);
     }

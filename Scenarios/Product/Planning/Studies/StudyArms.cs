@@ -27,10 +27,9 @@ internal static class StudyArms
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
         bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1)
             || (!hasSets && text.Sets[0].Levels.Count == 0);
-        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)];
+        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set))];
         // For compatibility, arm names drop a set name's trailing plus, unless two sets would then collide.
-        ILookup<string, string> alike = sets.Select(set => set.Key)
-            .ToLookup(name => name.TrimEnd('+'), StringComparer.Ordinal);
+        ILookup<string, string> alike = sets.Select(set => set.Key).ToLookup(name => name.TrimEnd('+'));
         PlannedArm[] arms =
         [
             .. from set in sets
@@ -76,13 +75,12 @@ internal static class StudyArms
             return lines.Resolved(bound.Renamed(name => SetCalled(name, arms)));
         }
 
-        string LabelOf(string name) =>
-            arms.FirstOrDefault(arm => arm.Set.Equals(name, StringComparison.Ordinal))?.Label ?? name;
+        string LabelOf(string name) => arms.FirstOrDefault(arm => arm.Set == name)?.Label ?? name;
     }
 
     /// <summary>Resolves an arm label to its set name; other names are returned unchanged.</summary>
     public static string SetCalled(string name, IReadOnlyList<StudyArm> arms) =>
-        arms.FirstOrDefault(arm => arm.Label.Equals(Scalars.SetCalled(name), StringComparison.Ordinal))?.Set ?? name;
+        arms.FirstOrDefault(arm => arm.Label == Scalars.SetCalled(name))?.Set ?? name;
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
@@ -99,7 +97,7 @@ internal static class StudyArms
     {
         static string Joined(IEnumerable<string> parts) => string.Join('+', parts.Where(part => part.Length > 0));
         // Sweep values may contain characters that are invalid in set names.
-        string cell = Regex.Replace(CellOf(set).Replace(" ", "", StringComparison.Ordinal), @"[^\w.%+=-]", "-");
+        string cell = Regex.Replace(CellOf(set).Replace(" ", ""), @"[^\w.%+=-]", "-");
         string name = Scalars.GeneratedName(Joined([.. series, cell]));
         return new StudyArm(name, name, strategy.Name)
         {

@@ -55,7 +55,7 @@ internal static class StudyDefaults
                where planned.Length > 0
                let usual = Texts(KeyPath.Values(profile.World, one.Path)).FirstOrDefault(one.Otherwise)
                // Time compression scales a study's own keys in the expansion.
-               let values = one.StudyPath is null ? planned.Except([usual], StringComparer.Ordinal) : [one.InStudy]
+               let values = one.StudyPath is null ? planned.Except([usual]) : [one.InStudy]
                where values.Any()
                select $"{NameOf(one)} {Range([.. values])}" + (usual is Required ? "" : $" ({usual})"),
         ];
@@ -75,8 +75,7 @@ internal static class StudyDefaults
         one.Path.Split('.') is [.., var section, ("views" or "rate") and var key] ? $"{section}.{key}"
             : one.Path.Split('.')[^1];
 
-    private static string[] Texts(IEnumerable<YamlNode> values) =>
-        [.. values.Select(FlowText.Inner).Distinct(StringComparer.Ordinal)];
+    private static string[] Texts(IEnumerable<YamlNode> values) => [.. values.Select(FlowText.Inner).Distinct()];
 
     private static string Range(string[] values)
     {

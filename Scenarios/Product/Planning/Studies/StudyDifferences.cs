@@ -14,8 +14,8 @@ internal static class StudyDifferences
         IEnumerable<string> sets = text.Sets.Skip(1).Where(set => set.Levels.SequenceEqual(first.Levels))
             .Select(set => $" {StudyArms.SetOf(set)}: {Between(text, first, set)}.");
         string[] factors = [.. text.Sets.SelectMany(set => set.Levels)
-            .GroupBy(level => level.Key.Text, level => FlowText.Of(level.Value), StringComparer.Ordinal)
-            .Select(factor => $"{factor.Key} ({string.Join(", ", factor.Distinct(StringComparer.Ordinal))})")];
+            .GroupBy(level => level.Key.Text, level => FlowText.Of(level.Value))
+            .Select(factor => $"{factor.Key} ({string.Join(", ", factor.Distinct())})")];
         yield return $"These values are those of set '{first.Name}'."
             + (factors.Length > 0 ? $" The sweep varies {Words.List(factors)}." : "")
             + (sets.Any() ? $" The other sets differ as follows.{string.Concat(sets)}" : "");
@@ -49,12 +49,12 @@ internal static class StudyDifferences
     private static IEnumerable<string> Changes(YamlNode? before, YamlNode? after, string otherwise, string path = "")
     {
         if (before is not null && after is not null
-            && FlowText.Inner(before).Equals(FlowText.Inner(after), StringComparison.Ordinal)) return [];
+            && FlowText.Inner(before) == FlowText.Inner(after)) return [];
         if (after is null) return [$"{otherwise} {path}"];
         if (after is not YamlMapping keys || (keys.Entries.Count == 0 && before is not YamlMapping))
             return [$"{path} {FlowText.Inner(after)}"];
         var old = before as YamlMapping;
-        return keys.Entries.Concat(old?.Entries ?? []).Select(entry => entry.Key.Text).Distinct(StringComparer.Ordinal)
+        return keys.Entries.Concat(old?.Entries ?? []).Select(entry => entry.Key.Text).Distinct()
             .SelectMany(key =>
                 Changes(old?.Find(key), keys.Find(key), otherwise, path.Length == 0 ? key : $"{path}.{key}"));
     }

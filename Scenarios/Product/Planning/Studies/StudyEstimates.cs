@@ -19,7 +19,7 @@ internal sealed class StudyEstimates
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
 
     private readonly Scenario scenario;
-    private readonly ConcurrentDictionary<string, InputEffect[]> effects = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, InputEffect[]> effects = new();
 
     private StudyEstimates(Scenario scenario)
     {
@@ -35,7 +35,7 @@ internal sealed class StudyEstimates
 
     /// <summary>States the estimate for each of these sets in which a node can diverge.</summary>
     public IEnumerable<string> Lines(IEnumerable<string> sets) => All
-        .Where(one => one.Causes.Count > 0 && sets.Contains(one.Set, StringComparer.Ordinal))
+        .Where(one => one.Causes.Count > 0 && sets.Contains(one.Set))
         .Select(one => EstimateText.Line(one, scenario.Arms[ArmOf(one.Set)].Label));
 
     /// <summary>All divergence estimates; the first few include their sensitivity to the study's inputs.</summary>
@@ -47,8 +47,7 @@ internal sealed class StudyEstimates
     /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {
-        ScheduleEstimate? first =
-            All.FirstOrDefault(one => one.Causes.Count > 0 && sets.Contains(one.Set, StringComparer.Ordinal));
+        ScheduleEstimate? first = All.FirstOrDefault(one => one.Causes.Count > 0 && sets.Contains(one.Set));
         return [.. All.Select(one => ReferenceEquals(one, first) ? Ranked(one) : one)];
     }
 
@@ -96,6 +95,5 @@ internal sealed class StudyEstimates
         }
     }
 
-    private int ArmOf(string set) =>
-        scenario.Sets.Index().First(one => one.Item.Name.Equals(set, StringComparison.Ordinal)).Index;
+    private int ArmOf(string set) => scenario.Sets.Index().First(one => one.Item.Name == set).Index;
 }

@@ -36,8 +36,7 @@ internal sealed class StudyInputs
         List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
         StudyVariant variant = sets.First(one => set is null || ReferenceEquals(one.Set, set));
         return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
-            .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text,
-                StringComparer.Ordinal)];
+            .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text)];
     }
 
     /// <summary>Returns the scenario with one input changed.</summary>
@@ -209,8 +208,7 @@ internal sealed class StudyInputs
 
     private static Level Time(SimDuration time) => new(NameOf(time), $"at {TextOf(time)}", time);
 
-    private static string NameOf(SimDuration time) =>
-        TextOf(time).Replace(" ", "", StringComparison.Ordinal).Replace("min", "m", StringComparison.Ordinal);
+    private static string NameOf(SimDuration time) => TextOf(time).Replace(" ", "").Replace("min", "m");
 
     private static string TextOf(SimDuration time) => time.TotalSeconds switch
     {

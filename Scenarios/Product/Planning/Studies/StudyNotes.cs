@@ -37,10 +37,10 @@ internal static class StudyNotes
     /// differ.</summary>
     public static IEnumerable<string> Incomparable(IEnumerable<PlannedRun> runs)
     {
-        Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name, StringComparer.Ordinal)
+        Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name)
             .Where(one => one is { World: null, Arms.Count: > 0 })];
         string[] names = [.. studies.Where(one => studies.Any(other =>
-                (one.Question.Equals(other.Question, StringComparison.Ordinal) || one.Nodes.SequenceEqual(other.Nodes))
+                (one.Question == other.Question || one.Nodes.SequenceEqual(other.Nodes))
                 && Observed(one) != Observed(other)))
             .Select(one => one.Name)];
         if (names.Length > 0)

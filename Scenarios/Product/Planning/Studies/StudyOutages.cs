@@ -149,7 +149,7 @@ internal static class StudyOutages
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
         StudyRestarts[] restarts = [.. all.Select(one => one.Restarts!)];
         bool differInTimeAlone = restarts.DistinctBy(one => one.For).Count() > 1
-            && restarts.DistinctBy(Whom, StringComparer.Ordinal).Count() == 1;
+            && restarts.DistinctBy(Whom).Count() == 1;
         return differInTimeAlone ? [ExposureMetrics.Risk.Metric.Name, WindowMetrics.Halted.Name] : null;
     }
 

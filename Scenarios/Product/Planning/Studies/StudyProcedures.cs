@@ -36,7 +36,7 @@ internal static class StudyProcedures
 
     /// <summary>A sentence on each procedure of a study.</summary>
     public static IEnumerable<string> Assumptions(IEnumerable<StudyVariant> variants) =>
-        variants.SelectMany(Assumptions).Distinct(StringComparer.Ordinal);
+        variants.SelectMany(Assumptions).Distinct();
 
     private static IEnumerable<string> Assumptions(StudyVariant variant)
     {

@@ -152,7 +152,7 @@ internal static class ConditionCases
         scenarios.Select((keys, index) => "  - " + string.Join("\n    ",
             $"{keys}; name: s{index}; question: Why?; profile: mainnet-2026; seeds: [1]"
                 .Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-                .DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal)) + "\n"));
+                .DistinctBy(key => key.Split(':')[0])) + "\n"));
 
     private static string Switches(string keys) => Workload("rate: 2", keys);
 

@@ -105,7 +105,7 @@ public sealed class CurveTests
         string[] causes = ["publication-delay-p50", "finality-p50"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
         Assert.That(ResultText.Of(result).Parts.Results!.Columns.Select(one => one.Metric)
-            .Intersect(causes, StringComparer.Ordinal), Is.EqualTo(areShown ? causes : []));
+            .Intersect(causes), Is.EqualTo(areShown ? causes : []));
         if (!areShown) return;
         using StringWriter csv = new();
         EstimatesCsv.Write(csv, result, []);

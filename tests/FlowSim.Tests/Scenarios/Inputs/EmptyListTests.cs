@@ -22,7 +22,7 @@ public sealed class EmptyListTests
     public void An_empty_list_gives_the_run_of_a_scenario_without_entries(string layer, string key, string entries)
     {
         const string Other = "processing: { build: 7ms }";
-        string With(string list) => key.Replace("LIST", list, StringComparison.Ordinal);
+        string With(string list) => key.Replace("LIST", list);
         string Under(string list) => $"{With(entries)}; {layer}: [ {{ name: own, {Other}, {With(list)} }} ]";
 
         Assert.That(LastRun(Under("[]")), Is.EqualTo(LastRun($"{Other}; {With("[]")}")));

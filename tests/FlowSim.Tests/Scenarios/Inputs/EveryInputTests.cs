@@ -39,8 +39,7 @@ public sealed class EveryInputTests
 
     private static readonly Lazy<JsonNode> Schema = new(() => ScenarioFormat.Section.Schema(isPartial: true));
 
-    private static IEnumerable<string> Roots =>
-        ScenarioFormat.Section.Fields.Select(key => key.Key).Except(NoInputs, StringComparer.Ordinal);
+    private static IEnumerable<string> Roots => ScenarioFormat.Section.Fields.Select(key => key.Key).Except(NoInputs);
 
     [Test]
     [Long]
@@ -113,7 +112,7 @@ public sealed class EveryInputTests
         {
             string run = Outcome(write(usual, Yaml.Word(sample)));
             if (best is null || run is not ['!', ..]) best = (sample, run);
-            if (run is not ['!', ..] && (input.IsOfStudy || !run.Equals(unchanged, StringComparison.Ordinal))) break;
+            if (run is not ['!', ..] && (input.IsOfStudy || run != unchanged)) break;
         }
 
         Assert.That(best, Is.Not.Null, $"no sample fits {path}");
@@ -135,7 +134,7 @@ public sealed class EveryInputTests
 
     private static YamlMapping Base(string path)
     {
-        YamlMapping needed = Needs.Where(need => path.Contains(need.Word, StringComparison.Ordinal))
+        YamlMapping needed = Needs.Where(need => path.Contains(need.Word))
             .Select(need => Parsed(need.Keys))
             .Aggregate(Yaml.Mapping(), (lower, upper) => Overrides.Merged(lower, upper));
         if (path.Split('.') is [.., "lognormal", _] inner)

@@ -8,7 +8,7 @@ namespace FlowSim.Tests.Scenarios.Inputs;
 public sealed class KeyConditionTests
 {
     /// <summary>The digest and metrics of each run, as many cases share the run without their key.</summary>
-    private readonly ConcurrentDictionary<string, string> outcomes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> outcomes = new();
 
     private static IEnumerable<TestCaseData> Cases => ConditionCases.All.Select((keys, index) =>
         new TestCaseData(keys).SetArgDisplayNames($"{index} {Regex.Match(keys, "<([a-z-]+)").Groups[1].Value}"));
@@ -25,11 +25,11 @@ public sealed class KeyConditionTests
             from keys in ConditionCases.All
             from idle in IdleIn(ConditionCases.Text(keys, isMet: false, hasKey: true))
             from need in NeedsOf(FieldAt(idle.Path))
-            where need.Reason.Equals(idle.Reason, StringComparison.Ordinal)
+            where need.Reason == idle.Reason
             select need.OnlyIf;
 
         Assert.That(FieldsIn(ScenarioFormat.File).SelectMany(NeedsOf).Select(need => need.OnlyIf)
-            .Except(shown, StringComparer.Ordinal), Is.Empty);
+            .Except(shown), Is.Empty);
     }
 
     [TestCaseSource(nameof(Cases))]

@@ -128,7 +128,7 @@ public sealed class OverrideLayerTests
             "conditions: [{ name: c, persist: 9ms }]", "sweep: { uplink: [9Mbps, 1Gbps] }"];
         ScenarioFile file = Load(keys);
         LiveScenario live = new(file, file.Scenarios[0], Plan.Of(file));
-        LiveControl control = live.Controls.Single(one => one.Id.Equals(id, StringComparison.Ordinal));
+        LiveControl control = live.Controls.Single(one => one.Id == id);
         Assert.That(live.Draft(new LiveEdits().With(control, "90ms")).Plan.Select(run => run.Id),
             Is.EqualTo(Ids([.. keys, edited])));
     }

@@ -39,7 +39,7 @@ public sealed class ActivationRuleTests
     }
 
     private static string? NoteOn(string text) => PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
-        .SingleOrDefault(note => note.Contains("will exit as outdated", StringComparison.Ordinal));
+        .SingleOrDefault(note => note.Contains("will exit as outdated"));
 
     private static string Text(string strategy, string governance, string support, string more) => $$"""
         format: 2

@@ -21,8 +21,8 @@ public sealed class BehaviourNoteTests
         $"behaviours: [ {{ name: metering, sensitivity: 1, {condition} }} ]";
 
     private static string[] NotesOn(string text) => [.. Notes(text).Split('\n').Where(note =>
-        note.Contains("diverge", StringComparison.Ordinal)
-            || note.Contains("never applies", StringComparison.Ordinal))];
+        note.Contains("diverge")
+            || note.Contains("never applies"))];
 
     private static void AssertMistake(string wrong, string advice, string right)
     {

@@ -29,9 +29,9 @@ public sealed class BoundRuleTests
         foreach (MetricDefinition metric in MetricCatalogue.Known)
         {
             (double least, double most) = BoundRules.RangeOf(metric, []);
-            if (metric.Meaning.Contains("negative", StringComparison.Ordinal))
+            if (metric.Meaning.Contains("negative"))
                 Assert.That(least, Is.Negative, metric.Name);
-            if (metric.Meaning.Contains("Above 1", StringComparison.Ordinal))
+            if (metric.Meaning.Contains("Above 1"))
                 Assert.That(most, Is.GreaterThan(1), metric.Name);
         }
     }

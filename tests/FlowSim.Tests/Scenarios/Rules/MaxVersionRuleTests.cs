@@ -12,7 +12,7 @@ public sealed class MaxVersionRuleTests
         string image = "version: 0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ]", string more = "") =>
         OperatorWorld.Text($"strategy: {{ {strategy} }}, releases: [ {{ image: new, at: 0s }} ], "
             + $"images: [ {{ name: old, version: 0.41.0 }}, {{ name: new, {image} }} ]{more}", 200,
-            OperatorWorld.Boundary.Replace("version: 0.42.0", boundary, StringComparison.Ordinal));
+            OperatorWorld.Boundary.Replace("version: 0.42.0", boundary));
 
     [TestCase("0.42")]
     [TestCase("v0.42")]

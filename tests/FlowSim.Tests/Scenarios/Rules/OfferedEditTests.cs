@@ -56,7 +56,7 @@ public sealed class OfferedEditTests
     private static void AssertOffer(string text, string offer, (string From, string To) edit, bool passes)
     {
         string message = Assert.Throws<ScenarioException>(() => Plan.Of(ScenarioFile.Of("s.yaml", text)))!.Message;
-        Assert.That(message.Contains(offer, StringComparison.Ordinal), Is.EqualTo(passes), message);
+        Assert.That(message.Contains(offer), Is.EqualTo(passes), message);
         Assert.That(() => Plan.Of(ScenarioFile.Of("s.yaml", Contradictory.Edited(text, edit.From, edit.To))),
             passes ? Throws.Nothing : Throws.TypeOf<ScenarioException>());
     }

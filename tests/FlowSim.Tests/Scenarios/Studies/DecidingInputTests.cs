@@ -39,7 +39,7 @@ public sealed class DecidingInputTests
     public void The_sentence_claims_no_more_than_the_variants_show(string rollout, string joiners, string sentence)
     {
         Scenario scenario = ScenarioFile.Of("s.yaml", SomeStudy.Text(
-            $"{Days.Replace("2d", rollout, StringComparison.Ordinal)}, restores: {{ every: 30d, backup-age: 1d }}, "
+            $"{Days.Replace("2d", rollout)}, restores: {{ every: 30d, backup-age: 1d }}, "
             + joiners, Seven)).Scenarios[0];
         Assert.That(EstimateText.Deciding(StudyEstimates.Of(scenario).Ranked()[0])?.Text, Does.Match(sentence));
     }

@@ -121,7 +121,7 @@ public sealed class LivenessStudyTests
         foreach (int node in plan.Spec.Upgrade.Late!.Nodes.Members)
         {
             Assert.That(run.Starts.Where(start => start.Image is "new"
-                    && start.Node.Equals(plan.Spec.Nodes[node].Name, StringComparison.Ordinal))
+                    && start.Node == plan.Spec.Nodes[node].Name)
                 .Select(start => start.StartedAtSeconds), Is.Not.Empty.And.All.GreaterThan(back - 10));
         }
 

@@ -47,7 +47,7 @@ public sealed class NeighbourTests
     public void A_short_observation_gets_a_note_with_one_that_suffices()
     {
         static string? Note(string time) => Warnings(Runs($"strategies: hcu, joiners: {{}}, observe: {time}"))
-            .SingleOrDefault(note => note.Contains("'observe'", StringComparison.Ordinal));
+            .SingleOrDefault(note => note.Contains("'observe'"));
 
         Assert.That(Note(Offered("observe", Note("10s")!)), Is.Null);
     }

@@ -59,8 +59,7 @@ public sealed class ObservationPeriodTests
     public void A_last_height_beyond_the_duration_is_refused()
     {
         var file = ScenarioFile.Of("s.yaml", Text("strategies: hcu"));
-        string text = ExpandedFile.TextOf(file, file.Scenarios)
-            .Replace("last-height: ", "last-height: 9", StringComparison.Ordinal);
+        string text = ExpandedFile.TextOf(file, file.Scenarios).Replace("last-height: ", "last-height: 9");
         Assert.That(() => ScenarioFile.Of("e.yaml", text),
             Throws.InstanceOf<ScenarioException>().With.Message.Contain("the last height must not be greater"));
     }

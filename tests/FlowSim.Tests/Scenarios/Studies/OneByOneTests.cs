@@ -33,7 +33,7 @@ public sealed class OneByOneTests
     {
         PlannedRun run = Runs($"{Unchanged}, rollout: {{ roles: [execution], {Careful}, soak: 40s, gate: {gate} }}",
             "processing: { load-state: 80s }",
-            Loads.Replace("rate: 0", FormattableString.Invariant($"rate: {rate}"), StringComparison.Ordinal))[0];
+            Loads.Replace("rate: 0", FormattableString.Invariant($"rate: {rate}")))[0];
         double[] times = UpgradeTimes(new RunbookWorld(run), Role.Execution);
 
         Assert.That(Gaps(times), Has.Exactly(3).Items.And.All.GreaterThan(10 + 80 + 40));

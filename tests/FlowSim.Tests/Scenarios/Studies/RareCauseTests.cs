@@ -185,7 +185,7 @@ public sealed class RareCauseTests
     [Test]
     public void A_cause_beyond_the_limit_of_screening_is_refused() => Assert.That(
         () => Runs("restores: { every: 80000h }, rare-cause: { event: restore, role: access }",
-            "divergence-window: 0s..65s", Small.Replace("access: 2", "access: 1", StringComparison.Ordinal)),
+            "divergence-window: 0s..65s", Small.Replace("access: 2", "access: 1")),
         Throws.TypeOf<ScenarioException>().With.Message.Contain("limit"));
 
     [Test]

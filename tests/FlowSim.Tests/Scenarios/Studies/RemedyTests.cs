@@ -30,8 +30,7 @@ public sealed class RemedyTests
     [TestCase("waves: 1, over: 20s", true)]
     public void A_larger_offline_limit_is_offered_only_if_it_helps(string waves, bool helps)
     {
-        Assert.That(Mistake($"rollout: {{ {waves} }}").Contains("max-offline", StringComparison.Ordinal),
-            Is.EqualTo(helps));
+        Assert.That(Mistake($"rollout: {{ {waves} }}").Contains("max-offline"), Is.EqualTo(helps));
         Assert.That(() => Runs($"rollout: {{ {waves}, max-offline: 100% }}"),
             helps ? Throws.Nothing : Throws.TypeOf<ScenarioException>());
     }

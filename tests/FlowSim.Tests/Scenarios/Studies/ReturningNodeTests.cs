@@ -32,7 +32,7 @@ public sealed class ReturningNodeTests
             + $"restarts: {{ every: upgrade, for: 1m, returns-with: image-on-disk, {One} }}");
         WindowedCase back = Returns(result).Single();
         Assert.That((back.Case.Image, back.Outcome), Is.EqualTo((image, outcome)));
-        WindowedCase last = Cases(result).Last(one => one.Case.Node.Equals(back.Case.Node, StringComparison.Ordinal));
+        WindowedCase last = Cases(result).Last(one => one.Case.Node == back.Case.Node);
         Assert.That((last.Case.Image, last.Outcome), Is.EqualTo(("new", outcome)));
     }
 
@@ -82,7 +82,7 @@ public sealed class ReturningNodeTests
         ulong height = ActivationOf(Plan.Of(file)[0]);
         string tenBlocksLate = ExpandedFile.TextOf(file, file.Scenarios).Replace(
             FormattableString.Invariant($"upgrade-height: {height}"),
-            FormattableString.Invariant($"upgrade-height: {height + 10}"), StringComparison.Ordinal);
+            FormattableString.Invariant($"upgrade-height: {height + 10}"));
         Measurement run = Simulate.Yaml(tenBlocksLate).Scenarios.Single().Samples[0].Runs[0];
         DivergenceCase[] cases = [.. run.Divergence!.Cases.Where(one => one.Role is Role.Execution)];
         SimTime FirstOf(CaseKind kind) => cases.Where(one => one.Kind == kind).Min(one => one.BeganAt);

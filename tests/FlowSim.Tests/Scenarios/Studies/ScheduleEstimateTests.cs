@@ -81,7 +81,7 @@ public sealed class ScheduleEstimateTests
     {
         const string Study = $"strategies: [hcu, rolling], {Restores}";
         string line = EstimateText.Line(EstimateOf(Study)!, "hcu");
-        Assert.That(PlanOf(Study).Split('\n').Where(one => one.Contains("Estimate for", StringComparison.Ordinal)),
+        Assert.That(PlanOf(Study).Split('\n').Where(one => one.Contains("Estimate for")),
             Is.EqualTo((string[])[$"  {line}"]));
 
         using LiveSession session = LiveSessionTests.Open(Text(Study));

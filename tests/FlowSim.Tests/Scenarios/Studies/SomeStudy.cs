@@ -13,7 +13,7 @@ internal static class SomeStudy
         "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"
         + $"    upgrade-study: {{ {study} }}\n    "
         + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]")
-            .DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
+            .DistinctBy(key => key.Split(':')[0]))
         + "\n";
 
     public static IReadOnlyList<PlannedRun> Runs(string study, params string[] keys) =>
@@ -25,7 +25,7 @@ internal static class SomeStudy
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
         .. IdleKeyFindings.Sentences(runs.First().Scenario.IdleKeys!.Value),
-        .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go", StringComparison.Ordinal)),
+        .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 
     /// <summary>When the rollouts take each node down and have it back.</summary>

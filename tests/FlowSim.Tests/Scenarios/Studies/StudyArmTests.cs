@@ -162,7 +162,7 @@ public sealed class StudyArmTests
         RunObserver observer = new(run.Key, spec, 0);
         StrategyWorld.Run(spec, observer);
         Assert.That(observer.Measure().Starts.Where(start => start.Image is "new").Select(start => start.Node)
-            .Distinct(StringComparer.Ordinal), Has.Exactly(upgraded).Items);
+            .Distinct(), Has.Exactly(upgraded).Items);
     }
 
     [Test]
@@ -204,8 +204,7 @@ public sealed class StudyArmTests
         string second = Text(other).Split("scenarios:\n")[1].But(("name: study", "name: other"));
         using StringWriter told = new();
         PlanNotes.Tell(Plan.Of(ScenarioFile.Of("s.yaml", Text("") + second)), told);
-        Assert.That(told.ToString().Contains("the rates of study and other are not comparable",
-            StringComparison.Ordinal), Is.EqualTo(warns));
+        Assert.That(told.ToString().Contains("the rates of study and other are not comparable"), Is.EqualTo(warns));
     }
 
     [TestCase("sets: [ { name: a }, { name: b, upgrade-study: { restores: { backup-age: 9m } } } ]", null)]

@@ -23,7 +23,7 @@ public sealed class StudyAssumptionTests
         + "the 7 and the 19 are assumptions.")]
     public void A_study_says_for_which_node_counts_its_rates_hold(string profile, string counts, string sentence) =>
         Assert.That(ScenarioFile.Of("s.yaml", Text("", $"nodes: {{ consensus: 8, collection: 2, access: 2{counts} }}")
-            .Replace("mainnet-2025", profile, StringComparison.Ordinal)).Scenarios[0].StudyAssumptions,
+            .Replace("mainnet-2025", profile)).Scenarios[0].StudyAssumptions,
             Has.Member(sentence));
 
     [TestCase("nodes: { consensus: 8, collection: 2, access: 2 }",
@@ -31,7 +31,7 @@ public sealed class StudyAssumptionTests
     [TestCase("nodes: { access: 2, execution: 5 }", null)]
     [TestCase("nodes: { consensus: 100, execution: 5 }", null)]
     public void A_reduced_study_says_so(string nodes, string? counts) => Assert.That(
-        ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026", StringComparison.Ordinal))
+        ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026"))
             .Scenarios[0].StudyAssumptions
             .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
         counts is null ? Is.Null : Does.StartWith($"Reduced network ({counts} nodes): quorum loss"));

@@ -52,10 +52,10 @@ public sealed class StudyChanceTests
     {
         // Here 'steady' always pauses for longer, but its verifiers do not depend on their operators.
         string study = Study
-            .Replace("operators: { swap-delay: 1m }", "change: { chunks-affected: 100% }", StringComparison.Ordinal)
-            .Replace("swap-delay: 40s }", "swap-delay: 3m }, verifiers: like-execution", StringComparison.Ordinal)
-            .Replace("recovery: runbook", "recovery: { diagnosis: 1m }", StringComparison.Ordinal)
-            .Replace("name: slow", "name: breaking", StringComparison.Ordinal);
+            .Replace("operators: { swap-delay: 1m }", "change: { chunks-affected: 100% }")
+            .Replace("swap-delay: 40s }", "swap-delay: 3m }, verifiers: like-execution")
+            .Replace("recovery: runbook", "recovery: { diagnosis: 1m }")
+            .Replace("name: slow", "name: breaking");
         using Tiny tiny = new(study);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
@@ -77,7 +77,7 @@ public sealed class StudyChanceTests
         Assert.That(await report.AxeViolations(), Is.Empty);
 
         tiny.Call("check", "--new-seeds", "0", "--accept", "first");
-        await File.WriteAllTextAsync(tiny.Scenario, study.Replace("20%", "90%", StringComparison.Ordinal));
+        await File.WriteAllTextAsync(tiny.Scenario, study.Replace("20%", "90%"));
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated"));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.9)).Within(1e-3));
         Assert.That(tiny.Call("check", "--new-seeds", "0").Error,
@@ -89,7 +89,7 @@ public sealed class StudyChanceTests
     [Test, Long]
     public void Shards_limits_and_model_variants_have_it_too()
     {
-        using Tiny tiny = new(Study.Replace("1..2", "[1]", StringComparison.Ordinal) + $$"""
+        using Tiny tiny = new(Study.Replace("1..2", "[1]") + $$"""
                 limits: [ { metric: {{Metric}}, max: 10m } ]
                 assumed: [ { name: a, because: b, instead: [ { name: c, processing: { build: 1ms } } ] } ]
                 challenge: [a=c]
@@ -118,13 +118,12 @@ public sealed class StudyChanceTests
         List<(string? Scenario, double Seconds)> rows = [];
         while (csv.Read())
         {
-            if (set.Equals(csv["set"], StringComparison.Ordinal))
+            if (set == csv["set"])
                 rows.Add((csv["scenario"], csv.GetField<double>("sealing-lost [s]")));
         }
 
         return (1 - chance) * Mean("tiny") + chance * Mean(rows[^1].Scenario!);
 
-        double Mean(string scenario) =>
-            rows.Where(row => scenario.Equals(row.Scenario, StringComparison.Ordinal)).Average(row => row.Seconds);
+        double Mean(string scenario) => rows.Where(row => scenario == row.Scenario).Average(row => row.Seconds);
     }
 }

@@ -26,7 +26,7 @@ public sealed class StudyConditionTests
 
     private static IEnumerable<string> Shipped => Repository.Files(".yaml").Where(path =>
         !path.StartsWith("tests/", StringComparison.Ordinal)
-        && Repository.Text(path).Contains("  upgrade-study:", StringComparison.Ordinal));
+        && Repository.Text(path).Contains("  upgrade-study:"));
 
     [Test]
     public void Each_condition_expands_to_a_scenario_with_the_same_runs()
@@ -62,7 +62,7 @@ public sealed class StudyConditionTests
     [Long]
     public void Every_variant_of_a_sensitivity_analysis_can_stand_alone()
     {
-        ScenarioFile file = Written.Load(Early.Replace("1..3", "[1]", StringComparison.Ordinal));
+        ScenarioFile file = Written.Load(Early.Replace("1..3", "[1]"));
         Scenario study = file.Scenarios[0];
         file = file.With(study, VariedWorlds.Of(file, study, InputSensitivity.Of(file, study)).Names);
         Assert.That(file.Scenarios, Has.Count.GreaterThan(40));
@@ -96,11 +96,11 @@ public sealed class StudyConditionTests
     [Long]
     public void A_conditions_own_downtime_is_told_from_the_weighted_one()
     {
-        using Tiny tiny = new(Early.Replace("1..3", "[1]", StringComparison.Ordinal));
+        using Tiny tiny = new(Early.Replace("1..3", "[1]"));
         tiny.Run();
         string[][] csv = [.. File.ReadLines(tiny.PathOf("results/s/s/arms.csv")).Select(line => line.Split(','))];
         double Cell(string condition, string column) => double.Parse(
-            csv.Single(row => row[6] is "expected-downtime" && row[5].Equals(condition, StringComparison.Ordinal))
+            csv.Single(row => row[6] is "expected-downtime" && row[5] == condition)
                 [Array.IndexOf(csv[0], column)], CultureInfo.InvariantCulture);
         const string Own = "condition-downtime [s]";
         Assert.That(csv[0][^3..], Is.EqualTo(["difference-qualifiers", "chance", Own]));

@@ -42,7 +42,7 @@ public sealed class StudyDefaultTests
             .SelectMany(key => expanded.Find(key) is { } value ? Leaves(value, key) : [])];
         string[] asked = ["protocol.members", "upgrade.initial", "epoch.target-view-time"];
         Assert.That(added.Where(path => !path.EndsWith("crash-every", StringComparison.Ordinal))
-            .Except(asked, StringComparer.Ordinal),
+            .Except(asked),
             Is.Not.Empty.And.SubsetOf(StudyDefaults.All.Select(one => one.Path)));
         foreach (StudyDefault one in StudyDefaults.All.Where(one => !one.InStudy.Any(char.IsWhiteSpace)))
         {

@@ -40,7 +40,7 @@ public sealed class StudyInputTests
         ])
         {
             var runs = Plan.Of(file.With(file.Scenarios[0], [variant])).ToLookup(run => run.Scenario.World is null);
-            string text = SomeStudy.Text(Study, Seven).Replace(written, edited, StringComparison.Ordinal);
+            string text = SomeStudy.Text(Study, Seven).Replace(written, edited);
             Assert.That(runs[false].Select(run => run.Id),
                 Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", text)).Select(run => run.Id)), variant);
             Assert.That(runs[false].Select(run => run.Set.Name), Is.EqualTo(runs[true].Select(run => run.Set.Name)));
@@ -85,7 +85,7 @@ public sealed class StudyInputTests
                 "pipeline: { workload: { rate: 0 } }",
                 "seeds: 1..8", "decides: [execution-pause]", "margins: { execution-pause: 1s }",
                 "sets: [ { name: ours }, { name: fixed, upgrade-study: { operators: { swap-delay: 10s } } } ]")
-                .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+                .Replace("mainnet-2025", Plain));
             (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
             Assert.That(output, Does.Match(@"but\s+identical\s+with\s+staging=10s"), error);
             Assert.That(output, Does.Match(@"\nswap-delay=x3 +\+15.0 s .* worse\n"), "3 x (10 s - 5 s)");
@@ -132,7 +132,7 @@ public sealed class StudyInputTests
     public void A_listed_restore_rate_is_simulated_and_ranked_with_the_other_inputs()
     {
         using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Minutes}", Tiniest, Direct,
-            SomeStudy.LightLoad, RestoreRate).Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            SomeStudy.LightLoad, RestoreRate).Replace("mainnet-2025", Plain));
         (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
         Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs in 2 cases.*runs simulated"));
@@ -153,7 +153,7 @@ public sealed class StudyInputTests
     {
         var file = ScenarioFile.Of("s.yaml", SomeStudy
             .Text($"strategies: hcu, {Minutes}", Tiniest, Direct, assumed, "decides: [halted]")
-            .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            .Replace("mainnet-2025", Plain));
         var variants = VariedWorlds.Of(file, file.Scenarios[0], InputSensitivity.Of(file, file.Scenarios[0]));
         Assert.That(variants.Names, Does.Contain(variant));
         Assert.That(variants.IsOfInput(variant), Is.EqualTo(isOfInput));

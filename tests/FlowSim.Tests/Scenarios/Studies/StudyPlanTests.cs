@@ -39,7 +39,7 @@ public sealed class StudyPlanTests
         foreach (IGrouping<ulong, PlannedRun> same in runs.GroupBy(run => run.Spec.Seed))
         {
             PlannedRun rolling = same.Single(run => StrategyOf(run) is "rolling");
-            CheckWaves(rolling, study.Contains("epoch-switchover", StringComparison.Ordinal));
+            CheckWaves(rolling, study.Contains("epoch-switchover"));
             foreach (PlannedRun run in same) CheckSameEvents(run, rolling);
             Assert.That(same.Where(run => run != rolling).Select(ActivationOf).Distinct().Count(), Is.EqualTo(1));
         }

@@ -37,7 +37,7 @@ public sealed class StudyProcedureTests
     {
         PlannedRun run = Runs($"{ByOperator}, {keys}")[0];
         Rollout verifiers = run.Spec.Upgrade!.Rollouts.Single(rollout => rollout.NotBefore is not null);
-        (int before, int after) = keys.Contains("1h", StringComparison.Ordinal) ? (3_600, 3_600) : (1_200, 900);
+        (int before, int after) = keys.Contains("1h") ? (3_600, 3_600) : (1_200, 900);
         Assert.That((run.Scenario.StudyActivation!.Value - verifiers.From).TotalSeconds, Is.EqualTo(before).Within(1));
         Assert.That(verifiers.Pace.Everybody!.Value.TotalSeconds, Is.EqualTo(before + after));
         Assert.That(run.Scenario.DivergenceWindow!.From, Is.LessThanOrEqualTo(verifiers.From));
@@ -110,7 +110,7 @@ public sealed class StudyProcedureTests
     [TestCase("verifiers: by-operator, orderings: { verifiers: like-execution }, max-version: exact", false)]
     [TestCase("orderings: all", false)]
     public void Orderings_take_the_studys_verifiers_by_default(string keys, bool swaps) => Assert.That(
-        ScenarioFile.Of("s.yaml", Text($"strategies: hcu, {keys}").Replace(Small, "", StringComparison.Ordinal))
+        ScenarioFile.Of("s.yaml", Text($"strategies: hcu, {keys}").Replace(Small, ""))
             .Scenarios[0].OrderingArms.Single().SwapsVerifiers, Is.EqualTo(swaps));
 
     [TestCase("verifiers: by-operator, max-version: exact", "", "write 'verifiers: like-execution' beside")]
@@ -122,7 +122,7 @@ public sealed class StudyProcedureTests
 
     [Test]
     public void An_override_needs_a_study() => Assert.That(Assert.Throws<ScenarioException>(() => ScenarioFile.Of(
-            "s.yaml", Text("", Early).Replace("upgrade-study: {  }", "duration: 1m", StringComparison.Ordinal)))!
+            "s.yaml", Text("", Early).Replace("upgrade-study: {  }", "duration: 1m")))!
         .Message, Does.Contain("this scenario has none"));
 
     [TestCase("strategies: rolling, early: { execution: 1 }", "'upgrade-study.early' has no effect")]
@@ -164,7 +164,7 @@ public sealed class StudyProcedureTests
         string text = Repository.Text("Scenarios/Library/Studies/recorded-forks.yaml");
         IEnumerable<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml",
                 Sizes.Of(text.But(("recovery: runbook", "recovery: { diagnosis: 5m }")), full: text)))
-            .Where(run => run.Scenario.Name.Equals(name, StringComparison.Ordinal));
+            .Where(run => run.Scenario.Name == name);
         Upgrades.RunbookWorld world = runs.Select(run => new Upgrades.RunbookWorld(run))
             .First(one => one.Measured["execution-forks"] > 0);
         Assert.That(world.Measured["finality-lost"], Is.GreaterThan(300));

@@ -225,8 +225,7 @@ public sealed class TimeCompressionTests
         DivergenceCase early = log.Cases.First(one => one.Divergence?.DetectedAt is not null);
         Assert.That(early.Kind, Is.EqualTo(CaseKind.Restart));
         string[][] rows = [.. File.ReadLines($"{folder}/divergence-cases.csv").Select(line => line.Split(','))];
-        string[] row = rows.First(one =>
-            string.Equals(Cell(one, "node"), early.Node, StringComparison.Ordinal) && Cell(one, "diverged") is "1");
+        string[] row = rows.First(one => Cell(one, "node") == early.Node && Cell(one, "diverged") is "1");
         // The node diverges around a stall, which keeps its real length. So the factor does not give the story's time.
         Assert.That(Number("diverged-at [s]"),
             Is.EqualTo(RunClock.RealTime(measured, early.Divergence!.At).TotalSeconds).Within(1e-3)

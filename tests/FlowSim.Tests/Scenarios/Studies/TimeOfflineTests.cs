@@ -97,7 +97,7 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay);
         Assert.That(Warnings(runs), Is.Empty);
-        var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label, StringComparer.Ordinal);
+        var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label);
         Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
         Assert.That(premises["hcu"].Single().Text, Does.EndWith("returns with the new image."));
     }

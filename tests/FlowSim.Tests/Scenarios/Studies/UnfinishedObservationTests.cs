@@ -63,7 +63,7 @@ public sealed class UnfinishedObservationTests
     {
         string text = Text(Staged, Nodes, Crash,
             $"expect: [ {{ metric: {Share}, max: 0 }}, {{ metric: diverged-per-upgrade, max: 0 }} ]");
-        using Tiny tiny = new(text.Replace("name: study", "name: tiny", StringComparison.Ordinal));
+        using Tiny tiny = new(text.Replace("name: study", "name: tiny"));
         Assert.That(tiny.Run().Code, Is.Zero);
         JsonElement finding = tiny.Result().All("findings").Single(one => one.Text("code") is "early-end");
         Assert.That(finding.GetProperty("evidence").Text("cause"), Is.EqualTo("nodes-due-back"));
@@ -72,7 +72,7 @@ public sealed class UnfinishedObservationTests
         Assert.That(Lines("divergence-cases.csv", "censored"), Has.One.Contains("restart"));
 
         string[] Lines(string file, string word) => [.. File.ReadLines(Path.Combine(tiny.Results, "s", "tiny", file))
-            .Skip(1).Where(line => line.Contains(word, StringComparison.Ordinal))];
+            .Skip(1).Where(line => line.Contains(word))];
     }
 
     [TestCase(Staged, "faults: [ { crash: { role: consensus, count: 1 }, during: 30s..1h } ]", Description = "role")]

@@ -49,7 +49,7 @@ public sealed class UnsafeOrderingsTests
             RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             Measurement measured = observer.Measure(Simulation.Run(run.Spec, [observer]));
             nodes.AddRange(measured.Divergence!.Cases.Where(one => one.Role == Role.Execution)
-                .GroupBy(one => one.Node, StringComparer.Ordinal).Select(node => (
+                .GroupBy(one => one.Node).Select(node => (
                     node.Any(one => OutcomeOf(one, run, measured) == OrderingOutcome.Diverges),
                     node.Any(one => one.Divergence is not null))));
         }
