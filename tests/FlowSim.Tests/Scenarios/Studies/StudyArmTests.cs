@@ -193,7 +193,7 @@ public sealed class StudyArmTests
             + "'s0+chunks-affected=0.01%'. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
             + "follows. s1: restarts none. s2: max-version true.").And.One.Contains("not in flow-go"));
         runs = Runs("strategies: hcu, change: { bug: { chunks-affected: 0.01% } }",
-            "sweep: { chunks-affected: [2%, 1%] }");
+            "sweep: { chunks-affected: [2%, 1%] }", "seeds: 1..8");
         Assert.That(Warnings(runs).Single(), Does.Contain("fewer than one affected chunk"));
     }
 

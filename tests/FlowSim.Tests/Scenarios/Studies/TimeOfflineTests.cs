@@ -95,7 +95,7 @@ public sealed class TimeOfflineTests
     public void The_usual_study_has_no_note_and_states_what_it_assumes()
     {
         IReadOnlyList<PlannedRun> runs =
-            Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay);
+            Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay, "seeds: 1..8");
         Assert.That(Warnings(runs), Is.Empty);
         var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label);
         Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
@@ -109,7 +109,7 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs = Runs(Study, "sweep: { backup-age: [1m, 1h, 1d] }");
         Assert.That(runs[0].Scenario.Compression, Is.Null);
         Assert.That(Warnings(runs), Has.One.Contains("'1m' allows 1 where '1d' allows 96").And.Contains("offline-for"));
-        Assert.That(Warnings(Runs(Study, "sweep: { backup-age: [6h, 1d] }")), Is.Empty);
+        Assert.That(Warnings(Runs(Study, "sweep: { backup-age: [6h, 1d] }", "seeds: 1..8")), Is.Empty);
     }
 
     /// <summary>Both sweeps have the factor 96, which the waves set.</summary>
