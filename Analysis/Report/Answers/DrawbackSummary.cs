@@ -66,7 +66,9 @@ internal static class DrawbackSummary
     {
         var quoted = ReadoutValues.Quoted(result).ToHashSet();
         return [.. All(result).Except(InConclusion(result))
-            .Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))];
+            .Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))
+            .GroupBy(one => (one.Kind, one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition))
+            .Select(same => same.FirstOrDefault(one => one.Contrast.Reference == result.Sets[0], same.First()))];
 
         bool IsNew(Drawback one)
         {
@@ -121,13 +123,15 @@ internal static class DrawbackSummary
             + $" with {SweepLabels.InFull(result, contrast.Reference)}";
         string? change = contrast.Reference != result.Estimates[0].Set ? null
             : cells.Compared(contrast.Metric, contrast.Set, contrast.Condition)?.Change;
+        bool isCount = contrast.IsHigherBetter is false && Digits.IsPlural(MetricCatalogue.Named(contrast.Metric));
+        string worse = $"{(isCount ? "more" : "worse")} {called}";
         return drawback switch
         {
-            { Kind: DrawbackKind.RareHarm } => $"worse {called} in rare runs",
+            { Kind: DrawbackKind.RareHarm } => $"{worse} in rare runs",
             { Kind: DrawbackKind.MoreBlocks } when !HasColumns(result) => "more blocks to execute",
             { Kind: DrawbackKind.MoreBlocks } when change is ['+', .. var more] => $"{more} more blocks to execute",
             { Kind: DrawbackKind.MoreBlocks } => Say($"more blocks to execute ({values})"),
-            _ when !hasValues => $"worse {called}",
+            _ when !hasValues => worse,
             { IsOffSchedule: true } => Say($"epochs end {own} {(contrast.SetValue < 0 ? "early" : "late")}"),
             _ => Say($"{called} {values}"),
         } + Digits.Under(contrast, result)

@@ -12,7 +12,9 @@ internal static class StoryAnswer
     {
         if (statement is not { Context.Story: { } story, Source: { Divergence.Arms: [{ Runs: 1 } arm] } result })
             return statement;
-        Prose?[] sentences = [story.Headline, .. Remarks(statement, story, arm)];
+        // A run with a problem opens with that. Studies of liveness judge the next epoch themselves.
+        bool isSuccess = !statement.Diagnostics.Any(one => one.CountsRuns) && LivenessRow.Of(result) is [];
+        Prose?[] sentences = [isSuccess ? story.Achievement : null, story.Headline, .. Remarks(statement, story, arm)];
         return statement with
         {
             Claims =

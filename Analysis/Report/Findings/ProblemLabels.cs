@@ -20,6 +20,22 @@ internal static class ProblemLabels
         return label + (hasDetail ? Say($" ({some[0].Detail})") : "");
     }
 
+    /// <summary>The same, but without a size that Problems lacks, which lists only the largest of each kind.</summary>
+    public static Prose AsListed(ScenarioResult result, Diagnostic finding, Occurrence[] some)
+    {
+        Prose label = Of(result, finding, some);
+        IEnumerable<string> listed = ProblemRows.Of(result, finding).SelectMany(row => NumbersIn(row.Label));
+        if (!NumbersIn(label.Text).Except(listed).Any()) return label;
+        return Digits.Capitalized(finding.Code switch
+        {
+            "outage" => $"{StalledStages(some)} stalled",
+            "unsealed-transactions" => $"transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}",
+            _ => finding.Rule.Label!,
+        });
+
+        static IEnumerable<string> NumbersIn(string text) => text.Split(' ').Where(word => word.Any(char.IsAsciiDigit));
+    }
+
     public static bool IsOfOneRun(ScenarioResult result) =>
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
 
@@ -51,7 +67,7 @@ internal static class ProblemLabels
         "limit" when finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 =>
             [finding.Text],
         "early-end" => ByKind(finding.Code, finding.Occurrences).SelectMany(Remedies),
-        "outside-window" => ["To count all divergences, write a longer 'divergence-window'."],
+        "outside-window" => ["To count all divergences, write a longer 'divergence-window', or a study's 'observe'."],
         "procedure-overrun" => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
         "wrong-rules" => ["Only chance kept the nodes with the wrong rules from diverging."],
         BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
@@ -82,7 +98,7 @@ internal static class ProblemLabels
     {
         "halt" when some.Any(one => HaltEnding(one) is not null) => null,
         "halt" => Stages(some, cause => cause is "sealing" ? cause : "finalization") + " halted",
-        "outage" => Stages(some, cause => cause.Split('-')[0]) + Stalled(some),
+        "outage" => StalledStages(some) + Stalled(some),
         "collection-outage" => "collection" + Stalled(some)
             + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : ""),
         "unsealed-transactions" =>
@@ -98,6 +114,8 @@ internal static class ProblemLabels
                 ? Say($" (capacity {only})") : ""),
         _ => null,
     };
+
+    private static string StalledStages(Occurrence[] some) => Stages(some, cause => cause.Split('-')[0]);
 
     private static string Stages(Occurrence[] some, Func<string, string> ofCause) => Joined(
         some.Select(one => ofCause(one.Evidence.Cause!)).Distinct().Order(StringComparer.Ordinal),

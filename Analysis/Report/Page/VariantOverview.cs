@@ -36,7 +36,7 @@ internal static class VariantOverview
         {
             Badge = one.Reverses ? "reverses the verdict" : one.MayReverse ? "may reverse it"
                 : isDifference ? SensitivityStatement.Verdict(one) : "",
-            Tone = one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain,
+            Tone = one.Reverses ? Tone.Bad : Tone.Plain,
         };
     }
 
@@ -70,7 +70,7 @@ internal static class VariantOverview
         {
             string winners = string.Join(", ", one.Winners);
             string symptoms = SymptomLabel.Of(one.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
-            if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Bad);
+            if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Plain);
             if (one.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
             return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Plain) : ($"★ {winners}", Tone.Good);
         }

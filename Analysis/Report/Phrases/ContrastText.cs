@@ -24,8 +24,8 @@ internal static class ContrastText
         : Verdict(Shown(judged.Claim, judged.AreTwins), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
             judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 
-    public static Tone ToneOf(Claim verdict) =>
-        verdict is Claim.Better ? Tone.Good : verdict is Claim.Worse ? Tone.Bad : Tone.Plain;
+    /// <summary>Red is for problems, and a worse value alone is none.</summary>
+    public static Tone ToneOf(Claim verdict) => verdict is Claim.Better ? Tone.Good : Tone.Plain;
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
 

@@ -37,8 +37,12 @@ internal sealed record Tally(string Metric, string Event, string Noun, string Ve
         return new Tally(metric, $"{nodes}{among} diverged", rate.Noun, DivergedRuns.Verb);
     }
 
-    /// <summary>Null if the arm has no such case.</summary>
-    public Frequency? In(DivergenceArm arm) => PrintedRates.CountOf(arm, Metric) is { Total: > 0 } some ? some : null;
+    /// <summary>Null if the arm has no such case. One that cannot diverge is not censored.</summary>
+    public Frequency? In(DivergenceArm arm)
+    {
+        if (PrintedRates.CountOf(arm, Metric) is not { Total: > 0 } count) return null;
+        return IsZeroByConstruction(arm) ? count with { Censored = 0 } : count;
+    }
 
     public bool IsZeroByConstruction(DivergenceArm arm) => Rate is { } rate && arm.Of(rate)?.ByConstruction is not null;
 

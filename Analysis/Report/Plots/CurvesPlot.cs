@@ -43,12 +43,15 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
         }
 
         if (problems is []) return y;
-        string key = string.Join("  ", problems.Select((text, i) => Invariant($"[{i + 1}] {text}.")));
+        string key = string.Join("  ", problems.Select((text, i) => $"[{Letters(i)}] {text}."));
         return canvas.Paragraph($"Runs with problems:  {key}", Edge, y, Across, NodeGlyphs.Bad) + 8;
 
         static Facet Titled(Curves chart) =>
             chart.Facets[0] with { Title = $"{chart.Title}, {chart.Facets[0].Title}".TrimEnd(',', ' ') };
     }
+
+    /// <summary>A footnote's mark. Beside a point, a number would read as its value.</summary>
+    private static string Letters(int index) => (index < 26 ? "" : Letters(index / 26 - 1)) + (char)('a' + index % 26);
 
     /// <summary>Draws panels side by side, and returns where they end.</summary>
     private double DrawRow(PlotCanvas canvas, (Curves Chart, Facet Facet)[] row, double y, double width)
@@ -118,8 +121,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
         foreach ((Mark mark, _, double across, double up) in points)
         {
             canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored);
-            string number = mark.Symptoms is "" ? "" : Invariant($"[{1 + Array.IndexOf(problems, mark.Symptoms)}]");
-            labels.Write(mark.Sign + number, across, up, number is "" ? Colors.Black : NodeGlyphs.Bad);
+            string footnote = mark.Symptoms is "" ? "" : $"[{Letters(Array.IndexOf(problems, mark.Symptoms))}]";
+            labels.Write(mark.Sign + footnote, across, up, footnote is "" ? Colors.Black : NodeGlyphs.Bad);
         }
     }
 }

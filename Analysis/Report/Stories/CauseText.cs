@@ -15,11 +15,15 @@ internal static class CauseText
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
     public static string Nodes(Obstacle obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "
-        + StoryWords.Sentence(string.Join("; ",
+        + StoryWords.Sentence(When(obstacle) + string.Join("; ",
             from node in obstacle.Nodes
             group node.Name by (node.How, Image: DependsOnImage(node.How) ? node.Image : null) into same
             select words.Clause([.. same],
                 Predicate(same.Key.How) + (same.Key.Image is { } image ? $" (image {image})" : ""))));
+
+    /// <summary>Leaders fail one after the other, so their states are not those at the stall's start.</summary>
+    private static string When(Obstacle obstacle) =>
+        obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
 
     private static bool DependsOnImage(Involvement how) => how is Involvement.Outdated or Involvement.CrashedOnChunk
         or Involvement.CannotDecode or Involvement.RejectsProposals or Involvement.RefusedChunk or Involvement.Result

@@ -160,8 +160,9 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
-        if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
-            yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
+        if (Main is not { } longest || !IsToldAsStall(longest) || IsGrave(longest) || IsPlanned(longest)) yield break;
+        string where = longest.Of is Progression.Collection && IsOfOneCluster(longest) ? " in a cluster" : "";
+        yield return $"{longest.Of} stalled for {Length(longest)}{where}{CauseText.Because(longest.Obstacle)}.";
     }
 
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>

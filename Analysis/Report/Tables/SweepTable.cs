@@ -93,6 +93,8 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
         var known when known == ExposureMetrics.Diverged => "diverged nodes",
         var known when known == ExposureMetrics.Starts => "exposed starts",
         var known when known == WindowMetrics.Diverged => "of all nodes",
+        var known when metric != asked[0] && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
+            known.Called + PeriodText.Over(result, metric),
         var known => known.Called + CompressionText.ClockOf(result, metric),
     };
 }

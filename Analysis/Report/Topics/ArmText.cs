@@ -114,6 +114,7 @@ internal sealed class ArmText(ScenarioResult result)
             Qualifiers = countsRuns && hasTable ? [values, .. result.Decides.Select(counts.CalculatedRisk)] : [],
             Details = [recovery is null ? null : rates, .. downtime.LeftOut()],
             ToldProblems = hasTable ? counts.Codes : [],
+            Caveats = counts.HasDivergence ? [] : [ContrastText.Evidence(null, result.Seeds)],
         };
 
         bool IsUntold(string metric) => !UpgradeColumns.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric

@@ -78,7 +78,7 @@ internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
 
     /// <summary>Explains a finality latency that is lower at a harsher level; null if the runs show no such cause.
     /// </summary>
-    private Prose? Cause()
+    public Prose? Cause()
     {
         string[] waits = [.. metrics.Where(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal))];
         if (result.Causes is []) return null;

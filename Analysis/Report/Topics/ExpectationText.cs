@@ -65,8 +65,6 @@ internal static class ExpectationText
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
             : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {all.Count}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
-            : result.Runs == 1 && held == all.Count
-                ? $"As expected, {Joined(all.Select(one => Clause(result, [one])), "and")}."
             : Invariant($"{held} of {held} expectations hold in {Checked(result)}")
                 + (held < all.Count ? Invariant($"; not checked: {all.Count - held} about other sets.") : ".");
     }

@@ -68,8 +68,9 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
         string Sets(DivergenceArm[] same)
         {
             bool isRest = hasAll && told == alike && same == alike[^1] && same.Length > 1 && !same.Any(IsLucky);
-            return isRest && Share(same[0]) == 0 && tally != Tally.DivergedRuns ? "the others"
-                : OverrideText.Named(same, arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""));
+            if (isRest && Share(same[0]) == 0 && tally != Tally.DivergedRuns) return "the others";
+            string each = same.Length > 1 && Share(same[0]) > 0 ? "each of " : "";
+            return each + OverrideText.Named(same, arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""));
         }
     }
 
@@ -89,8 +90,8 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
 
     private string Number(DivergenceArm arm) => tally.In(arm)! switch
     {
-        { Events: 0, Censored: 0 } when tally.Code is not null || arm.Unobserved + arm.NodesOutsideWindow == 0 =>
-            "none",
+        { Events: 0, Censored: 0 }
+            when tally != Tally.DivergedRuns || arm.Unobserved + arm.NodesOutsideWindow == 0 => "none",
         { Events: 0 } => "an unknown number",
         var some => Invariant($"{(some.Censored > 0 ? "at least " : "")}{some.Events}"),
     };

@@ -124,7 +124,7 @@ internal static class GravestProblems
         Occurrence[] some = [.. harm.Occurrences
             .Where(one => named.Contains((one.Scope.Set, counts[result.AsSampled(one.Scope)].Runs)))];
         // A curve tells some sets itself, and the figures of the rest alone are not in Problems.
-        Prose what = ProblemLabels.Of(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
+        Prose what = ProblemLabels.AsListed(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
         if (ProblemLabels.IsOfOneRun(result)) return ProblemLabels.WithOnset(what, some) + ".";
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";

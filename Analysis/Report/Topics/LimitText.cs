@@ -56,14 +56,14 @@ internal static class LimitText
             yield return $"{(isHalt ? "A halt" : "A halt, fork or violation")} rules out {names.Sets(halting)}.";
         }
 
-        bool isRarelyBroken = met.Any(set => RarelyBroken(result, set).Any());
+        string[] breaking = Array.FindAll(met, set => RarelyBroken(result, set).Any());
         string[] limited = [.. result.Bounds.Where(one => one.Key is BoundKey.Limits).Select(one => one.Metric)
             .Union(result.Limits.Select(one => one.Metric))
             .Select(metric => MetricCatalogue.Named(metric).Called)];
-        if (limited is [] || !(isRarelyBroken || met.Length == result.Sets.Count)) yield break;
+        if (limited is [] || (breaking is [] && met.Length < result.Sets.Count)) yield break;
         yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the "
             + $"limit{(limited is [_] ? "" : "s")} on {Strings.Joined(limited, "and")}"
-            + (isRarelyBroken ? ", though not in every run." : ".");
+            + (breaking is [] ? "." : $", though not in every run with {names.Sets(breaking)}.");
     }
 
     /// <summary>The one limit that rules out every set, in words; null if there is none.</summary>

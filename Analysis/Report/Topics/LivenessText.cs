@@ -118,7 +118,7 @@ internal static class LivenessText
     {
         var longest = Figure.Longest(stalls);
         bool isRange = longest.Bound is not Bound.None && !longest.Plainly.Equals(longest.Alone().Words);
-        return isRange ? Say($"{longest.Alone()} at worst") : longest.Plainly;
+        return isRange ? Say($"{longest.Alone()} in the worst run") : longest.Plainly;
     }
 
     /// <summary>Counts the affected runs of each row, unless that is all of them.</summary>
@@ -130,8 +130,15 @@ internal static class LivenessText
             + (rows.Length > 1 ? " each" : "");
     }
 
-    private static Prose Under(LivenessRow[] some, LivenessRow[] all, string clause) => Digits.Capitalized(
-        LivenessCases.Among(some, all) is [' ', .. var where] ? $"{where}, {clause}." : $"{clause}.");
+    private static Prose Under(LivenessRow[] some, LivenessRow[] all, string clause)
+    {
+        if (LivenessCases.Among(some, all) is not [' ', .. var where]) return $"{Digits.Capitalized(clause)}.";
+        string[] series = [.. all.Select(row => row.Labels[0].Text).Distinct()];
+        // After the sentence on the last series, it would seem to be only about that one.
+        bool isOfAll = series.Length > 1 && !series.Any(name => where.Contains($"under {name}"))
+            && !series.Except(some.Select(row => row.Labels[0].Text)).Any();
+        return Digits.Capitalized($"{where}{(isOfAll ? ", with every set" : "")}, {clause}.");
+    }
 
     private static Prose? Lateness(LivenessRow[] rows) => rows.SelectMany(row => row.Runs)
         .Where(run => run[WindowMetrics.LateNodes.Name] > 0).ToArray() is [_, ..] runs

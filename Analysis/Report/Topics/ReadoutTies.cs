@@ -133,15 +133,25 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
 
     private static bool IsHarm(string metric) => ReadoutLeads.IsOfDivergence(metric) || Tally.Of(metric) is not null;
 
-    /// <summary>Against a set in which no execution node can diverge, one that did needs no test.</summary>
-    private bool IsByConstruction(Contrast tie) => ReadoutLeads.CountsRuns(result) && tie.SetValue == 0
-        && PrintedRates.ArmOf(result, tie.Set, tie.Condition)?.Exposure is { IsZero: true }
-        && PrintedRates.ArmOf(result, tie.Reference, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
+    /// <summary>A set in which no execution node can diverge needs no test against one in which some did. Beside such
+    /// a set, nor does it against another of its own kind in which nothing happened.</summary>
+    private bool IsByConstruction(Contrast tie)
+    {
+        if (!ReadoutLeads.CountsRuns(result) || tie.SetValue != 0 || !IsSafe(tie.Set, tie.Condition)) return false;
+        if (HasDiverged(tie.Reference)) return true;
+        return tie.ReferenceValue == 0 && IsSafe(tie.Reference, tie.Condition) && result.Sets.Any(HasDiverged);
+
+        bool HasDiverged(string set) =>
+            PrintedRates.ArmOf(result, set, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
+    }
+
+    private bool IsSafe(string set, string condition) =>
+        PrintedRates.ArmOf(result, set, condition)?.Exposure is { IsZero: true };
 
     private IEnumerable<string> Impossible() => leads
         .Where(lead => lead.Metric == Tally.DivergedRuns.Metric && lead.Ties.Any(IsByConstruction))
-        .GroupBy(lead => lead.Set)
-        .Select(same => $"With {names.Set(same.Key)}{names.Where([.. same])}, no execution node can diverge.");
+        .GroupBy(lead => names.Sets(result.Sets.Where(set => IsSafe(set, lead.Condition))))
+        .Select(same => $"With {same.Key}{names.Where([.. same])}, only a bug could make an execution node diverge.");
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>
     private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Duration(result) is not null

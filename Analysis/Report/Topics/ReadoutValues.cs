@@ -30,23 +30,32 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
     public Prose OfRivals(MetricLead lead)
     {
         lastLeader = null;
-        return $"{Subject(lead)} {Values(References(result, lead))}.";
+        IEnumerable<Contrast> worst = lead.All.OrderByDescending(one => one.ReferenceValue).Take(1);
+        return $"{Subject(lead)} {Values(worst.Union(References(result, lead)))}.";
     }
 
     /// <summary>Conditions share a sentence if their verdicts agree. Those without one follow if they suggest a loss
-    /// for a leader. If there is no verdict at all, the largest difference stands for them.</summary>
+    /// for a leader. If there is no verdict at all, the largest difference stands for them. A likely difference during
+    /// the disturbance is told too, unless that period has a sentence.</summary>
     private static IEnumerable<MetricLead[]> Told(ScenarioResult result, MetricLead[] leads)
     {
         ILookup<bool, MetricLead> hasWin = leads.ToLookup(lead => lead.Wins.Any());
         IEnumerable<MetricLead> open = hasWin[false]
-            .OrderBy(lead => (PeriodMetrics.Find(lead.Metric)?.Period is Period.During, -lead.All.Max(one => one.Size)))
+            .OrderBy(lead => (IsDuring(lead), -lead.All.Max(one => one.Size)))
             .Where(lead => !hasWin[true].Any() || lead.Ties.Any(IsDoubt)).Take(1);
+        if (!hasWin[true].Concat(open).Any(IsDuring))
+            open = open.Concat(hasWin[false].Where(lead => IsDuring(lead) && IsLikely(lead)).Take(1));
+
         return hasWin[true]
             .GroupBy(lead => (result.RankedAs(lead.Metric), lead.Set,
                 lead.IsBest ? null : References(result, lead)[0].Reference), (_, same) => same.ToArray())
             .Concat(open.Select(lead => (MetricLead[])[lead]));
 
         bool IsDoubt(Contrast tie) => tie.Reversed.IsSuspect && hasWin[true].Any(won => won.Set == tie.Reference);
+
+        static bool IsDuring(MetricLead lead) => PeriodMetrics.Find(lead.Metric)?.Period is Period.During;
+
+        static bool IsLikely(MetricLead lead) => lead.Ties.Any(tie => tie.Reversed.IsSuspect);
     }
 
     /// <summary>The baseline. If the leader does not beat that, a set that differs from the leader comes first.

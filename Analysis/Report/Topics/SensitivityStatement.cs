@@ -138,7 +138,7 @@ internal static class SensitivityStatement
                 ]),
             ], [])
         {
-            Tones = [.. rows.Select(one => one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain)],
+            Tones = [.. rows.Select(one => one.Reverses ? Tone.Bad : Tone.Plain)],
         };
     }
 

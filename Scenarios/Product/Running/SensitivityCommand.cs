@@ -221,8 +221,7 @@ internal sealed class VariedWorlds
         RecordStore known = RecordStore.In(options.Out, _ => { });
         PlannedRun[] missing = [.. runs.Concat(batch.Elsewhere(runs)).Where(run => !known.Has(run.Id))];
         if (missing.Length == 0) return;
-        output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} in "
-            + FormattableString.Invariant($"{batch.Worlds!.Count + 1} cases, ")
+        output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} to simulate, "
             + $"{LikelyTime.Text(missing, options.Workers)}\n");
     }
 

@@ -50,7 +50,7 @@ public sealed class SweepPlotTests
         Assert.That(CaptionOf(exact with { High = null }), Does.Contain("open-ended"));
         Measurement run = StudyTests.Run("b", 1, 0.1);
         Assert.That(CaptionOf(exact, run, run with { Health = new Health { Fallback = 100, Stuck = ["access-001"] } }),
-            Does.EndWith("Runs with problems: [1] epoch fallback mode 1/2, stuck nodes 1/2."));
+            Does.EndWith("Runs with problems: [a] epoch fallback mode 1/2, stuck nodes 1/2."));
     }
 
     [Long]

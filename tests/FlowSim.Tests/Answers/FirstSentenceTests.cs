@@ -57,7 +57,7 @@ public sealed class FirstSentenceTests
         JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
         Assert.That(Said(judged).Parts.Answer,
-            Has.One.Match("of fast: .*35.0 s early; worse local timeouts"));
+            Has.One.Match("of fast: .*35.0 s early; more local timeouts"));
     }
 
     [Test]

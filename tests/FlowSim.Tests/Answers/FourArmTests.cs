@@ -35,6 +35,19 @@ public sealed class FourArmTests
         Is.EqualTo("Nodes diverged in 20 of 20 runs with d, in 19 of 20 with b, in 2 of 20 with c, "
             + "and in 1 of 20 with a."));
 
+    [TestCase(true, "none"), TestCase(false, "an unknown number")]
+    public void A_censored_zero_is_unknown_unless_the_plan_rules_divergence_out(bool isRuledOut, string words)
+    {
+        DivergenceResult rates = Rates(1);
+        RoleDivergence role = rates.Arms[0].Of(Role.Execution)!;
+        KindRate zero = new(CaseKind.Upgrade, Frequency.OfRuns([false, false]), Censored: 1, Uncounted: 0)
+        { ByConstruction = isRuledOut ? StructuralZero.SameRules : null };
+        rates = rates with { Arms = [rates.Arms[0] with { Roles = [role with { Kinds = [zero] }] }] };
+
+        Assert.That(new FrequencyText(rates, Tally.Of("diverged-per-node-upgrade")!, arm => arm.Set).Sentences(),
+            Is.EqualTo($"Nodes diverged in {words} of 2 node upgrades."));
+    }
+
     private static DivergenceResult Rates(params int[] divergedRuns) =>
         DivergenceResult.Of("made-up", MadeUpRuns.Window, MadeUpRuns.Nodes, [.. Sets.Zip(divergedRuns, Arm)]);
 
