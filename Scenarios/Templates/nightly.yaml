@@ -30,6 +30,7 @@ scenarios:
     question: Does an upgrade end without a halt or a diverged node?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, execution: 3, verification: 5, access: 1 }
+    pipeline: { workload: { rate: 1.6 } }              # transactions per second, as in the profile
     seeds: 1..3
     upgrade-study:
       strategies: [hcu]

@@ -7,6 +7,7 @@ scenarios:
     question: Which procedure loses the least time in a height-coordinated upgrade?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }   # keeps mainnet's 19 verification nodes
+    pipeline: { workload: { rate: 1.6 } }              # transactions per second, as in the profile
     seeds: 1..24                                       # separating similar sets takes about 100
     decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
     upgrade-study:                                     # 'flowsim schema' describes all keys

@@ -6,6 +6,7 @@ scenarios:
     question: Which safeguard lowers the risk of a height-coordinated upgrade most?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, access: 1 }   # keeps the profile's 7 execution and 19 verification nodes
+    pipeline: { workload: { rate: 1.6 } }               # transactions per second, as in the profile
     seeds: 1..20
     upgrade-study:                                      # 'flowsim schema' describes all keys
       strategies: [hcu]

@@ -5,7 +5,7 @@ scenarios:
     question: Does an execution node diverge if it is restored from a pre-upgrade backup with the new image?
     profile: mainnet-2026
     nodes: { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
-    pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+    pipeline: { clusters: 1, workload: { rate: 1.6 }, switches: { ledger: service } }
     epoch: { views: 600, target-view-time: 800ms }
     protocol:                                                      # epochs and upgrades follow on-chain service events
       staking-views: 500

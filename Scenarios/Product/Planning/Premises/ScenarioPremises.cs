@@ -8,6 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The rows of an answer's assumptions: those of a scenario, and what each condition changes.</summary>
 internal static class ScenarioPremises
 {
+    private const string RatePath = "pipeline.workload.rate";
+
     private static readonly string[] Labels =
     [
         "release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "changes", "load", "schedule", "period",
@@ -20,7 +22,7 @@ internal static class ScenarioPremises
         ("change.chunks-affected", "release"), ("change.bug", "bug"), ("restarts.every", "nodes"),
         ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
         ("operators.downtime", "operators"), ("operators.swap-delay", "operators"), ("early.execution", "hcu"),
-        ("early.verification", "hcu"), ("pipeline.workload.rate", "load"), ("pipeline.workload.steps", "load"),
+        ("early.verification", "hcu"), (RatePath, "load"), ("pipeline.workload.steps", "load"),
         ("epoch.behind-schedule", "schedule"),
     ];
 
@@ -120,13 +122,18 @@ internal static class ScenarioPremises
         if (scenario.Inputs is not { } inputs) yield break;
         YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
             .. scenario.VariantLayers.Above.Select(one => one.World)];
-        if (!written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, "pipeline.workload").Any())) yield break;
+        bool IsWritten(string path) => written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
+        bool isStudyDefault = scenario.StudyPremises.Count > 0 && !IsWritten(RatePath);
+        if (!isStudyDefault && !IsWritten("pipeline.workload")) yield break;
 
         WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
         if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
+        string? usual = KeyPath.Values(scenario.OfProfile, RatePath).Select(FlowText.Inner).FirstOrDefault();
+        bool differs = isStudyDefault && usual is not null && usual != rate;
+        string origin = differs ? $", a study's default; the profile has {usual}" : "";
         yield return rate is "0" ? "Clients send no transactions."
-            : $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second.";
+            : $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second{origin}.";
         string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
             ? Words.List([.. own.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultPremises.Period(step.During)}")])

@@ -23,7 +23,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     public Premise[] Sentences() =>
     [
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
-        .. Habits().Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
+        .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
         .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
         .. OperatorPremises.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.World.Reload)
             .Under("recovery"),
@@ -123,6 +123,24 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private static bool StartsExecutors(WrittenStudy study) =>
         study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
+
+    /// <summary>Where sets differ in their waves, the time with mixed versions can explain more than a wave's size.
+    /// </summary>
+    private IEnumerable<string> WaveSizes()
+    {
+        static bool Rolls(StudyVariant one) =>
+            one.Study is { GoesOneByOne: false, OwnWaves: null } && one.Study.HasWavesOf(Role.Execution);
+
+        StudyVariant[] rolling = Array.FindAll(own, Rolls);
+        if (rolling.DistinctBy(one => string.Join(',', one.Study.Rollout.Due)).Count() < 2) yield break;
+
+        string? size = sets.Where(Rolls).Number(one => one.Waves.Of(Role.Execution).Sizes.Max(), Whole);
+        yield return $"The largest wave has {size} of the execution nodes, and all waves take "
+            + $"{sets.Where(Rolls).Time(one => one.Waves.Length)}.";
+        if (rolling.All(one => one.Waves.Length == rolling[0].Waves.Length
+            && one.Study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }))
+            yield return "Without a 'soak' between the waves, the restarts spread over that time for any wave size.";
+    }
 
     private IEnumerable<string> Rollout()
     {

@@ -22,8 +22,10 @@ internal sealed class StudyWaves
     /// <summary>The slot of verification nodes that come first or last; null if they do not.</summary>
     private readonly SimDuration? verifierSlot;
 
+    /// <summary>The role whose waves need the longest slots; null if <c>over</c> does not bind them.</summary>
+    private readonly RoleWaves? bottleneck;
+
     /// <summary>Plans each role's waves.</summary>
-    /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
     public StudyWaves(WrittenStudy study, StudyWorld world)
     {
         (rollout, this.world, own) = (study.Rollout, world, study.OwnWaves);
@@ -42,7 +44,7 @@ internal sealed class StudyWaves
         else
         {
             RoleWaves slowest = upgraded.MaxBy(role => (role.LeastSlot, role.Batches))!;
-            if (study.HasWaves) RefuseShortOver(slowest);
+            if (study.HasWaves) bottleneck = slowest;
             Over = rollout.Over?.Time ?? UsualOver(slowest);
             if (own?.Within > Over) Over = own.Within.Value;
             Length = Over + rollout.Soak.Times(rollout.Due.Count);
@@ -53,6 +55,9 @@ internal sealed class StudyWaves
 
     /// <summary>The time for all waves and their soak times.</summary>
     public SimDuration Length { get; }
+
+    /// <summary>The shortest <c>over</c> into which the waves fit.</summary>
+    public SimDuration LeastOver => bottleneck?.LeastSlot.Times(rollout.Due.Count) ?? SimDuration.Zero;
 
     /// <summary>The time for one wave, without its soak time.</summary>
     public SimDuration Slot { get; }
@@ -124,17 +129,17 @@ internal sealed class StudyWaves
 
     private SimDuration SlotOf(SimDuration over) => StudyClock.Milliseconds(new(over.Nanoseconds / rollout.Due.Count));
 
-    private void RefuseShortOver(RoleWaves slowest)
+    /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
+    public void RefuseShortOver()
     {
-        SimDuration least = slowest.LeastSlot.Times(rollout.Due.Count);
-        if (rollout.Over is not var (over, at) || over >= least) return;
+        if (bottleneck is not { } slowest || rollout.Over is not var (over, at) || over >= LeastOver) return;
         throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
             + $"wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
             + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Of(slowest.Turn)}"
             + (slowest.Comparison > SimDuration.Zero
                 ? $", and the comparison of results needs {StudyText.Of(slowest.Comparison)} more"
                 : "")
-            + $"; write 'over: {StudyText.Of(least)}' or more"
+            + $"; write 'over: {StudyText.Of(LeastOver)}' or more"
             + string.Concat(EditsToFit(SlotOf(over)).Select(edit => $", or {edit}")));
     }
 

@@ -23,7 +23,7 @@ public sealed class PremiseTests
         IReadOnlyList<Premise> rows = ScenarioPremises.Of(all[0], [all[^1]], release: []);
 
         Assert.That(rows.Select(row => row.Label),
-            Is.EqualTo((string[])["release", "operators", "recovery", "period", "odd", "network"]));
+            Is.EqualTo((string[])["release", "operators", "recovery", "load", "period", "odd", "network"]));
         Assert.That(rows[^2].Text, Is.EqualTo(meaning));
     }
 

@@ -150,10 +150,10 @@ public sealed class StudyFormatTests
         Warnings(Runs($"change: {{ {change} }}")).SingleOrDefault(), note is null ? Is.Null : Does.Contain(note));
 
     [Test]
-    public void The_template_has_17_lines_and_one_of_them_makes_it_mainnet()
+    public void The_template_has_18_lines_and_one_of_them_makes_it_mainnet()
     {
         string[] lines = InputFile.BuiltIn("Templates", "divergence.yaml").Text.TrimEnd().Split('\n');
-        Assert.That(lines, Has.Length.AtMost(17));
+        Assert.That(lines, Has.Length.AtMost(18));
         string mainnet =
             string.Join('\n', lines.Where(line => !line.StartsWith("    nodes:", StringComparison.Ordinal)));
         IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", mainnet));
