@@ -14,7 +14,7 @@ scenarios:
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
     epoch: { behind-schedule: 20s }
     seeds: 1..10                              # each set runs once per seed; a verdict needs 8 or more
-    duration: 4m                              # simulated time; latency is judged after the recovery
+    duration: 6m                              # simulated time; latency is judged after the recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
       - name: defaults                        # views aim at 800 ms, with a limit of 910 ms; KI is 0.6
@@ -26,37 +26,39 @@ scenarios:
         epoch: { target-view-time: 600ms }
         flags: --cruise-ctl-max-view-duration=710ms --hotstuff-min-timeout=845ms
 
-  # All sets share the release, the bug and the outage. One of 7 execution nodes misses 1 min of blocks: at 3% of
-  # chunks, that is about as risky as missing 5 h at 0.01%. The bug is made up, and spoils a few starts in a hundred.
-  # We chose these inputs after trial runs, so that few seeds show each effect.
+  # A stress test, with one possible cause of divergence per set and no bug. Missing 2 min at 2% of chunks is about as
+  # risky as missing 7 h at 0.01%. We chose these inputs after trial runs, so that few seeds show each effect.
   - name: upgrade-strategies
     tags: [tour]
     question: How often do rolling or rejoining execution nodes diverge?
     profile: mainnet-2026
-    nodes: { consensus: 4, collection: 1, verification: 4, access: 2 }
+    nodes: { consensus: 4, collection: 1, verification: 4, access: 2 }   # keeps the 7 execution nodes
+    pipeline: { workload: { rate: 1.6 } }     # transactions per second, as in the profile
     seeds: 1..16
     decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]
     upgrade-study:
       strategies: [hcu]
-      change:
-        chunks-affected: 3%
-        bug: { when: cold, memory: 1, chunks-affected: 100%, share: 1%, effect: random-result, of: { role: execution } }
-      rollout: { over: 2m }
-      restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+      change: { chunks-affected: 2% }
+      rollout: { roles: execution-and-verification, over: 2m }
       verifiers: by-operator                  # as in flow-go, they do not stop at the upgrade height
       drain: { window: 10s }                  # so under hcu, execution waits while they upgrade
       observe: 90s
     sets:
       - name: hcu
-        description: height-coordinated upgrade with a drain; the rejoining node catches up on its old software
+        description: a node misses the 2 min before an agreed height, and catches up on its old software
+        upgrade-study:
+          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
       - name: hcu-mistake
-        description: the operator upgrades the rejoining node before it has caught up
-        upgrade-study: { restarts: { returns-with: new-image } }
+        description: the same node is upgraded before it catches up
+        upgrade-study:
+          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 }, returns-with: new-image }
       - name: protocol-version
-        description: the release has both the old and the new rules
-        upgrade-study: { strategies: [protocol-version] }
+        description: the same outage, but the release has both the old and the new rules
+        upgrade-study:
+          strategies: [protocol-version]
+          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 } }
       - name: rolling
-        description: node by node, which is not meant for a release that changes results
+        description: nodes upgrade in waves, with no agreed height and no outage
         upgrade-study: { strategies: [rolling] }
 
   # One run with at least 100 nodes in every role. Consensus, collection and access nodes upgrade in three waves.
@@ -65,18 +67,24 @@ scenarios:
     tags: [tour]
     question: Can 520 nodes upgrade in waves across an epoch switchover?
     profile: hundreds-each
-    network: { broadcast: direct }            # cheaper to simulate than flow-go's gossip
+    pipeline: { clusters: 4, workload: { rate: 20 } }   # clusters of 25 nodes, as on mainnet; the profile's load
     seeds: [1]
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 5% }
-      rollout: { waves: [25%, 40%, rest], over: 2m, across: epoch-switchover }
+      rollout:
+        waves: 3
+        over: 150s
+        max-offline: 8%                       # a cluster keeps its quorum even if all 8 nodes are its own
+        across: epoch-switchover
       verifiers: by-operator
       drain: { window: 10s }
       observe: 90s
     expect:
       - { metric: upgrades-passed, min: 1 }
       - { metric: diverged-run, max: 0 }
+      - { metric: consensus-quorum-losses, max: 0 }
+      - { metric: cluster-quorum-losses, max: 0 }
       - { metric: symptoms, max: 0 }          # such as a halt, an incorrect seal or a stall of a minute
 
   # `--tag main` selects the next three.

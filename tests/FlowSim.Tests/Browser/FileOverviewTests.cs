@@ -85,6 +85,7 @@ public sealed class FileOverviewTests
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
             .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,")
+            .Replace("clusters: 4, workload: { rate: 20 }", "workload: { rate: 1 }")
             .Replace("seeds: 1..16", "seeds: 1..3")
             .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 2, "
                 + "execution: 3, verification: 4, access: 2 }")));

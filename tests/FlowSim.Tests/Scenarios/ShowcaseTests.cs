@@ -24,10 +24,21 @@ public sealed class ShowcaseTests
         ]));
     }
 
+    [TestCase("upgrade-strategies"), TestCase("hundreds-of-nodes")]
+    public void An_upgrade_of_the_tour_has_its_profiles_load_and_no_bug(string name)
+    {
+        Scenario study = Written.Load(Text).Scenarios.Single(one => one.Name == name);
+        string rate = FlowText.Inner(KeyPath.Values(study.OfProfile, "pipeline.workload.rate").Single());
+
+        Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
+            Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));
+        Assert.That(study.StudyPremises, Has.Member(StudyPremises.NoBug));
+    }
+
     [Test]
     public void The_readme_shows_a_whole_scenario_of_the_tour()
     {
-        string shown = Documentation.Example.All.Single(block => block is { Page: "README.md", Kind: "yaml" }).Text;
+        string shown = Documentation.Example.All.First(block => block is { Page: "README.md", Kind: "yaml" }).Text;
         Assert.That(shown, Does.Contain("tags: [tour]"));
         Assert.That(Text, Does.Contain(shown.Split("scenarios:\n")[1] + "\n"));
     }

@@ -27,7 +27,8 @@ function limits(s) {
 /** @type {Fillers} */
 export const readme = {
   FlowSim: s => s.given('.NET 10'),
-  'A question and its answer': s => s.given('20 s behind', '520 nodes'),
+  'How do parameters change latency?': s => s.given('20 s behind'),
+  'How often do nodes diverge?': s => s.given('2% of', '520 nodes'),
   'What else it does': () => {},
   Findings: findings,
   Limits: limits,
