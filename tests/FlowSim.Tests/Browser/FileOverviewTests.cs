@@ -87,7 +87,7 @@ public sealed class FileOverviewTests
             .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,")
             .Replace("clusters: 4, workload: { rate: 20 }", "workload: { rate: 1 }")
             .Replace("seeds: 1..16", "seeds: 1..3")
-            .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 2, "
+            .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 7, "
                 + "execution: 3, verification: 4, access: 2 }")));
         string output = tiny.AsTyped("run", "--tag", "tour").Output;
         Assert.That(output, Does.Contain("(data: */all-runs.csv, */estimates.csv; --details"));

@@ -19,6 +19,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
         where cell.Text.Says(@"^[≥≤ +-]*\d") && !cell.Row.Says("absolute|^Estimated|^Runs with a")
             && !cell.Heading.Says("margin|cases lost|worst case|absolute|shift|difference| minus ")
             && !CellData.IsKindOfStart(cell)
+        // This row counts one role, and the metric of that name counts all.
+        where !cell.Row.Says("nodes: stuck nodes")
         where cells.MetricOf(cell) is { } metric && data.Estimates.Contains(metric)
         select cell;
 
