@@ -35,9 +35,12 @@ function symptomsOf(result) {
   return csv(rows, [...ARM, 'kind', 'runs', 'size', 'bound']);
 }
 
-/** @param {Result} result */
-function changesOf(result) {
-  const rows = result.estimates.filter(one => one.versusBaseline && result.primaryMetrics.includes(one.metric))
+/** The changes of the primary metrics, also in their stored periods.
+ * @param {Result} result
+ * @param {string[]} stored */
+function changesOf(result, stored) {
+  const metrics = stored.filter(metric => result.primaryMetrics.includes(metric.split(':')[0]));
+  const rows = result.estimates.filter(one => one.versusBaseline && metrics.includes(one.metric))
     .map(one => ({ ...one.versusBaseline, ...one.versusBaseline?.difference, ...armOf(one) }));
   return csv(rows, [...ARM, 'metric', 'value', 'low', 'high', 'pairs', 'lower', 'verdict']);
 }
@@ -84,7 +87,7 @@ export function extract(results, wanted) {
     'output.txt': answerIn(results['output.txt'], result),
   };
   for (const name of wanted.files ?? []) {
-    if (name === 'changes.csv') files[name] = changesOf(result);
+    if (name === 'changes.csv') files[name] = changesOf(result, metrics);
     else if (name === 'stages.csv') files[name] = stagesOf(result);
     else if (!results[name]) throw new Error(`the command wrote no ${name}`);
     else files[name] = name.endsWith('.csv') ? withoutBuild(results[name]) : results[name];

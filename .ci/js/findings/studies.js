@@ -9,6 +9,10 @@ const LIBRARY = 'Scenarios/Library', STUDIES = `${LIBRARY}/Studies`, EXAMPLES = 
 const flags = ['--no-oracles'], files = ['changes.csv'];
 const EXPOSURE = ['diverged-per-upgrade', 'exposed-starts', 'diverged-per-exposed-start'];
 
+/** @param {string[]} latencies */
+const byPeriod = (...latencies) =>
+  latencies.flatMap(metric => ['during', 'recovery', 'after'].map(period => `${metric}:${period}`));
+
 /** @param {string} file
  * @param {string[]} scenarios
  * @param {Options} options */
@@ -61,11 +65,13 @@ export const studies = [
     ['spread', 'service', 'guide', 'guide-service', 'emergency', 'no-approvals'], { metrics: ['execution-paused'] }),
 
   ...of(`${STUDIES}/no-new-software.yaml`, ['stress', 'flags-alone'], { flags, files }),
-  ...of(`${STUDIES}/no-new-software.yaml`, ['rollout', 'rollout-no-wait']),
+  ...of(`${STUDIES}/no-new-software.yaml`, ['rollout', 'rollout-no-wait'],
+    { metrics: byPeriod('tx-finality-p50', 'tx-finality-p99') }),
   ...of(`${STUDIES}/redundancy.yaml`, ['cluster-of-16', 'cluster-of-25', 'cluster-of-50'], { flags, files }),
   ...of(`${STUDIES}/cluster-restarts.yaml`, ['no-pause', 'pause', 'cluster-of-25'], { flags }),
   ...of(`${STUDIES}/latency.yaml`, ['ranking', 'protocol-changes'], { flags, metrics: ['messages-cluster-proposal'] }),
   ...of(`${STUDIES}/latency.yaml`, ['confirmation', 'stress'], { flags, files }),
+  ...of(`${STUDIES}/latency.yaml`, ['outage'], { flags, files, metrics: byPeriod('tx-finality-p50') }),
   ...of(`${STUDIES}/latency.yaml`, ['slow-clusters', 'region-offline', 'ship-build-late', 'slow-leaders',
     'views-500ms'], { flags, metrics: ['diverged-run'] }),
   ...of(`${STUDIES}/latency.yaml`, ['peak-load'], { flags, facts: ['overloads'] }),
@@ -76,8 +82,8 @@ export const studies = [
   ...of(`${STUDIES}/rules.yaml`, ['ship-reputation'], { flags, metrics: ['leader-disputes'] }),
   ...of(`${STUDIES}/latency-budget.yaml`, ['budget'], { files: [...files, 'stages.csv'] }),
   ...of(`${STUDIES}/latency-budget.yaml`, ['verify-early', 'early-without-approvals'], { files }),
-  ...of(`${STUDIES}/burst.yaml`, ['burst'], { flags, metrics: ['tx-finality-p50'], facts: ['capacity'] }),
-  ...of(`${STUDIES}/burst.yaml`, ['long-overload'], { flags, metrics: ['tx-finality-p50'] }),
+  ...of(`${STUDIES}/burst.yaml`, ['burst'], { flags, metrics: ['tx-finality-p50:during'], facts: ['capacity'] }),
+  ...of(`${STUDIES}/burst.yaml`, ['long-overload'], { flags }),
 
   ...of(`${STUDIES}/late-operators.yaml`, ['unhealthy'], { metrics: ['longest-finality-gap'], facts: ['lostQuorum'] }),
   ...of(`${STUDIES}/late-operators.yaml`, ['keys'], { metrics: ['longest-finality-gap'], facts: ['lateNodes'] }),
@@ -94,8 +100,8 @@ export const studies = [
   ...of(`${STUDIES}/flags.yaml`, ['quarter', 'half']),
   ...of(`${STUDIES}/proposed-set.yaml`, ['proposed-set'],
     { flags: [...flags, '--seeds', '8'], metrics: ['local-timeouts'] }),
-  new Study('templates/rule', ownRule,
-    { metrics: ['recovery-time', 'overshoot', 'wait-to-finality-p99'], files, repeats: 'none' }),
+  new Study('templates/rule', ownRule, { files, repeats: 'none',
+    metrics: ['recovery-time', 'overshoot', 'wait-to-finality-p99', ...byPeriod('wait-to-finality-p50')] }),
 
   runbook('hcu', '10m'), runbook('protocol-version', '10m'), runbook('rolling', '1h'),
 ];

@@ -67,7 +67,6 @@ scenarios:
     question: Where does the proposed set do worse than flow-go's?
     conditions:
       - { name: quarter-offline, faults: [ { crash: { role: consensus, share: 25% }, during: 0s.. } ] }
-      - { name: outage, faults: [ { crash: { role: consensus, share: 40% }, during: 50s..80s } ] }
       - name: slow-collectors            # slow links; the scenario slow-clusters has slow machines
         faults: [ { slow-link: { extra: 300ms }, from: { role: collection, share: 20% }, during: 0s.. } ]
       - { name: slow-building, processing: { build: 300ms } }
@@ -77,6 +76,18 @@ scenarios:
       - { name: slow-execution, processing: { execute-block: 650ms } }
     decides: [tx-finality-p50, tx-seal-p50, lost-views, epoch-end-error]
     seeds: 101..103
+    sets: *pair
+
+  - name: outage
+    question: What does the proposed set gain while the network recovers from a lost quorum, and afterwards?
+    profile: mainnet-2026
+    nodes: { access: 5 }
+    epoch: { views: 4000, target-view-time: 800ms }
+    duration: { time: 480s }
+    warmup-views: 50
+    faults: [ { crash: { role: consensus, share: 40% }, during: 50s..80s } ]
+    decides: [tx-finality-p50]
+    seeds: 101..108
     sets: *pair
 
   - name: slow-clusters

@@ -51,14 +51,14 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 10, access: 2 }
     epoch: { views: 4000, target-view-time: 800ms }
-    duration: { time: 1200s }
+    duration: { time: 1560s }
     warmup-views: 40
     upgrade:
       images:
         - &old { name: old, version: 0.50.0 }
         - { name: new, version: 0.50.0, flags: *three }
       operators: { downtime: 30s }
-    divergence-window: 0s..1200s
+    divergence-window: 0s..1560s
     conditions:
       - { name: three-offline, faults: [ { crash: { role: collection, count: 3 }, during: 0s.. } ] }
     decides: [tx-finality-p50, tx-finality-p99]
@@ -76,8 +76,8 @@ scenarios:
   - <<: *rollout
     name: rollout-no-wait
     question: What do clients see if a restart does not wait for the previous node to catch up?
-    duration: { time: 830s }
-    divergence-window: 0s..830s
+    duration: { time: 1190s }
+    divergence-window: 0s..1190s
     sets:
       - name: with-flags
         upgrade:

@@ -1,6 +1,6 @@
 // The findings on latency without new software.
 import {
-  common, gain, hundredths, least, mean, minutes, most, outOf, percent, reach, tenths, unseenRisk, whole,
+  common, gain, hundredths, least, mean, minutes, most, outOf, percent, reach, significant, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
 
@@ -160,33 +160,31 @@ function redundancy(s) {
 
 /** @param {Section} s */
 function rollout(s) {
-  const one = study('no-new-software/rollout'), networks = ['calm', 'three-offline'];
+  const one = study('no-new-software/rollout'), hurried = study('no-new-software/rollout-no-wait');
+  const networks = ['calm', 'three-offline'];
   const cases = [
-    ['no-restarts', 'No restarts'],
-    ['restarts-only', 'Restarts that change no flag'],
-    ['rollout', 'Restarts with the three flags'],
-    ['half-done', 'No restarts, and half of the collection nodes have the flags'],
+    ['no-restarts', 'after', 'No restarts'],
+    ['restarts-only', 'during', 'During restarts that change no flag'],
+    ['rollout', 'during', 'During restarts with the three flags'],
+    ['rollout', 'after', 'After restarts with the three flags'],
+    ['half-done', 'after', 'No restarts, and half of the collection nodes have the flags'],
   ];
-  const hurried = study('no-new-software/rollout-no-wait');
   /** @param {Study} from
-   * @param {string[][]} sets */
-  const rows = (from, sets, tailDigits = hundredths) => sets.map(([set, label]) => [label,
-    ...networks.map(network =>
-      `${hundredths(from.estimate(FINAL, set, network))} / ${tailDigits(from.estimate(TAIL, set, network))}`),
-    outOf(from.symptom('collection-stall', set, 'three-offline'))]);
-  const columns = ['Healthy', '3 collection nodes stay offline', 'Of the latter, runs in which collection stalled'];
-  s.table(['Case', ...columns], () => rows(one, cases));
-  s.table(['Without the wait', ...columns], () => rows(hurried,
-    [['restarts-only', 'Restarts that change no flag'], ['with-flags', 'Restarts with the three flags']], tenths));
-  s.fill`runs last ${minutes(most(hurried.values('run-length')))} min`;
-  s.fill`in a run of ${minutes(1200)} min`;
-  s.fill`from ${one.seeds} runs`;
+   * @param {string[]} row */
+  const cells = (from, [set, period, label]) => [label, ...networks.map(network =>
+    [FINAL, TAIL].map(metric => significant(3)(from.estimate(`${metric}:${period}`, set, network))).join(' / '))];
+  const columns = ['Healthy', '3 collection nodes stay offline'];
+  s.table(['Case', ...columns], () => cases.map(row => cells(one, row)));
+  s.table(['Without the wait', ...columns, 'Of the latter, runs in which collection stalled'], () =>
+    [cases[1], ['with-flags', ...cases[2].slice(1)]].map(row =>
+      [...cells(hurried, row), outOf(hurried.symptom('collection-stall', row[0], 'three-offline'))]));
+  s.fill`from ${one.seeds} runs of ${minutes(most(one.values('run-length')))} min`;
   s.claim('No run halted', one.never('halted'));
   s.claim('It stalled only without the wait', cases.every(([set]) =>
     one.symptom('collection-stall', set, 'three-offline').value === 0)
     && hurried.symptom('collection-stall', 'with-flags', 'three-offline').value > 0);
-  const [healthy, offline] = networks.map(network => [FINAL, TAIL]
-    .map(metric => tenths(reach(cases.map(([set]) => one.estimate(metric, set, network)), 0.1))));
+  const [healthy, offline] = networks.map(network => [FINAL, TAIL].map(metric =>
+    tenths(reach(cases.map(([set, period]) => one.estimate(`${metric}:${period}`, set, network)), 0.1))));
   s.fill`90% CIs lie within ${healthy[0]} s of each median and ${healthy[1]} s of each p99 in a healthy network. With
     offline nodes, they lie within ${offline[0]} s of each median and ${offline[1]} s of each p99`;
   s.given('25 collection nodes and 19 verifiers', 'assumed 30 s', '10 consensus nodes and 800 ms views');

@@ -7,8 +7,16 @@ import { HARM, HARMS, UNVERIFIED } from './upgrades.js';
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
 
-const compared = study('bug-plans/plans');
+const compared = study('bug-plans/plans'), fresh = study('bug-plans/fresh-seeds');
 const BUGS = Object.keys(STATE_BUGS);
+
+/** Both harms of a plan under a bug, from the largest sample.
+ * @param {string} set
+ * @param {string} bug */
+function countsOf(set, bug) {
+  if (set === 'guide' && bug === 'unintended-change') return harmCells(fresh, set).join(', ');
+  return HARMS.map(harm => whole(compared.count(harm, set, bug))).join(', ');
+}
 
 /** @param {Section} s */
 function comparison(s) {
@@ -20,8 +28,7 @@ function comparison(s) {
     ['short-canary', 'Canaries, then a wait of 10 s'],
     ['long-canary', 'Canaries, then a wait of 5 min'],
     ['combined', 'Combined: canaries, a wait of 5 min, then 7 waves'],
-  ].map(([set, label]) =>
-    [label, ...BUGS.map(bug => HARMS.map(harm => whole(compared.count(harm, set, bug))).join(', '))]));
+  ].map(([set, label]) => [label, ...BUGS.map(bug => countsOf(set, bug))]));
   s.fill`out of ${compared.seeds} runs`;
   s.fill`With only ${compared.seeds} runs, a count of 0 means that the true risk could still be up to
     ${percent(unseenRisk(compared.seeds))}%`;
@@ -40,10 +47,11 @@ const harmCells = (one, set, bug) => HARMS.map(harm => outOf(one.count(harm, set
 
 /** @param {Section} s */
 function moreSeeds(s) {
-  const fresh = study('bug-plans/fresh-seeds'), short = study('unverified-sealing/hcu-with-bug');
+  const short = study('unverified-sealing/hcu-with-bug');
   s.table(["Study of Flow's guide", 'Seeds', ...HARM_NAMES], () => [
-    ['The first table', compared.seedRange, ...harmCells(compared, 'guide', 'unintended-change')],
-    ['The same upgrade, on other seeds', fresh.seedRange, ...harmCells(fresh, 'guide')],
+    ['The first table', fresh.seedRange, ...harmCells(fresh, 'guide')],
+    ["The same upgrade, on the other plans' seeds", compared.seedRange,
+      ...harmCells(compared, 'guide', 'unintended-change')],
     ['An upgrade at a lower height, where the bug strikes other chunks', short.seedRange, ...harmCells(short, 'guide')],
   ]);
   const risk = mean(fresh.values('halted'));

@@ -106,7 +106,8 @@ function throttle(s) {
   const sent = 250 * 300 + 2 * (common(burst.values('run-length')) - 300);
   const expired = ['calm', FINALIZED].map(condition => mean(burst.values('tx-expired', { set: HALVES, condition })));
   s.fill`up to ${percent(most(expired) / sent)}% of the transactions expire.`;
-  s.fill`finality from ${whole(burst.estimate(FINAL, 'shipped'))} s to ${whole(burst.estimate(FINAL, HALVES))} s`;
+  const [usual, throttled] = ['shipped', HALVES].map(set => whole(burst.estimate(`${FINAL}:during`, set)));
+  s.fill`during the burst from ${usual} s to ${throttled} s`;
   const stalls = ['calm', FINALIZED].map(kind => outOf(burst.symptom('collection-stall', HALVES, kind)));
   s.fill`collection in ${common(stalls)} runs`;
   s.fill`for up to ${decimals(1, 1 / 60)(burst.symptom('collection-stall', 'shipped', FINALIZED).size)} min after`;

@@ -101,7 +101,18 @@ function otherConditions(s) {
   s.table(['Condition', 'Finality comes sooner by', 'Runs per case'], () => [...variantRows(), ...stressRows()]);
   s.claim('speed up finality under stress too',
     stress.rows('changes.csv', { metric: FINAL }).every(change => Number(change.value) < 0));
+  lostQuorum(s);
   evenShorterViews(s);
+}
+
+/** @param {Section} s */
+function lostQuorum(s) {
+  const outage = study('latency/outage');
+  const [during, recovery, after] = ['during', 'recovery', 'after']
+    .map(period => outage.change(`${FINAL}:${period}`, 'proposed'));
+  s.fill`In ${outage.seeds} further runs, 40% of the consensus nodes are offline for 30 s`;
+  s.claim('shows no significant gain', during.verdict === 'undecided');
+  s.fill`comes ${hundredths(-recovery.value)} s sooner in the recovery, and ${hundredths(-after.value)} s sooner after`;
 }
 
 function variantRows() {
@@ -118,7 +129,6 @@ function variantRows() {
 
 const stressRows = () => [
   ['quarter-offline', '25% of the consensus nodes are offline'],
-  ['outage', '40% of the consensus nodes are offline for 30 s'],
   ['slow-collectors', '20% of the collection nodes send 300 ms late'],
   ['slow-building', 'A leader needs 300 ms to build a block'],
   ['busy', 'Clients send 20 transactions per second, and nodes are slower'],
