@@ -39,7 +39,7 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 2% }
-      rollout: { roles: execution-and-verification, over: 2m }
+      rollout: { over: 2m }
       verifiers: by-operator                  # as in flow-go, they do not stop at the upgrade height
       drain: { window: 10s }                  # so under hcu, execution waits while they upgrade
       observe: 90s

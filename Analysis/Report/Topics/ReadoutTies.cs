@@ -124,7 +124,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
     private bool IsSettledOtherwise(Contrast tie)
     {
         if (!IsHarm(tie.Metric)) return false;
-        if (IsByConstruction(tie)) return true;
+        if (IsByConstruction(tie) || AreBothSafe(tie)) return true;
         if (tie.Metric == Tally.DivergedRuns.Metric) return false;
         return leads.Where(lead => IsHarm(lead.Metric)).SelectMany(lead => lead.Wins).Any(win =>
             (win.Set, win.Reference) == (tie.Set, tie.Reference)
@@ -133,20 +133,20 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
 
     private static bool IsHarm(string metric) => ReadoutLeads.IsOfDivergence(metric) || Tally.Of(metric) is not null;
 
-    /// <summary>A set in which no execution node can diverge needs no test against one in which some did. Beside such
-    /// a set, nor does it against another of its own kind in which nothing happened.</summary>
-    private bool IsByConstruction(Contrast tie)
-    {
-        if (!ReadoutLeads.CountsRuns(result) || tie.SetValue != 0 || !IsSafe(tie.Set, tie.Condition)) return false;
-        if (HasDiverged(tie.Reference)) return true;
-        return tie.ReferenceValue == 0 && IsSafe(tie.Reference, tie.Condition) && result.Sets.Any(HasDiverged);
+    /// <summary>Against a set in which no execution node can diverge, one that did needs no test.</summary>
+    private bool IsByConstruction(Contrast tie) =>
+        tie.SetValue == 0 && IsSafe(tie.Set, tie.Condition) && HasDiverged(tie.Reference, tie.Condition);
 
-        bool HasDiverged(string set) =>
-            PrintedRates.ArmOf(result, set, tie.Condition)?.Exposure is { Diverged.Value: > 0 };
-    }
+    /// <summary>Two such sets without an event need no sentence beside the counts of those that diverged.</summary>
+    private bool AreBothSafe(Contrast tie) => (tie.SetValue, tie.ReferenceValue) is (0, 0)
+        && IsSafe(tie.Set, tie.Condition) && IsSafe(tie.Reference, tie.Condition)
+        && result.Sets.Any(set => HasDiverged(set, tie.Condition));
 
     private bool IsSafe(string set, string condition) =>
-        PrintedRates.ArmOf(result, set, condition)?.Exposure is { IsZero: true };
+        ReadoutLeads.CountsRuns(result) && PrintedRates.ArmOf(result, set, condition)?.Exposure is { IsZero: true };
+
+    private bool HasDiverged(string set, string condition) =>
+        PrintedRates.ArmOf(result, set, condition)?.Exposure is { Diverged.Value: > 0 };
 
     private IEnumerable<string> Impossible() => leads
         .Where(lead => lead.Metric == Tally.DivergedRuns.Metric && lead.Ties.Any(IsByConstruction))

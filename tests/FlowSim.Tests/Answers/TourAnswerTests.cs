@@ -10,14 +10,16 @@ namespace FlowSim.Tests.Answers;
 public sealed class TourAnswerTests
 {
     [Test]
-    public void Sets_that_cannot_diverge_are_no_reason_for_more_seeds()
+    public void Sets_that_cannot_diverge_are_no_reason_for_more_seeds_and_a_drawback_is_told_once()
     {
-        string answer = Printed(Repository.Text("scenarios.yaml"), "--scenario", "upgrade-strategies", "--seeds", "10")
-            .Split(" Results, ")[0];
+        // Under hcu, fewer roles then restart, which gives protocol-version the same drawback against two sets.
+        string tour = Repository.Text("scenarios.yaml")
+            .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
+        string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
 
-        Assert.That(answer, Does.Contain("With hcu and protocol-version, only a bug could")
-            .And.Contain("10 of 10 rejoins with hcu-mistake").And.Not.Contain("cannot separate"));
-        Assert.That(Regex.Count(answer, "operator actions"), Is.AtMost(1));
+        Assert.That(answer, Does.Contain("in none with hcu and protocol-version")
+            .And.Contain("16 of 16 rejoins with hcu-mistake").And.Not.Contain("cannot separate"));
+        Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
     [TestCase("across: epoch-switchover", "Every node upgraded, the new rules activated and the next epoch started.")]
