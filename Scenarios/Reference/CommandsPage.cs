@@ -9,7 +9,7 @@ internal static class CommandsPage
     public static string Text(Command root)
     {
         Page page = new("Commands and exit codes", """
-            `flowsim` is the installed command, or `./flowsim` in a clone: [Install](../../README.md).
+            `flowsim` is the installed command, or `./flowsim` in a clone: [Install](../install.md).
 
             FlowSim quotes the commands that it prints for your shell. If it guesses the shell wrongly, set
             `FLOWSIM_SHELL` to `sh`, `pwsh`, `powershell` (5.1) or `cmd`.

@@ -14,7 +14,8 @@ internal static class StoryAnswer
             return statement;
         // A run with a problem opens with that. Studies of liveness judge the next epoch themselves.
         bool isSuccess = !statement.Diagnostics.Any(one => one.CountsRuns) && LivenessRow.Of(result) is [];
-        Prose?[] sentences = [isSuccess ? story.Achievement : null, story.Headline, .. Remarks(statement, story, arm)];
+        string? achieved = isSuccess ? story.Upgrade?.Sentence() : null;
+        Prose?[] sentences = [achieved, story.Headline, .. Remarks(statement, story, arm)];
         return statement with
         {
             Claims =
@@ -42,7 +43,8 @@ internal static class StoryAnswer
         if (UpgradeFindings.Unharmed(arm) > 0) yield return "Some nodes ran the wrong rules, and could have diverged.";
         if (arm.Halts.Any(halt => halt.UnreadableMessages > 0))
             yield return $"Nodes dropped messages {HaltFindings.FormatChange}.";
-        if (arm is { RunsActivated: 1, Halts: [] } && DivergenceText.OutdatedNodes(arm) is { } stopped)
+        if (arm is { RunsActivated: 1, Halts: [] } && story.Upgrade?.SharedImage is null
+            && DivergenceText.OutdatedNodes(arm) is { } stopped)
             yield return $"{Digits.Capitalized(stopped)}.";
         yield return RollbackText.Warning(arm, isNamed: false);
         if (LivenessRow.Of(statement.Source!) is not [var row]) yield break;

@@ -32,9 +32,8 @@ internal sealed record Tally(string Metric, string Event, string Noun, string Ve
     public static Tally? Of(string metric)
     {
         if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, one => one.Metric == metric);
-        string nodes = rate.Role is Role.Execution ? "nodes" : NodesOf(rate.Role);
         string among = rate.Group is { } some ? $" ({some.Label})" : "";
-        return new Tally(metric, $"{nodes}{among} diverged", rate.Noun, DivergedRuns.Verb);
+        return new Tally(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun, DivergedRuns.Verb);
     }
 
     /// <summary>Null if the arm has no such case. One that cannot diverge is not censored.</summary>

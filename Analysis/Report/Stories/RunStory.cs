@@ -62,7 +62,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     public bool TellsDivergence { get; private init; }
 
     /// <inheritdoc cref="UpgradeOutcome.Of"/>
-    public string? Achievement { get; private init; }
+    public UpgradeOutcome? Upgrade { get; private init; }
 
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
@@ -92,7 +92,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
         {
             Clock = clock,
-            Achievement = UpgradeOutcome.Of(spec, run, log),
+            Upgrade = UpgradeOutcome.Of(spec, run, log),
             TellsDivergence = troubles.TellsDivergence,
             MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
         };

@@ -27,7 +27,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         .Concat(LoadChapters.Outcome(run))
         .Concat(Disruptions.Where(IsPlanned).Take(IsHalted ? 0 : 1)
             .Select(pause => $"{pause.Of} paused for {Length(pause)}"
-                + (IsAtBoundary(pause) ? " at the activation." : ", as planned."))));
+                + (IsAtBoundary(pause) ? " at the activation" : ", as planned")
+                + (Sequel(pause) is { } next && next != Main ? $", and then for another {Length(next)}." : "."))));
 
     /// <inheritdoc cref="RunStory.TellsDivergence"/>
     public bool TellsDivergence => !Outcomes().Any() || Divergence() is not null;
@@ -303,14 +304,17 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private bool IsOfOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause
         is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff;
 
+    /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
+    private Disruption? Sequel(Disruption one) => Array.Find(Disruptions, other => other.Of == one.Of
+        && (other.During.From - one.During.Until)?.TotalSeconds is >= 0 and < 5);
+
     /// <summary>How a disruption begins and ends.</summary>
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
     {
         string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Of} stops{length}";
         long next = log.Finalized.At(one.During.From) + 1;
         string block = Invariant($"block {(one.Of is Progression.Finalization ? next : (long)one.Obstacle.Height)}");
-        string resumes = $"{one.Of} resumes" + (Array.Exists(Disruptions, other => other.Of == one.Of
-            && (other.During.From - one.During.Until)?.TotalSeconds is >= 0 and < 5) ? " for a few blocks" : "");
+        string resumes = $"{one.Of} resumes" + (Sequel(one) is null ? "" : " for a few blocks");
         return one.Of switch
         {
             Progression.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),

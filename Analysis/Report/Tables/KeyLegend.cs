@@ -14,6 +14,7 @@ internal static class KeyLegend
         ("unknown", "unknown: halts hide too much of the value."),
         ("cases lost", "cases lost: the conditions and variants in which it is beaten, breaks a limit or halts."),
         ("(n=", "n: the runs that measured the value."),
+        ("per node upgrade", "Node upgrades leave out rejoins, and those after a halt or the node's divergence."),
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];
 

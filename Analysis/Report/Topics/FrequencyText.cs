@@ -70,8 +70,17 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally, Func<D
             bool isRest = hasAll && told == alike && same == alike[^1] && same.Length > 1 && !same.Any(IsLucky);
             if (isRest && Share(same[0]) == 0 && tally != Tally.DivergedRuns) return "the others";
             string each = same.Length > 1 && Share(same[0]) > 0 ? "each of " : "";
-            return each + OverrideText.Named(same, arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""));
+            return each + OverrideText.Named(same, arm => nameOf(arm) + Remark(arm));
         }
+    }
+
+    /// <summary>Diverged runs count every role, but the sentences after them count execution nodes.</summary>
+    private string Remark(DivergenceArm arm)
+    {
+        if (IsLucky(arm)) return " (by chance)";
+        Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
+        if (tally != Tally.DivergedRuns || roles is [] || roles.Contains(Role.Execution)) return "";
+        return $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
     }
 
     private bool IsLucky(DivergenceArm arm) => tally == Tally.DivergedRuns && UpgradeFindings.Unharmed(arm) > 0;

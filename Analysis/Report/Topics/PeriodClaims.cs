@@ -79,11 +79,14 @@ internal static class PeriodClaims
         IEnumerable<MetricEstimate> lengths =
             result.Estimates.Where(one => !isRanked && one.Metric is RunPeriods.RecoveryLength && IsClear(one));
         IEnumerable<MetricEstimate> latencies = Estimates(result, Period.Recovery).Where(IsClear).Where(IsLongEnough);
+        // Beside the schedule's recovery, Results has the length under another heading.
+        bool hasBoth = result.KeyMetrics.Contains("recovery-time") && !PeriodRows.IsLengthOfSchedule(result);
+        string verb = hasBoth ? "settles in" : "takes";
         Prose[] sentences =
         [
             .. Telling(result, lengths).Select(all =>
                 Say($"The {(Sides(result, all[0]).Any(side => side.HasSeveral) ? "last " : "")}recovery")
-                + Say($"{Digits.Under(all[0].Condition, result)} takes {Values(result, all)}.")),
+                + Say($"{Digits.Under(all[0].Condition, result)} {verb} {Values(result, all)}.")),
             .. Telling(result, latencies).Select(all => Say(
                 $"In the recovery{Digits.Under(all[0].Condition, result)}, {Subject(all[0].Metric)} "
                 + $"{Values(result, all)}.")),

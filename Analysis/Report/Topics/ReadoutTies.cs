@@ -150,8 +150,9 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
 
     private IEnumerable<string> Impossible() => leads
         .Where(lead => lead.Metric == Tally.DivergedRuns.Metric && lead.Ties.Any(IsByConstruction))
-        .GroupBy(lead => names.Sets(result.Sets.Where(set => IsSafe(set, lead.Condition))))
-        .Select(same => $"With {same.Key}{names.Where([.. same])}, only a bug could make an execution node diverge.");
+        .GroupBy(lead => lead.Set)
+        .Select(same => $"With {names.Set(same.Key)}{names.Where([.. same])}, "
+            + "only a bug could make an execution node diverge.");
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>
     private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Duration(result) is not null

@@ -96,7 +96,10 @@ internal sealed class ReadoutValues(ScenarioResult result, ReadoutNames names)
         ILookup<bool, Contrast> isSame = References(result, lead).Where(one => one.ReferenceValue is not null)
             .ToLookup(one => cells.Words(one.Metric, one.Reference, one.Condition).Equals(own));
         start += $" with {names.Sets(isSame[true].Select(one => one.Reference).Append(lead.Set))}";
-        return isSame[false].Any() ? Say($"{start}, vs {Values(isSame[false])}.") : start + ".";
+        if (!isSame[false].Any()) return start + ".";
+        bool isUnanimous =
+            isSame[false].All(one => one.Reversed.IsSuspect && Math.Max(one.Higher, one.Lower) == result.Seeds);
+        return $"{start}, vs {Values(isSame[false])}{(isUnanimous ? ", and every seed gives this order" : "")}.";
     }
 
     private string Subject(MetricLead lead)

@@ -45,7 +45,7 @@ public sealed class FourArmTests
         rates = rates with { Arms = [rates.Arms[0] with { Roles = [role with { Kinds = [zero] }] }] };
 
         Assert.That(new FrequencyText(rates, Tally.Of("diverged-per-node-upgrade")!, arm => arm.Set).Sentences(),
-            Is.EqualTo($"Nodes diverged in {words} of 2 node upgrades."));
+            Is.EqualTo($"Execution nodes diverged in {words} of 2 node upgrades."));
     }
 
     private static DivergenceResult Rates(params int[] divergedRuns) =>

@@ -22,12 +22,37 @@ public sealed class TourAnswerTests
         Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
-    [TestCase("across: epoch-switchover", "Every node upgraded, the new rules activated and the next epoch started.")]
-    [TestCase("roles: execution-and-verification", "The new rules activated.")]
+    [TestCase("across: epoch-switchover",
+        "Every node switched to image new, the upgrade activated and the next epoch started.")]
+    [TestCase("roles: execution-and-verification", "The upgrade activated.")]
     public void A_successful_upgrade_opens_with_what_it_achieved(string rollout, string opening) => Assert.That(
         Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
         Does.Contain($"Answer {opening}").And.Contain("One seed shows what can happen")
             .And.Contain("0.5 requests per second, a study's default; the profile has 5."));
+
+    [Test]
+    public void Nodes_that_end_on_different_images_have_not_all_switched() => Assert.That(Printed($$"""
+        format: 2
+        scenarios:
+          - name: half-way
+            question: Do all nodes upgrade?
+            profile: mainnet-2026
+            {{SomeStudy.Small}}
+            seeds: [1]
+            duration: 6m
+            upgrade:
+              images: [ { name: a, version: 0.41.0 }, { name: b, version: 0.41.1 }, { name: c, version: 0.41.2 } ]
+              operators: { downtime: 1s }
+              rollouts:
+                - { image: b, from: 20s, window: 1m, max-offline: 15% }
+                - { image: c, of: { role: verification }, from: 2m, window: 1m, max-offline: 15% }
+        """), Does.Contain("Problems: none").And.Not.Contain("node switched to image"));
+
+    [Test]
+    public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
+        Printed(SomeStudy.Text("strategies: [hcu, protocol-version], change: { chunks-affected: 100% }, "
+            + "verifiers: by-operator, verifier-restarts: { before: 30s, after: 30s }", "seeds: 1..2")),
+        Does.Contain("2 of 2 runs with hcu (only verification nodes)"));
 
     [Test]
     public void A_likely_cost_during_an_outage_has_its_values() => Assert.That(Printed("""
@@ -42,7 +67,9 @@ public sealed class TourAnswerTests
             faults: [ { crash: { region: eu-central-1 }, during: 1m..4m } ]
             decides: [wait-to-finality-p50, wait-to-finality-p99]
             sets: [ { name: defaults }, { name: long, hotstuff-min-timeout: 2500ms } ]
-        """), Does.Match(@"Median finality latency during the disturbance is 3\.\d+ s with defaults, vs [45]\.\d+ s"));
+            expect: [ { metric: wait-to-finality-p50, max: 4s } ]
+        """), Does.Match(@"during the disturbance is 3\.\d+ s with defaults, vs [45]\.\d+ s with long, and every seed")
+        .And.Contain("≤ 4 s over the whole run"));
 
     private static string Printed(string scenario, params string[] options)
     {

@@ -135,7 +135,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (rolling.DistinctBy(one => string.Join(',', one.Study.Rollout.Due)).Count() < 2) yield break;
 
         string? size = sets.Where(Rolls).Number(one => one.Waves.Of(Role.Execution).Sizes.Max(), Whole);
-        yield return $"The largest wave has {size} of the execution nodes, and all waves take "
+        yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
             + $"{sets.Where(Rolls).Time(one => one.Waves.Length)}.";
         if (rolling.All(one => one.Waves.Length == rolling[0].Waves.Length
             && one.Study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }))

@@ -22,6 +22,6 @@ public sealed class WaveSizeTests
             .StudyPremises.Where(one => one.Label is "operators").Select(one => one.Text);
 
         Assert.That(string.Join(' ', sentences),
-            Does.Match($"has 1 or 4 of the execution nodes, and all waves take {rest}"));
+            Does.Match($"has 1 or 4 of the execution nodes, and the waves together take {rest}"));
     }
 }
