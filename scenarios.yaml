@@ -15,6 +15,7 @@ scenarios:
     epoch: { behind-schedule: 20s }
     seeds: 1..10                              # each set runs once per seed; a verdict needs 8 or more
     duration: 6m                              # simulated time; latency is judged after the recovery
+    warmup-views: 0                           # so the block rate covers the whole recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
       - name: defaults                        # views aim at 800 ms, with a limit of 910 ms; KI is 0.6

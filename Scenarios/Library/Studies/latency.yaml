@@ -122,8 +122,11 @@ scenarios:
     duration: { views: 2000 }
     faults: [ { crash: { role: consensus, share: 21% }, during: 0s.. } ]
     decides: [schedule-drift]
-    seeds: 11..13
-    sets: [ { name: shipped }, { name: views-600ms, epoch: *short } ]
+    seeds: 11..16
+    sets:
+      - { name: shipped }
+      - { name: views-600ms, epoch: *short }
+      - { name: shorter-limits, epoch: *short, cruise-ctl-max-view-duration: 710ms, hotstuff-min-timeout: 845ms }
 
   - name: peak-load
     question: Does execution keep up at 62 transactions per second?

@@ -33,7 +33,11 @@ function integralGain(s) {
     `${tenths(rule.estimate('overshoot', set, 'outage'))} s`]));
   s.fill`20 nodes recovers from a one-minute outage, in ${rule.seeds} runs`;
   s.claim('none of the three alternatives to 0.6 raised the median latency',
-    rule.rows('changes.csv', { metric: MEDIAN }).every(change => Number(change.value) <= 0));
+    rule.rows('changes.csv')
+      .filter(change => change.condition !== 'outage' || /:(recovery|after)$/.test(change.metric))
+      .every(change => Number(change.value) <= 0));
+  s.claim('no set differs significantly', ['lower-gain', 'no-integrator', 'anti-windup']
+    .every(set => !['better', 'worse'].includes(rule.change(`${MEDIAN}:during`, set, 'outage').verdict)));
   s.fill`is ${tenths(rule.estimate(TAIL, 'anti-windup').value - rule.estimate(TAIL, 'no-integrator').value)} s higher`;
   tunedAlternatives(s);
   const [lower, shipped] = [/030-undershoot-KI0\.06 .* (\w+) \|/, /030-undershoot-KI0\.6 .* (\w+) \|/]

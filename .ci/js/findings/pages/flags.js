@@ -1,6 +1,6 @@
 // The findings on latency without new software.
 import {
-  common, gain, hundredths, least, mean, minutes, most, outOf, percent, reach, significant, tenths, unseenRisk, whole,
+  common, gain, hundredths, mean, minutes, most, outOf, percent, reach, significant, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
 
@@ -83,9 +83,9 @@ function overloadsAtPeak(set) {
 
 /** @param {string} set */
 function scheduleWithoutRegion(set) {
-  const region = study('latency/region-offline'), drifts = region.values('schedule-drift', { set });
-  if (region.symptom('off-schedule', set).value === 0) return 'as planned';
-  return `${percent(least(drifts))} to ${percent(most(drifts))}% longer than planned`;
+  const region = study('latency/region-offline'), late = region.symptom('off-schedule', set);
+  if (late.value === 0) return outOf(late);
+  return `${outOf(late)}, by up to ${percent(most(region.values('schedule-drift', { set })))}%`;
 }
 
 /** @param {Section} s */
@@ -97,15 +97,19 @@ function shorterViews(s) {
       ...sets.map(set => outOf(slow.symptom('overload', set, 'slow-execution')))],
     ['The same', 'Median time to seal',
       ...sets.map(set => `${tenths(slow.estimate(SEALED, set, 'slow-execution'))} s`)],
-    ['A region with 21% of the consensus nodes is offline', 'Length of views',
+    ['A region with 21% of the consensus nodes is offline', 'Runs that fell behind schedule',
       ...['shipped', 'views-600ms'].map(scheduleWithoutRegion)],
+    ['The same, with the two consensus flags', 'Runs that fell behind schedule', '–',
+      scheduleWithoutRegion('shorter-limits')],
   ]);
   s.table(['Length of a view', 'Views per epoch', 'In the staking phase', 'In each phase of the DKG'],
     () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
     && slow.symptom('overload', 'shipped', 'slow-execution').value === 0);
-  s.fill`region has ${study('latency/region-offline').seeds} runs`;
-  s.given('62 transactions', 'shrinks by 25%');
+  const stalls = ['shipped', 'views-600ms', 'shorter-limits']
+    .map(set => outOf(study('latency/region-offline').symptom('finalization-stall', set)));
+  s.fill`a minute or more in ${common(stalls)} runs`;
+  s.given('62 transactions', 'For 600 ms', 'views of 800 ms', 'shrinks by 25%');
 }
 
 /** @param {string} time
