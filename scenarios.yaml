@@ -14,7 +14,7 @@ scenarios:
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }   # keeps the 94 consensus nodes
     epoch: { behind-schedule: 20s }
     seeds: 1..10                              # each set runs once per seed; a verdict needs 8 or more
-    duration: 6m                              # simulated time; latency is judged after the recovery
+    duration: 5m                              # simulated time; latency is judged after the recovery
     warmup-views: 0                           # so the block rate covers the whole recovery
     decides: [wait-to-finality-p50, wait-to-finality-p99, recovery-time]   # the metrics to compare
     sets:                                     # the first is the baseline
@@ -67,8 +67,9 @@ scenarios:
   - name: hundreds-of-nodes
     tags: [tour]
     question: Can 520 nodes upgrade in waves across an epoch switchover?
-    profile: hundreds-each
-    pipeline: { clusters: 4, workload: { rate: 20 } }   # clusters of 25 nodes, as on mainnet; the profile's load
+    profile: mainnet-2026
+    nodes: { consensus: 100, collection: 100, execution: 100, verification: 100, access: 120 }
+    pipeline: { clusters: 4, workload: { rate: 1.6 } }   # clusters of 25 nodes, as on mainnet; the profile's load
     seeds: [1]
     upgrade-study:
       strategies: [hcu]

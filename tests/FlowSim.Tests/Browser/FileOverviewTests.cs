@@ -85,10 +85,10 @@ public sealed class FileOverviewTests
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
             .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,")
-            .Replace("clusters: 4, workload: { rate: 20 }", "workload: { rate: 1 }")
+            .Replace("clusters: 4, ", "")
             .Replace("seeds: 1..16", "seeds: 1..3")
-            .Replace("profile: hundreds-each", "profile: mainnet-2026\n    nodes: { consensus: 8, collection: 7, "
-                + "execution: 3, verification: 4, access: 2 }")));
+            .Replace("consensus: 100, collection: 100, execution: 100, verification: 100, access: 120",
+                "consensus: 8, collection: 7, execution: 3, verification: 4, access: 2")));
         string output = tiny.AsTyped("run", "--tag", "tour").Output;
         Assert.That(output, Does.Contain("(data: */all-runs.csv, */estimates.csv; --details"));
         await using IBrowser browser = await Chromium.Start();
