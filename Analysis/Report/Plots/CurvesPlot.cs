@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Report.Page;
 using ScottPlot;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
