@@ -135,7 +135,7 @@ public sealed class StudyInputTests
             SomeStudy.LightLoad, RestoreRate).Replace("mainnet-2025", Plain));
         (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
-        Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs in 2 cases.*runs simulated"));
+        Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs to simulate.*runs simulated"));
         JsonElement result = tiny.Result("study");
         Assert.That(result.GetProperty("sensitivity").All("answers")[0].All("variants").Select(one => one.Text("name")),
             Is.EqualTo((string[])["restore-rate=rare"]));
