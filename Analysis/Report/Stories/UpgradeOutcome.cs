@@ -5,6 +5,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>What a run's upgrade achieved.</summary>
 /// <param name="SharedImage">The image to which every node switched in the end; null if there is none.</param>
+/// <param name="HasSwitchover">Whether an epoch started after the first node upgraded.</param>
 internal sealed record UpgradeOutcome(string? SharedImage, bool IsActivated, bool HasSwitchover)
 {
     /// <summary>Null if the nodes did not all switch, and nothing activated.</summary>
@@ -23,13 +24,15 @@ internal sealed record UpgradeOutcome(string? SharedImage, bool IsActivated, boo
     public static UpgradeOutcome? Of(RunSpec spec, Measurement run, RunCourse log)
     {
         if (spec.Upgrade is not { } upgrade) return null;
-        long[] images = [.. log.Events.Where(one => one.Kind is LandmarkKind.Runs)
-            .GroupBy(one => one.Node, one => one.Value)
-            .Where(starts => starts.Last() != starts.First()).Select(starts => starts.Last())];
+        var startsByNode = log.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node);
+        long[] images = [.. startsByNode
+            .Where(starts => starts.Last().Value != starts.First().Value).Select(starts => starts.Last().Value)];
+        SimTime? firstUpgrade = startsByNode
+            .SelectMany(starts => starts.Where(one => one.Value != starts.First().Value)).Min(one => (SimTime?)one.At);
         bool isShared = images.Length == spec.Nodes.Count && images.All(image => image == images[0]);
         bool isActivated = !upgrade.HasNetworkReference
             && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null);
         return new(isShared ? upgrade.Images[(int)images[0]].Name : null, isActivated,
-            log.Events.Exists(one => one.Kind is LandmarkKind.Switchover));
+            log.Events.Exists(one => one.Kind is LandmarkKind.Switchover && one.At >= firstUpgrade));
     }
 }

@@ -14,8 +14,9 @@ public sealed class TourAnswerTests
     {
         // Under hcu, fewer roles then restart, which gives protocol-version the same drawback against two sets.
         string tour = Repository.Text("scenarios.yaml")
+            .Replace("rate: 1.6", "rate: 0")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
-        string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
+        string answer = Printed(tour, "--scenario", "upgrade-strategies", "--workers", "1").Split(" Results, ")[0];
 
         Assert.That(answer, Does.Contain("in none with hcu and protocol-version")
             .And.Contain("16 of 16 rejoins with hcu-mistake").And.Not.Contain("cannot separate"));
@@ -47,6 +48,25 @@ public sealed class TourAnswerTests
                 - { image: b, from: 20s, window: 1m, max-offline: 15% }
                 - { image: c, of: { role: verification }, from: 2m, window: 1m, max-offline: 15% }
         """), Does.Contain("Problems: none").And.Not.Contain("node switched to image"));
+
+    [TestCase("20s", "Every node switched to image b and the next epoch started.")]
+    [TestCase("6m", "Every node switched to image b. ")]
+    public void Only_a_switchover_after_the_rollout_began_is_an_achievement(string from, string opening) =>
+        Assert.That(Printed($$"""
+            format: 2
+            scenarios:
+              - name: switchover
+                question: Do all nodes upgrade?
+                profile: mainnet-2026
+                nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 400, target-view-time: 800ms }
+                seeds: [1]
+                duration: 9m
+                upgrade:
+                  images: [ { name: a, version: 0.41.0 }, { name: b, version: 0.41.1 } ]
+                  operators: { downtime: 1s }
+                  rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
+            """), Does.Contain($"Answer {opening}"));
 
     [Test]
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(

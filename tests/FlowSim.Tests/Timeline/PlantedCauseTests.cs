@@ -123,6 +123,7 @@ public sealed class PlantedCauseTests
         Assert.That(new Told(keys + "100 }", "consensus-003").Run["longest-finality-gap"], Is.LessThan(20));
         Assert.That(new Told(keys + "100, hotstuff-min-timeout: 12s }", "consensus-003").Story.Headline,
             Does.EndWith("because leaders were unavailable."));
+        Assert.That(told.Story.Chapters.Select(one => one.Text), Has.Some.Contains(". When due to lead, "));
     }
 
     [Test]

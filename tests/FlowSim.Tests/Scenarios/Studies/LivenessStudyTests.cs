@@ -65,6 +65,13 @@ public sealed class LivenessStudyTests
         Assert.That(statement.Key.Rows.Single(), Is.EqualTo(["rolling", "no stall", "no stall, EFM"]));
     }
 
+    [Test, Long]
+    public void A_failure_in_one_phase_says_that_all_strategies_have_it() => Assert.That(ResultText.Of(Result(
+            $"strategies: [rolling, protocol-version], {Compatible}, "
+                + "rollout: { waves: 1, wait-for: caught-up }",
+            "sweep: { phase: [staking, dkg] }")).Conclusion,
+        Does.Contain("In the DKG phase, with every set, the network entered epoch fallback mode"));
+
     [TestCase("across: epoch-switchover", true), TestCase("phase: staking, late: { by: 1m }", true), Long]
     [TestCase("phase: dkg", false)]
     public void The_answer_says_if_upgrades_avoid_the_dkg(string keys, bool avoids)
