@@ -11,16 +11,15 @@ internal static class FaultPremises
 
     private static readonly NodeSet Nobody = new(0, []);
 
-    public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults)
-    {
-        foreach (var same in faults.GroupBy(Clause, fault => fault.During))
-        {
-            foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
-        }
-    }
+    public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults) =>
+        [.. Sentences(scenario, faults), .. OfPacketLoss(faults)];
 
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
-    public static IEnumerable<string> Timed(Scenario scenario) => BySet(scenario, met => Of(met, met.Faults));
+    public static IEnumerable<string> Timed(Scenario scenario) =>
+    [
+        .. BySet(scenario, met => Sentences(met, met.Faults)),
+        .. OfPacketLoss(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
+    ];
 
     /// <summary>The random outages and Byzantine nodes of all sets.</summary>
     public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndLiars);
@@ -41,6 +40,17 @@ internal static class FaultPremises
             return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
         return [.. shared, $"They vary by set. In {own[^1].First()}, {Digits.InLowerCase(own[^1].Key)}"];
     }
+
+    private static IEnumerable<string> Sentences(Scenario scenario, IEnumerable<WrittenFault> faults)
+    {
+        foreach (var same in faults.GroupBy(Clause, fault => fault.During))
+        {
+            foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
+        }
+    }
+
+    private static IEnumerable<string> OfPacketLoss(IEnumerable<WrittenFault> faults) =>
+        faults.Any(LosesPackets) ? ["TCP resends a lost packet; its congestion control is not modelled."] : [];
 
     private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
     {
@@ -82,6 +92,9 @@ internal static class FaultPremises
             + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : SelectorPhrase.Of(side))]),
         _ => $"The fault '{fault.Written}' applies",
     };
+
+    private static bool LosesPackets(WrittenFault fault) =>
+        fault is WrittenFault.Link link && link.Make(fault.During, Nobody, Nobody) is LinkFault.Loss;
 
     private static string End(string word, WrittenChoice? nodes) =>
         nodes is null ? "" : $" {word} {SelectorPhrase.Of(nodes)}";
