@@ -15,6 +15,9 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     /// <summary>A higher PNG is scaled down, as viewers refuse it.</summary>
     private const float MostPixels = 30_000;
 
+    /// <summary>Plots have flat colours, so PNG's row filters would only cost time.</summary>
+    private static readonly SKPngEncoderOptions Unfiltered = new(SKPngEncoderFilterFlags.None, zLibLevel: 6);
+
     private readonly (string Text, float Size)[] above =
         [.. heading.SelectMany((text, i) => LinesOf(text, i == 0 ? TitleSize : PlotCanvas.TextSize))];
 
@@ -30,8 +33,9 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
             (int)Math.Ceiling(zoom * Picture.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
         surface.Canvas.Scale(zoom);
         Render(surface.Canvas);
-        using Image image = new(surface);
-        return image.GetImageBytes(ImageFormat.Png);
+        using SKPixmap pixels = surface.PeekPixels();
+        using SKData png = pixels.Encode(Unfiltered) ?? throw new IOException("The figure could not be encoded.");
+        return png.ToArray();
     }
 
     public string Svg()
