@@ -148,11 +148,13 @@ public sealed class ShellQuotingTests
         using Written files = new();
         Directory.CreateDirectory(files.PathOf("a b"));
         string file = Path.Combine("a b", "s.yaml");
-        string Call(params string[] words) => Output(new("dotnet", [typeof(CommandLine).Assembly.Location, .. words])
+        string Call(params string[] words)
         {
-            WorkingDirectory = files.Root,
-            Environment = { [ShellQuoting.Setting] = "cmd" },
-        });
+            ProcessStartInfo start = TestedProgram.StartInfo(words);
+            start.WorkingDirectory = files.Root;
+            start.Environment[ShellQuoting.Setting] = "cmd";
+            return Output(start);
+        }
 
         Assert.That(Call("new", "compare", file), Does.EndWith($" flowsim run \"{file}\"\n"));
         files.With(file, Tiny.Text);

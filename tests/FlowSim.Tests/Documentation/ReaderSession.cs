@@ -18,13 +18,6 @@ internal sealed partial class ReaderSession : IDisposable
     /// </summary>
     private const string PythonVariable = "FLOWSIM_PYTHON";
 
-    /// <summary>The installed tool if <c>FLOWSIM_INSTALLED</c> names one, as in <c>.ci/run</c>; else this build.
-    /// </summary>
-    private static readonly string[] Program =
-        Environment.GetEnvironmentVariable("FLOWSIM_INSTALLED") is { Length: > 0 } installed
-            ? [installed]
-            : ["dotnet", typeof(CommandLine).Assembly.Location];
-
     private readonly Written folder = new();
 
     public string PathOf(string name) => folder.PathOf(name);
@@ -74,7 +67,7 @@ internal sealed partial class ReaderSession : IDisposable
         if (command.StartsWith(RunScript, StringComparison.Ordinal))
             return Start([Python()], Example.Words(command[RunScript.Length..]));
         Assert.That(Example.CommandsIn(command).Count(), Is.EqualTo(1), $"{example}: cannot run '{command}'");
-        return Start(Program, Example.Words(Example.CommandsIn(command).Single()));
+        return Start(TestedProgram.Command, Example.Words(Example.CommandsIn(command).Single()));
     }
 
     private string Python()

@@ -10,10 +10,9 @@ public sealed class BenchTests
     {
         using Written files = new();
         string json = files.PathOf("bench.json");
-        using StringWriter output = new();
-        int code = CommandLine.Run(["bench", "--quick", "--parallel", "--json", json], output, TextWriter.Null);
-        Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        string report = output.ToString();
+        // In this process, its full garbage collections would pause all other tests.
+        (int code, string report, string error) = TestedProgram.Call("bench", "--quick", "--parallel", "--json", json);
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         foreach (string words in (string[])["flowsim 0.", "cores", ".NET", "A message is one proposal",
             "no faults", "15 % offline", "default flags", "grows as nodes^", "Memory use",
             "one dequeue", "CPU us/block", "CPU us/view", "A staged upgrade",

@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The verb <c>diff</c>, but for the older build, and how it says what changed.</summary>
 public sealed class DiffTests
 {
-    private static readonly string Program = typeof(CommandLine).Assembly.Location;
+    private static readonly string Program = TestedProgram.ForShell(TestedProgram.Command);
 
     private static readonly ViewStory Before = new([new("a", "1 s  x starts"), new("b", "2 s  x votes")],
         ["It went well.", "x leads it.", "All vote."]);
@@ -97,7 +97,7 @@ public sealed class DiffTests
     public void A_program_does_not_differ_from_itself()
     {
         using Tiny tiny = new();
-        Assert.That(Diff(tiny, Program), Is.EqualTo((ExitCode.Ok,
+        Assert.That(Diff(tiny, TestedProgram.File), Is.EqualTo((ExitCode.Ok,
             "no difference in 4 runs: both builds give the same traces and metrics\n", "")));
     }
 
@@ -145,7 +145,7 @@ public sealed class DiffTests
         File.WriteAllText(older, $$"""
             #!/bin/sh
             [ "$1" = --version ] && exec echo 'flowsim 0.1.0 (build {{build}})'
-            dotnet '{{Program}}' "$@" | sed -E -e 's/^[0-9a-f]{8}/00000000/' -e '{{edit}}'
+            {{Program}} "$@" | sed -E -e 's/^[0-9a-f]{8}/00000000/' -e '{{edit}}'
             """);
         File.SetUnixFileMode(older, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain(expected));
@@ -162,7 +162,7 @@ public sealed class DiffTests
         (string older, string answer) = (tiny.PathOf("older"), tiny.PathOf("answer"));
         File.WriteAllText(older, $"""
             #!/bin/sh
-            dotnet '{Program}' "$@" | tee -a '{answer}' | sed -E 's/"block-rate":[^,]*,//'
+            {Program} "$@" | tee -a '{answer}' | sed -E 's/"block-rate":[^,]*,//'
             """);
         File.SetUnixFileMode(older, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain("no difference in 1 run"));

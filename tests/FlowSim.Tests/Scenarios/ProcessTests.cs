@@ -110,7 +110,7 @@ public sealed class ProcessTests
     {
         using Tiny tiny = new(Long);
         (int code, _, string error) = Start("", "run s.yaml --out results --workers 2", tiny,
-            process => Signal(Family.AwaitChild(process), "KILL"));
+            process => Signal(Family.AwaitChild(process), "KILL"), program: TestedProgram.Portable);
         Assert.That(error, Does.Match(
             @"^worker lost: the process that simulated tiny, set \w+, seed \d ended by signal 9; "
             + @"it may have run out of memory\n$"));
@@ -127,7 +127,7 @@ public sealed class ProcessTests
     {
         using Tiny tiny = new(Long);
         (int code, _, string error) = Start("", "check s.yaml --out results --workers 2 --accept anything", tiny,
-            process => Signal(Family.AwaitChild(process), "KILL"));
+            process => Signal(Family.AwaitChild(process), "KILL"), program: TestedProgram.Portable);
         Assert.That(error, Does.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.PathOf("s.baseline"), Does.Not.Exist);
@@ -142,7 +142,7 @@ public sealed class ProcessTests
     {
         using Tiny tiny = new(Repository.Text("Scenarios/Templates/divergence.yaml"));
         (int code, string output, string error) = Start("export DOTNET_GCHeapHardLimit=0x1000000;",
-            $"run s.yaml --out results --seed 1 --workers {workers} --json", tiny);
+            $"run s.yaml --out results --seed 1 --workers {workers} --json", tiny, program: TestedProgram.Portable);
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure), error);
         Assert.That(error, Does.Contain("out of memory").And.Not.Contain("interrupted"));
         Assert.That((string?)JsonNode.Parse(output)!["status"], Is.EqualTo("incomplete"));
@@ -155,7 +155,7 @@ public sealed class ProcessTests
     {
         using Tiny tiny = new(Sharding.LongOutageTests.Study("400m"));
         (int code, _, string error) = Start("ulimit -s 2048 -d 140000;",
-            "run s.yaml --out results --shard 1/1 --workers 1", tiny);
+            "run s.yaml --out results --shard 1/1 --workers 1", tiny, program: TestedProgram.Portable);
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure), error);
         Assert.That(error, Does.Contain("out of memory"));
     }
@@ -323,9 +323,11 @@ public sealed class ProcessTests
     }
 
     private static (int Code, string Output, string Error) Start(
-        string before, string arguments, Tiny folder, Action<Process>? meanwhile = null, string launcher = "")
+        string before, string arguments, Tiny folder, Action<Process>? meanwhile = null, string launcher = "",
+        string[]? program = null)
     {
-        string script = $"{before} exec {launcher} '{Environment.ProcessPath}' exec '{Program}' {arguments}";
+        string command = TestedProgram.ForShell(program ?? TestedProgram.Command);
+        string script = $"{before} exec {launcher} {command} {arguments}";
         ProcessStartInfo start = new("bash", ["-c", Afresh, "afresh", "bash", "-c", script])
         {
             WorkingDirectory = Path.GetDirectoryName(folder.Scenario),
