@@ -15,7 +15,7 @@ internal sealed partial class TroubleChapters
     public string Headline => string.Join(' ', Outcomes()
         .DefaultIfEmpty(Harmless)
         .Concat(LoadChapters.Outcome(run))
-        .Concat(Disruptions.Where(IsPlanned).Take(IsHalted ? 0 : 1).Select(PlannedPause)));
+        .Concat(PlannedPause()));
 
     /// <inheritdoc cref="RunStory.TellsDivergence"/>
     public bool TellsDivergence => !Outcomes().Any() || Divergence() is not null;
@@ -52,28 +52,34 @@ internal sealed partial class TroubleChapters
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
-        if (LongestUnplanned() is not { } longest || !IsToldAsStall(longest) || IsGrave(longest)) yield break;
-        string where = longest.Of is Progression.Collection && IsOfOneCluster(longest) ? " in a cluster" : "";
-        yield return $"{longest.Of} stalled for {Length(longest)}{where}{CauseText.Because(longest.Obstacle)}.";
+        if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
+            yield return Stalled(longest);
     }
 
-    /// <summary>The main disruption. If that is a planned pause, the longest stall apart from such pauses.</summary>
-    private Disruption? LongestUnplanned()
+    private string Stalled(Disruption stall)
     {
-        if (Main is null || !IsPlanned(Main)) return Main;
-        Disruption[] pauses = Array.FindAll(Disruptions, IsPlanned);
-        return Disruptions.Where(one => IsToldAsStall(one) && IsApart(one)).MaxBy(one => Seconds(one).Value);
-
-        bool IsApart(Disruption one) =>
-            one != Sequel(pauses[0]) && !pauses.Any(pause => pause.During.Overlaps(one.During));
+        string where = stall.Of is Progression.Collection && IsOfOneCluster(stall) ? " in a cluster" : "";
+        return $"{stall.Of} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
     }
 
-    private string PlannedPause(Disruption pause)
+    /// <summary>The first planned pause. If such a pause is the main disruption, the longest other stall follows.
+    /// </summary>
+    private IEnumerable<string> PlannedPause()
     {
-        string text = $"{pause.Of} paused for {Length(pause)}"
-            + (IsAtBoundary(pause) ? " at the activation" : ", as planned");
-        if (Sequel(pause) is not { } next || next == LongestUnplanned()) return $"{text}.";
-        return $"{text}, and then for another {Length(next)}.";
+        if (IsHalted || Array.FindAll(Disruptions, IsPlanned) is not [var first, ..] pauses) yield break;
+        bool isMainPlanned = pauses.Contains(Main);
+        Disruption? sequel = Sequel(first);
+        string more = sequel is not null && (sequel != Main || isMainPlanned)
+            ? $", and then for another {Length(sequel)}"
+            : "";
+        string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
+        yield return $"{first.Of} paused for {Length(first)}{why}{more}.";
+
+        if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(one => Seconds(one).Value) is { } other)
+            yield return Stalled(other);
+
+        bool IsOtherStall(Disruption one) => IsToldAsStall(one) && !IsGrave(one) && one != sequel
+            && !pauses.Any(pause => pause.During.Overlaps(one.During));
     }
 
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>

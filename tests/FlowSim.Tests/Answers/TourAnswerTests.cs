@@ -16,7 +16,7 @@ public sealed class TourAnswerTests
         string tour = Repository.Text("scenarios.yaml")
             .Replace("rate: 1.6", "rate: 0")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
-        string answer = Printed(tour, "--scenario", "upgrade-strategies", "--workers", "1").Split(" Results, ")[0];
+        string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
 
         Assert.That(answer, Does.Contain("in none with hcu and protocol-version")
             .And.Contain("16 of 16 rejoins with hcu-mistake").And.Not.Contain("cannot separate"));

@@ -59,14 +59,14 @@ public sealed class LayoutCaseTests
     [Test]
     public void The_answer_of_one_run_is_the_headline_of_its_story() => Assert.That(
         Run(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }").Text,
-        Does.Match(@"activated\. Finalization stalled for \d+ s.* Sealing paused for (\d+) s at the "
-            + @"activation, and then for another (\d+) s\. No node diverged\. Results.* after \1 s.* \2 s"));
+        Does.Match(@"activated\. The run did not halt, and no node diverged\. Sealing paused for (\d+) s at the "
+            + @"activation, and then for another (\d+) s\. Finalization stalled .* Results.* after \1 s.* \2 s"));
 
     [Test]
     public void A_planned_pause_does_not_hide_a_shorter_stall() => Assert.That(
         Run(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
             + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }").Text,
-        Does.Match(@"Sealing stalled for (\d+) s.* Sealing paused for \d+ s at the activation\..* stops for \1 s"));
+        Does.Match(@"Sealing paused for \d+ s at the activation\. Sealing stalled for (\d+) s.* stops for \1 s"));
 
     [Test]
     public void A_halting_set_does_not_lead_on_a_tie_break()
