@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.StoryWords;

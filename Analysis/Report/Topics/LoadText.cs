@@ -103,9 +103,17 @@ internal static class LoadText
         string[] sets = Losing(result);
         if (sets is []) return null;
         Figure most = Figure.Largest(sets.Select(set => LostIn(result, set)));
-        return Say($"With {OverrideText.Named(sets)}, {most} of transactions expire or are dropped. ")
-            + "They add nothing to the lag or the recovery time.";
+        Prose lost = Say($"With {Named(result, sets)}, {most} of transactions expire or are dropped.");
+        bool hasLoadSteps = result.Samples.Any(one => PeakRate(one) is not null);
+        if (result.Subject.IsOfUpgrade() && !hasLoadSteps) return lost;
+        return lost + " They add nothing to the lag or the recovery time.";
     }
+
+    /// <summary>A long list is cut, and could then hide the winner. So this names a single exception instead.</summary>
+    private static string Named(ScenarioResult result, string[] sets) =>
+        sets.Length > OverrideText.MostNamed && result.Sets.Except(sets).ToArray() is [var exception]
+            ? $"every set but {exception}"
+            : OverrideText.Named(sets);
 
     private static string[] Losing(ScenarioResult result) => [.. result.Sets.Where(set => result.LosesMore(set))];
 

@@ -8,7 +8,7 @@ internal static class OverrideText
 {
     public const string Code = "override-cancelled", NotTested = ContrastText.NotTested;
 
-    private const int MostNamed = 4;
+    public const int MostNamed = 4;
 
     public static IEnumerable<Occurrence> Findings(ScenarioResult result) => result.Cancelled.Select(one =>
         new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));

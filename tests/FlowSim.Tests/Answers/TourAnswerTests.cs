@@ -69,6 +69,13 @@ public sealed class TourAnswerTests
             """), Does.Contain($"Answer {opening}"));
 
     [Test]
+    public void An_upgrade_names_the_only_set_that_loses_no_transactions() => Assert.That(
+        Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
+            "sweep: { guarantee-limit: [1, 2, 3, 4, 5, 1000] }",
+            "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
+        Does.Contain("With every set but guarantee-limit=1000,").And.Not.Contain("add nothing to the lag"));
+
+    [Test]
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
         Printed(SomeStudy.Text("strategies: [hcu, protocol-version], change: { chunks-affected: 100% }, "
             + "verifiers: by-operator, verifier-restarts: { before: 30s, after: 30s }", "seeds: 1..2")),
