@@ -1,8 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Specs;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.StoryWords;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
