@@ -109,11 +109,15 @@ internal static class LoadText
         return lost + " They add nothing to the lag or the recovery time.";
     }
 
-    /// <summary>A long list is cut, and could then hide the winner. So this names a single exception instead.</summary>
-    private static string Named(ScenarioResult result, string[] sets) =>
-        sets.Length > OverrideText.MostNamed && result.Sets.Except(sets).ToArray() is [var exception]
-            ? $"every set but {exception}"
-            : OverrideText.Named(sets);
+    /// <summary>A long list is cut, and could then hide the winner. So this names a single set without losses instead.
+    /// </summary>
+    private static string Named(ScenarioResult result, string[] sets)
+    {
+        if (sets.Length <= OverrideText.MostNamed || result.Sets.Except(sets).ToArray() is not [var other])
+            return OverrideText.Named(sets);
+        bool losesNone = result.SamplesOf(other).All(one => SetSymptoms.LostShare(one) is 0);
+        return losesNone ? $"every set but {other}" : OverrideText.Named(sets);
+    }
 
     private static string[] Losing(ScenarioResult result) => [.. result.Sets.Where(set => result.LosesMore(set))];
 

@@ -68,12 +68,13 @@ public sealed class TourAnswerTests
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
             """), Does.Contain($"Answer {opening}"));
 
-    [Test]
-    public void An_upgrade_names_the_only_set_that_loses_no_transactions() => Assert.That(
+    [TestCase(1000, "With every set but guarantee-limit=1000,")]
+    [TestCase(12, "With guarantee-limit=1, guarantee-limit=2,")]
+    public void Only_a_set_that_loses_no_transactions_is_the_exception(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
-            "sweep: { guarantee-limit: [1, 2, 3, 4, 5, 1000] }",
+            $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}",
             "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
-        Does.Contain("With every set but guarantee-limit=1000,").And.Not.Contain("add nothing to the lag"));
+        Does.Contain(named).And.Not.Contain("add nothing to the lag"));
 
     [Test]
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
