@@ -89,7 +89,7 @@ export function ofRunbook(strategy, window) {
     async run(program, out) {
       write(path.join(out, 'nodes.csv'), read(nodes));
       await program.call([...args, '--workers', '1', '--out', '.'], out);
-      const runbook = read(path.join(out, stem, 'brief.md')).replace(/ \(build [0-9a-f]+\)/, '');
+      const runbook = read(path.join(out, stem, 'brief.md')).replace(/ \S+ \(build [0-9a-f]+\)/, '');
       const scenarios = read(path.join(out, `${stem}.yaml`)).replace(/^#.*\n/gm, '');
       const output = await program.call(['run', `${stem}.yaml`, '--scenario', scenario, ...into(out)], out);
       return { ...resultsOf(output), 'runbook.txt': runbook, 'scenarios.txt': scenarios };

@@ -53,14 +53,18 @@ function stagesOf(result) {
   return csv(rows, [...ARM, 'stage', 'value']);
 }
 
-/** The output without its progress, and without the next commands and the closing lines, which name folders.
- * @param {string} output
- * @param {Result} result */
-function answerIn(output, { scenario, question }) {
+/** @param {Files} results
+ * @returns {Result} */
+const resultIn = results => JSON.parse(results['result.json']).scenarios[0];
+
+/** The output without its progress, next commands and closing lines, whose numbers are not results.
+ * @param {Files} results */
+export function answerIn(results) {
+  const output = results['output.txt'], { scenario, question } = resultIn(results);
   const start = output.indexOf(`${scenario}: ${question.split(' ')[0]}`);
   if (start < 0) throw new Error('the command printed no answer');
   const [answer] = output.slice(start).split(CLOSING_LINES);
-  return `${answer.replace(NEXT_COMMANDS, '').trimEnd()}\n`;
+  return answer.replace(NEXT_COMMANDS, '');
 }
 
 /** @param {string} text */
@@ -69,12 +73,11 @@ function withoutBuild(text) {
   return csv(rows, Object.keys(rows[0]).filter(column => column !== 'file' && column !== 'program'));
 }
 
-/** @param {Files} results A scenario's results folder, and the command's output.
+/** @param {Files} results A scenario's results folder.
  * @param {Options} wanted What to keep besides the primary metrics and the harms.
  * @returns {Files} */
 export function extract(results, wanted) {
-  /** @type {Result} */
-  const result = JSON.parse(results['result.json']).scenarios[0];
+  const result = resultIn(results);
   const metrics = [...new Set([...result.primaryMetrics, ...HARMS, ...wanted.metrics ?? []])];
   const runs = rowsOf(results['all-runs.csv'] ?? '');
   const estimates = rowsOf(results['estimates.csv'] ?? '').filter(row => metrics.includes(row.metric));
@@ -84,7 +87,6 @@ export function extract(results, wanted) {
     'runs.csv': runsOf(runs, metrics),
     [FACTS]: factsOf(wanted.facts ?? [], result, runs),
     'symptoms.csv': symptomsOf(result),
-    'output.txt': answerIn(results['output.txt'], result),
   };
   for (const name of wanted.files ?? []) {
     if (name === 'changes.csv') files[name] = changesOf(result, metrics);

@@ -1,5 +1,6 @@
 // Formats measured values, and records which studies and values a part of a page uses.
 
+/** @import { Shown } from './printed.js' */
 /** @import { Study } from './study.js' */
 /** A value that a study measured.
  * @typedef {object} Figure
@@ -11,7 +12,7 @@
  * @property {number} [total] For a count, what it is out of.
  * @property {string} [bound] The words that precede a censored value.
  * @property {boolean} [isImplied] Whether reports state it by leaving it out, as they do with an absent symptom. */
-/** @typedef {{ studies: Set<Study>, shown: { figure: Figure, numbers: string[] }[] }} Uses */
+/** @typedef {{ studies: Set<Study>, shown: { figure: Figure, numbers: Shown[] }[] }} Uses */
 
 /** @type {Uses[]} */
 const recordings = [];
@@ -32,7 +33,7 @@ export function recording(uses, work) {
 export const noteUseOf = study => recordings.forEach(uses => uses.studies.add(study));
 
 /** @param {Figure} figure
- * @param {string[]} numbers */
+ * @param {Shown[]} numbers */
 const noteShown = (figure, numbers) => recordings.forEach(uses => uses.shown.push({ figure, numbers }));
 
 /** @param {Figure | number} amount */
@@ -53,17 +54,21 @@ function notation(round, scale = 1) {
     return grouped(round(value * scale)).replace(/^-(?=[0.]+$)/, '').replace('-', '−');
   }
 
+  /** @param {number | undefined} value */
+  const shown = value => ({ text: text(value), exact: Number(value) * scale });
+
   /** @param {Figure | number} amount A plain number is one that the page calculates. */
   function alone(amount) {
     if (typeof amount === 'number') return text(amount);
-    noteShown(amount, [text(amount.value)]);
+    noteShown(amount, [shown(amount.value)]);
     return (amount.bound ?? '') + text(amount.value);
   }
 
   /** @param {Figure} figure */
   function withInterval(figure, unit = '') {
-    const [value, low, high] = [figure.value, figure.low, figure.high].map(text);
-    noteShown(figure, [value, low, high]);
+    const numbers = [figure.value, figure.low, figure.high].map(shown);
+    noteShown(figure, numbers);
+    const [value, low, high] = numbers.map(number => number.text);
     return `${figure.bound ?? ''}${value}${unit} (${low}${low.startsWith('−') ? ' to ' : '–'}${high})`;
   }
 

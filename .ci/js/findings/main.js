@@ -17,6 +17,7 @@ import { DATA } from './study.js';
 const USAGE = `usage: .ci/findings ACTION [STUDY...] [--program FILE] [--workers N] [--out FOLDER] [--quick]
 
   update  Run the studies, store their results in docs/data, and rewrite the pages.
+          Fails if a study does not print a value that a page's table takes from it.
           All studies take hours. After an interruption, repeat the command to resume.
   pages   Rewrite the pages from docs/data. Simulates nothing.
   check   Repeat a few runs of the studies, and compare the pages with docs/data. Changes nothing.

@@ -1,6 +1,6 @@
 // Simulates a study again, to store its results or to compare them with the stored ones.
 import path from 'node:path';
-import { extract } from './extract.js';
+import { answerIn, extract } from './extract.js';
 import { hashOf, readFolder, rowsOf, writeFolder } from './files.js';
 
 /** @import { Program } from './program.js' */
@@ -27,7 +27,9 @@ export async function update(study, program, out) {
   const isCached = readFolder(folder)[FINISHED] === identity;
   if (!isCached) writeFolder(folder, { ...await study.command.run(program, out), [FINISHED]: identity });
   const earlierInputs = readFolder(study.folder)[INPUTS] ?? inputs;
-  study.store({ ...extract(readFolder(folder), study.options), [INPUTS]: inputs });
+  const results = readFolder(folder);
+  study.output = answerIn(results);
+  study.store({ ...extract(results, study.options), [INPUTS]: inputs });
   if (earlierInputs !== inputs) return ': its inputs changed, so check the labels and inputs that the pages state';
   return isCached ? ' (this build had finished it)' : '';
 }
@@ -38,11 +40,12 @@ export async function update(study, program, out) {
  * @param {string} out */
 async function changesInAllRuns(study, program, out) {
   const stored = study.files;
-  const now = extract(await study.command.run(program, out), study.options);
+  const results = await study.command.run(program, out);
+  const now = extract(results, study.options);
   const tables = Object.keys({ ...stored, ...now }).filter(name => /\.(csv|json)$/.test(name));
   const changed = tables.filter(name => now[name] !== stored[name]);
   if (changed.length > 0) return [`it now gives another ${changed.join(' and ')}`];
-  study.files = { ...stored, ...now };
+  study.output = answerIn(results);
   return [];
 }
 

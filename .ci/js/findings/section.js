@@ -60,8 +60,9 @@ export class Section {
     if (!table) throw new Error('the section has fewer tables than its function writes');
     this.#replace(table, lines);
     for (const { figure, numbers } of uses.shown) {
-      if (figure.study.prints(figure, numbers)) continue;
-      this.problems.push(`${figure.study.name} does not print ${numbers.join(', ')} for set '${figure.set}'`);
+      if (!figure.study.omits(figure, numbers)) continue;
+      const texts = numbers.map(number => number.text);
+      this.problems.push(`${figure.study.name} does not print ${texts.join(', ')} for set '${figure.set}'`);
     }
   }
 

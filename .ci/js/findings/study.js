@@ -3,11 +3,13 @@ import { BASE_CASE } from './extract.js';
 import { FACTS } from './facts.js';
 import { common, noteUseOf } from './figures.js';
 import { hashOf, readFolder, rowsOf, writeFolder } from './files.js';
+import { isPrinted } from './printed.js';
 
 /** @import { Command } from './commands.js' */
 /** @import { Facts } from './facts.js' */
 /** @import { Figure } from './figures.js' */
 /** @import { Files, Row } from './files.js' */
+/** @import { Shown } from './printed.js' */
 
 /** @typedef {object} Options
  * @property {string[]} [metrics] Metrics to store besides the primary ones and the harms.
@@ -31,6 +33,9 @@ function boundOf(qualifiers) {
 const checksumOf = files => `${hashOf(Object.keys(files).sort().flatMap(name => [name, files[name]]))}\n`;
 
 export class Study {
+  /** The answer that the command printed, if it has just run. It is not stored, because its wording may change.
+   * @type {string | undefined} */
+  output;
   /** @type {Files | undefined} */
   #files;
   /** @type {Map<string, Row[]>} */
@@ -166,16 +171,12 @@ export class Study {
     throw new Error(`${this.folder}/${FACTS} lacks ${name}; list it under the study's facts, and update the study`);
   }
 
-  /** Whether the command prints these numbers one after the other, in a paragraph or table about the figure's set.
+  /** Whether the command has just run, and did not print a figure.
    * @param {Figure} figure
-   * @param {string[]} numbers */
-  prints(figure, numbers) {
-    if (figure.isImplied) return true;
+   * @param {Shown[]} numbers */
+  omits(figure, numbers) {
+    if (this.output === undefined || figure.isImplied) return false;
     const hasOneSet = new Set(this.rows('runs.csv').map(run => run.set)).size === 1;
-    const name = hasOneSet ? '' : figure.set.split('+')[0];
-    /** @param {string} text */
-    const digits = text => ` ${text.replace(/,(?=\d{3})/g, '').match(/\d+(\.\d+)?/g)?.map(Number).join(' ')} `;
-    const wanted = digits(numbers.join(' '));
-    return this.files['output.txt'].split('\n\n').some(part => part.includes(name) && digits(part).includes(wanted));
+    return !isPrinted(this.output, hasOneSet ? '' : figure.set.split('+')[0], numbers);
   }
 }

@@ -7,6 +7,7 @@ namespace FlowSim.Tests.Documentation;
 public sealed class VersionTests
 {
     [TestCase("CITATION.cff", @"(?m)^version: (\S+)")]
+    [TestCase("docs/reference/result-json.md", @"FlowSim\.Library@(\S+)")]
     [TestCase("CHANGELOG.md", @"(?m)^## (\S+)")]
     public void A_file_that_is_written_by_hand_has_this_version(string file, string pattern) =>
         Assert.That(Regex.Match(Repository.Text(file), pattern).Groups[1].Value, Is.EqualTo(Build.Version));
@@ -21,7 +22,7 @@ public sealed class VersionTests
                 .SelectMany(page => Regex.Matches(Repository.Text(page), @"(?i)\bflowsim (\d+\.\d+\.\d+)")
                     .Select(match => (page, match.Groups[1].Value))),
         ];
-        Assert.That(named, Has.Length.AtLeast(3));
+        Assert.That(named, Is.Not.Empty);
         Assert.That(named.Where(one => one.Version != Build.Version), Is.Empty,
             "generate them again, as CONTRIBUTING.md says");
     }

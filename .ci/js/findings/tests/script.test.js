@@ -100,5 +100,18 @@ test('an interrupted update loses nothing, and a finished study is not run again
   assert.equal(copy.call('update').status, 0);
   fs.rmSync(copy.at(data), { recursive: true });
   assert.equal(copy.call('update', 'exit 130').status, 0);
-  assert.equal(read(copy.at(`${data}/runs.csv`)), read(`${data}/runs.csv`));
+  assert.deepEqual(readFolder(copy.at(data)), readFolder(data));
+});
+
+test('an update fails if the command does not print a value of a table', t => {
+  const copy = checkout(t);
+  write(copy.at('page.md'), '# Title\n\n| x |\n\n```sh\n```\n');
+  write(copy.at('.ci/js/findings/pages/all.js'), `
+    import { whole } from '../figures.js';
+    import { written } from '../page.js';
+    import { study } from '../studies.js';
+    const rows = () => [[whole(study('${STUDY}').estimate('history-wrong'))]];
+    export const pages = [written('page.md', { Title: s => s.table(['x'], rows) })];`);
+  const withoutFigures = '"$PROGRAM" "$@" | sed "/^Results: /!s/[0-9]//g"; exit';
+  assertFails(copy.call('update', withoutFigures), `${STUDY} does not print`);
 });

@@ -12,8 +12,8 @@ function studyPrinting(output, text = 'flowsim run made.yaml') {
     'estimates.csv': 'condition,set,metric,value,low,high,qualifiers\ncalm,old,time,4.26,4.1,4.4,\n'
       + 'calm,new,time,9,8,,lower-bound\n',
     'runs.csv': 'condition,set,seed,halted\ncalm,old,1,0\ncalm,new,1,\n',
-    'output.txt': output,
   };
+  study.output = output;
   return study;
 }
 
@@ -67,7 +67,20 @@ test('a finding has its tables in order, and the commands of its tables and sent
   assert.deepEqual(part.problems, []);
 });
 
-for (const output of ['old   4.3 s (4.1 to 8.9)', 'old   4.3 s', 'old   1 s\n\nnew   4.3 s (4.1 to 4.4)']) {
+for (const [layout, output] of Object.entries({
+  'a column between value and interval': 'Time\n  old  4.3 s  -12%  4.1-4.4  better',
+  'an interval in another table': 'Results\n  old  4.3 s\n\nDetails\n  old  4.1 to 4.4',
+  'a name on its own line': 'old\n    4.3 s  4.1-4.4',
+  'more decimals': 'old  4.26 s  4.10-4.40',
+})) {
+  test(`an output with ${layout} prints the table`, () =>
+    assert.deepEqual(tableOf(studyPrinting(output)).problems, []));
+}
+
+test('a study that did not run needs no output', () => assert.deepEqual(tableOf(studyPrinting()).problems, []));
+
+for (const output of ['old   4.3 s (4.1 to 8.9)', 'old   4.3 s', 'old   1 s\n\nnew   4.3 s (4.1 to 4.4)', '',
+  'old  4.31 s  4.10-4.40', 'old  4 s  4-4', 'old  4.3 s  4.1-8.9\nold  4.4 s']) {
   test(`${JSON.stringify(output)} does not print the table`, () =>
     assert.match(tableOf(studyPrinting(output)).problems.join('\n'), /does not print 4.3, 4.1, 4.4/));
 }
