@@ -60,8 +60,7 @@ internal static class Kept
                 ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
                 : [$"{path}.{member.Key} is missing"]),
             (JsonArray was, JsonArray of) when path.EndsWith(".claims", StringComparison.Ordinal) =>
-                was.Where(claim => !of.Any(one => IsSameClaim(claim, one)))
-                    .Select(claim => $"{path}: no claim like {claim!.ToJsonString()}"),
+                KeptClaims.Changes(was, of, path),
             (JsonArray was, JsonArray all) when WithoutNewFindings(was, all) is var of && of.Length >= was.Count =>
                 was.SelectMany((element, i) => Changes(element, of[i], $"{path}[{i}]")),
             _ when JsonNode.DeepEquals(then, now) => [],
@@ -118,10 +117,6 @@ internal static class Kept
 
     private static bool IsUnmeasuredRecovery(JsonObject released) => released.ContainsKey("estimate")
         && released["estimate"] is null && Recovery.Has(released["metric"]?.ToString() ?? "");
-
-    /// <summary>Claims are ordered by rank, so new ones can stand anywhere. Their sentences are prose.</summary>
-    private static bool IsSameClaim(JsonNode? released, JsonNode? today) =>
-        !JsonChanges(released, today, "sentence").Any();
 
     /// <summary>Findings are ordered by severity, so those with a code that came after 0.5.0 can stand anywhere.
     /// </summary>
