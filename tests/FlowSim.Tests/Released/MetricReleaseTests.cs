@@ -9,7 +9,7 @@ public sealed class MetricReleaseTests
     private static readonly (string Version, string Commit)[] Archives =
     [
         ("0.4.0", "d061462e"), ("0.5.0", "16ade3ae"), ("0.6.0", "0ba6110b"), ("0.7.0", "9239569f"),
-        ("0.8.0", "b8afbf61"),
+        ("0.8.0", "b8afbf61"), ("0.9.0", "6b98e738"),
     ];
 
     [Test]
@@ -29,7 +29,7 @@ public sealed class MetricReleaseTests
             foreach (string name in MetricsOf(commit)) released.TryAdd(name, version);
         }
 
-        foreach (MetricDefinition metric in MetricCatalogue.Known)
+        foreach (MetricDefinition metric in MetricCatalogue.WithPeriods)
         {
             Assert.That(MetricTable.ReleaseOf(metric).ToString(),
                 Is.EqualTo(released.GetValueOrDefault(metric.Name, Build.Version)),
@@ -40,6 +40,14 @@ public sealed class MetricReleaseTests
     [Test]
     public void Entries_are_in_the_order_of_releases() =>
         Assert.That(MetricTable.Entries.Select(entry => entry.Release), Is.Ordered);
+
+    [Test]
+    public void Releases_are_compared_as_numbers() =>
+        Assert.That(new MetricEntry("0.10.0", []).Release, Is.GreaterThan(MetricTable.PeriodsRelease));
+
+    [Test]
+    public void This_version_is_later_than_every_archive() => Assert.That(
+        Archives.Select(archive => new Version(archive.Version)), Is.All.LessThan(new Version(Build.Version)));
 
     [Test]
     public void The_table_has_exactly_the_metrics_that_are_measured() => Assert.That(

@@ -32,6 +32,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.8.0.</summary>
     public static readonly string Tenth = "b8afbf61";
 
+    /// <summary>Version 0.9.0.</summary>
+    public static readonly string Eleventh = "6b98e738";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

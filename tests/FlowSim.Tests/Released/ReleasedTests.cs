@@ -11,7 +11,7 @@ public sealed class ReleasedTests
     private static readonly string[] Commits =
     [
         Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth, Release.Sixth, Release.Seventh,
-        Release.Eighth, Release.Ninth, Release.Tenth,
+        Release.Eighth, Release.Ninth, Release.Tenth, Release.Eleventh,
     ];
 
     [TestCaseSource(nameof(Commits))]
@@ -36,8 +36,8 @@ public sealed class ReleasedTests
 
     [Test]
     public void Every_released_name_remains(
-        [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61")]
-        string commit,
+        [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
+            "6b98e738")] string commit,
         [Values("choice", "metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];

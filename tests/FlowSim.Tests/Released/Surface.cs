@@ -23,7 +23,7 @@ internal static class Surface
                 .Select(code => $"word exit {code.Name} = {code.GetRawConstantValue()}"),
             .. keys.Select(key => $"key {key}"),
             .. values.Select(value => $"value {value}"),
-            .. MetricCatalogue.Known.Select(metric => $"metric {metric.Heading}"),
+            .. MetricCatalogue.WithPeriods.Select(metric => $"metric {metric.Heading}"),
             .. Words<Claim>("verdict", CompareTable.Name),
             .. Words<RejoinClass>("class", ClassMetrics.NameOf),
             .. Words<Detector>("detected-by", DivergenceCsv.NameOf),
