@@ -112,6 +112,6 @@ test('an update fails if the command does not print a value of a table', t => {
     import { study } from '../studies.js';
     const rows = () => [[whole(study('${STUDY}').estimate('history-wrong'))]];
     export const pages = [written('page.md', { Title: s => s.table(['x'], rows) })];`);
-  const withoutFigures = '"$PROGRAM" "$@" | sed "/^Results: /!s/[0-9]//g"; exit';
+  const withoutFigures = '"$PROGRAM" "$@" --seed 1 | sed "/^Results: /!s/[0-9]//g"; exit';
   assertFails(copy.call('update', withoutFigures), `${STUDY} does not print`);
 });
