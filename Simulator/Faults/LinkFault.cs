@@ -23,18 +23,12 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <param name="copies">Its arrival times after the preceding faults.</param>
     public abstract Copies Strike(in Exposed message, Copies copies);
 
-    /// <summary>Packets are lost, so that a message is sent again after the retransmission timeout.</summary>
+    /// <summary>Message loss: a whole message of any size is sent again after the retransmission timeout.</summary>
     /// <remarks>Flow runs over TCP, so loss appears as delay. Each attempt has the same loss probability.</remarks>
     /// <param name="ChancePerMillion">Chance that one attempt is lost.</param>
     public sealed record Loss(Window During, NodeSet Senders, NodeSet Receivers, long ChancePerMillion)
         : LinkFault(During, Senders, Receivers)
     {
-        /// <summary>Linux aborts a connection after about this many retransmissions (tcp_retries2).</summary>
-        private const int MostAttempts = 15;
-
-        /// <summary>Smallest retransmission timeout of Linux's TCP.</summary>
-        private static readonly SimDuration LeastRetransmission = SimDuration.FromMilliseconds(200);
-
         public override bool MayLose => true;
 
         public override bool LosesAll => ChancePerMillion >= 1_000_000;
@@ -47,16 +41,41 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
         public override Copies Strike(in Exposed message, Copies copies)
         {
             SimTime arrival = copies.First;
-            SimDuration wait = SimDuration.Max(LeastRetransmission, message.Latency.Times(3));
+            SimDuration wait = SimDuration.Max(TcpTransfer.LeastTimeout, message.RoundTrip.Times(3, 2));
             for (ulong attempt = 0; message.Happens(attempt, ChancePerMillion); attempt++)
             {
-                if (attempt == MostAttempts) return copies with { First = SimTime.Never };
+                if (attempt == TcpTransfer.MostRetransmissions) return copies with { First = SimTime.Never };
                 arrival += wait;
                 wait += wait;
             }
 
             return copies with { First = arrival };
         }
+    }
+
+    /// <summary>Packets are lost, which delays a message by its size and the round trip, as TCP does.</summary>
+    /// <param name="ChancePerMillion">Chance that one packet is lost.</param>
+    internal sealed record PacketLoss(Window During, NodeSet Senders, NodeSet Receivers, long ChancePerMillion)
+        : LinkFault(During, Senders, Receivers)
+    {
+        private const long Certain = 1_000_000;
+
+        public override bool MayLose => true;
+
+        public override bool LosesAll => ChancePerMillion >= Certain;
+
+        public override string Draws => "losses of a TCP transfer";
+
+        /// <summary>The loss on a link that also has another: a packet must survive both.</summary>
+        public PacketLoss And(PacketLoss other) => this with
+        {
+            ChancePerMillion = Certain - ((Certain - ChancePerMillion) * (Certain - other.ChancePerMillion) / Certain),
+        };
+
+        public override Copies Strike(in Exposed message, Copies copies) => copies with
+        {
+            First = TcpTransfer.DelayOf(message, ChancePerMillion) is { } delay ? copies.First + delay : SimTime.Never,
+        };
     }
 
     /// <summary>A one-way partition: messages sent during it are lost permanently. A full partition is two cuts.
@@ -84,10 +103,10 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 
         public override bool MayLose => false;
 
-        public override Copies Strike(in Exposed message, Copies copies) => copies with
-        {
-            First = message.Departure + (copies.First - message.Departure).Times(FactorPerMillion, Unchanged) + Extra,
-        };
+        public override Copies Strike(in Exposed message, Copies copies) =>
+            copies with { First = message.Departure + Slowed(copies.First - message.Departure) };
+
+        internal SimDuration Slowed(SimDuration latency) => latency.Times(FactorPerMillion, Unchanged) + Extra;
     }
 
     /// <summary>A message may arrive twice, the second copy some time after the first.</summary>
@@ -117,6 +136,14 @@ public readonly record struct Copies(SimTime First, SimTime Second);
 /// <param name="Chance">The random draws for this message and kind of fault.</param>
 public readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
 {
+    /// <summary>The message's size.</summary>
+    internal long Bytes { get; init; }
+
+    /// <summary>What slow links add to the way there and back.</summary>
+    internal SimDuration Slowdown { get; init; }
+
+    internal SimDuration RoundTrip => Latency + Latency + Slowdown;
+
     /// <summary>Draws whether an event with the given probability happens to this message.</summary>
     /// <param name="attempt">The trial's index for this message.</param>
     /// <param name="chancePerMillion">Its probability, in millionths.</param>

@@ -24,7 +24,6 @@ internal sealed class Gossip
     private readonly GossipSpec spec;
     private readonly Role[] roles;
     private readonly Audiences audiences;
-    private readonly Links links;
     private readonly Action<int, Notice> report;
     private readonly NodeSet?[] firstHops;
     private readonly PeerStates peers;
@@ -50,7 +49,7 @@ internal sealed class Gossip
         Action<int, Notice> report, bool takesShortcuts)
     {
         (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);
-        (this.links, this.report) = (links, report);
+        this.report = report;
         roles = [.. nodes.Select(node => node.Role)];
         peers = new PeerStates(spec, keys, luck, weather, faults);
         finder = new RouteFinder(spec, links, weather, peers, luck);
@@ -92,8 +91,8 @@ internal sealed class Gossip
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
                 occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
                     ? firstHops[from]
-                    : null);
-            bool isRefused = Refuses(from, message);
+                    : null, sending.Bytes);
+            bool isRefused = Refuses(from, message, sending.Bytes);
             Routes routes = isRefused ? finder.Nowhere(query)
                 : peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
             last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
@@ -117,9 +116,8 @@ internal sealed class Gossip
     /// Whether a message is too large to publish; reports that once. flow-go's sender logs the error and continues,
     /// having already handled its own proposal or timeout object (engine/consensus/message_hub/message_hub.go).
     /// </summary>
-    private bool Refuses(int from, Message message)
+    private bool Refuses(int from, Message message, long bytes)
     {
-        long bytes = links.BytesOf(message);
         if (bytes <= GossipSpec.MaxMessageBytes) return false;
         if (!ReferenceEquals(message, refused)) report(from, new Notice.Oversized(message.Kind, bytes));
         refused = message;

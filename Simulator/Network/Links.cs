@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using FlowSim.Faults;
 
 namespace FlowSim.Network;
 
@@ -58,11 +57,10 @@ public sealed class Links
         path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);
 
     /// <summary>The transmission time of one copy on the sender's uplink.</summary>
-    private SimDuration OnTheWire(Message message)
+    private SimDuration OnTheWire(long bytes)
     {
         if (spec.UplinkBitsPerSecond == 0) return SimDuration.Zero;
-        return new SimDuration(BytesOf(message) * 8)
-            .Times(SimDuration.NanosecondsPerSecond, spec.UplinkBitsPerSecond);
+        return new SimDuration(bytes * 8).Times(SimDuration.NanosecondsPerSecond, spec.UplinkBitsPerSecond);
     }
 
     /// <summary>The size of a message on the wire.</summary>
@@ -96,11 +94,14 @@ public sealed class Links
             this.links = links;
             this.from = from;
             paths = links.oneWay[links.regions[from]];
-            onTheWire = links.OnTheWire(message);
+            Bytes = links.BytesOf(message);
+            onTheWire = links.OnTheWire(Bytes);
             ulong occasion = Mix64.Prepared(message.Occasion);
             jitter = new Luck.Purpose(links.draws[from].Jitter.DrawPrepared(occasion));
             spike = new Luck.Purpose(links.draws[from].Spike.DrawPrepared(occasion));
         }
+
+        internal long Bytes { get; }
 
         internal SimDuration OnTheWire => onTheWire;
 
@@ -160,7 +161,11 @@ public sealed class Links
 /// <param name="Departure">When it leaves the sender.</param>
 /// <param name="From">The sender, an index into the population.</param>
 /// <param name="Arrival">When it will arrive; <see cref="SimTime.Never"/> if it is lost.</param>
-public readonly record struct Delivery(SimTime Departure, int From, int To, Message Message, SimTime Arrival);
+public readonly record struct Delivery(SimTime Departure, int From, int To, Message Message, SimTime Arrival)
+{
+    /// <summary>The message's size, for link faults.</summary>
+    internal long Bytes { get; init; }
+}
 
 /// <summary>The delivery stage of one copy of a message.</summary>
 public enum PassageStage : byte
@@ -202,60 +207,6 @@ public readonly record struct Passage(
 
 /// <summary>Receives network trace events.</summary>
 public delegate void PassageListener(in Passage passage);
-
-/// <summary>Link fault injection: applies the active link faults to messages.</summary>
-/// <remarks>Draws are keyed by link, message and attempt, so a fault on one link does not affect another.</remarks>
-public sealed class Weather
-{
-    private readonly LinkFault[] faults;
-    private readonly Luck.Purpose[] draws;
-    private readonly ulong[] keys;
-
-    public Weather(IReadOnlyList<LinkFault> faults, ulong[] keys, Luck luck)
-    {
-        this.faults = [.. faults];
-        this.keys = keys;
-        draws = [.. faults.Select(fault => luck.For(fault.Draws))];
-    }
-
-    /// <summary>Whether the run has no link faults.</summary>
-    public bool IsCalm => faults.Length == 0;
-
-    /// <summary>Applies the faults to a message.</summary>
-    /// <param name="delivery">The message as it would arrive without faults.</param>
-    /// <returns>Its arrival times with faults.</returns>
-    public Copies Strike(in Delivery delivery) =>
-        Strike(delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.Occasion);
-
-    /// <summary>The periods in which the link faults are active.</summary>
-    internal IEnumerable<Window> Windows => faults.Select(fault => fault.During);
-
-    internal bool HasCuts(SimTime at) => faults.Any(fault => fault.LosesAll && fault.During.Contains(at));
-
-    internal bool HasRandomDelays(SimTime at) => faults.Any(fault => fault.DelaysAtRandom && fault.During.Contains(at));
-
-    /// <summary>Whether all messages on a link are lost at an instant.</summary>
-    internal bool Cuts(SimTime at, int from, int to)
-    {
-        foreach (LinkFault fault in faults)
-            if (fault.Exposes(at, from, to) && fault.LosesAll) return true;
-        return false;
-    }
-
-    /// <summary>Applies the faults to one copy on one link.</summary>
-    internal Copies Strike(SimTime departure, int from, int to, SimTime arrival, ulong occasion)
-    {
-        var copies = new Copies(arrival, SimTime.Never);
-        for (int i = 0; i < faults.Length && copies.First != SimTime.Never; i++)
-        {
-            if (!faults[i].Exposes(departure, from, to)) continue;
-            Luck.Purpose chance = draws[i].About(keys[from]).About(keys[to]).About(occasion);
-            copies = faults[i].Strike(new Exposed(departure, arrival - departure, chance), copies);
-        }
-
-        return copies;
-    }
-}
 
 /// <summary>An observer that also receives network trace events.</summary>
 public interface INetworkProbe : IProbe

@@ -11,8 +11,9 @@ namespace FlowSim.Network;
 /// <param name="Begin">When transmission starts; null for any time while the current faults are unchanged.</param>
 /// <param name="Occasion">Keys the random draws for this message and publisher.</param>
 /// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
+/// <param name="Bytes">The message's size.</param>
 internal readonly record struct RouteQuery(
-    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong Occasion, NodeSet? FirstHop);
+    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong Occasion, NodeSet? FirstHop, long Bytes = 0);
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
@@ -22,6 +23,9 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private const long Million = 1_000_000;
     private const long Unreached = long.MaxValue;
     private const int MaskBits = 64;
+
+    /// <summary>An IHAVE or IWANT, of which it only matters that it fits one packet.</summary>
+    private const long ControlBytes = 100;
 
     private readonly Luck.Purpose announcements = luck.For("gossip announcement");
     private readonly long hopCost = spec.HopCost.Nanoseconds;
@@ -184,7 +188,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private void Send(int holder, int peer, long pause, int turn, long latency)
     {
         long departure = times[holder] + pause + (turn * query.Wire);
-        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0);
+        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0, query.Bytes);
         if (arrival == Unreached) return;
         ref readonly Route held = ref routes[holder];
         long wait = pause + (arrival - departure - latency) + hopCost;
@@ -219,20 +223,20 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     {
         (int from, int to) = (NodeOf(holder), NodeOf(member));
         long latency = links.BaseLatency(from, to);
-        long at = Cross(from, to, announced, latency, attempt);
-        if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1);
-        if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2);
+        long at = Cross(from, to, announced, latency, attempt, ControlBytes);
+        if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1, ControlBytes);
+        if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2, query.Bytes);
         if (at == Unreached) return;
         Offer(member, new Route(latency, at - latency + hopCost, 0, holder), true);
     }
 
     /// <summary>When a copy arrives over one link, counted from publication.</summary>
-    private long Cross(int from, int to, long departure, long latency, ulong attempt)
+    private long Cross(int from, int to, long departure, long latency, ulong attempt, long bytes)
     {
         if (weather.IsCalm) return departure + latency;
         SimTime leaves = query.Begin + new SimDuration(departure) ?? peers.PeriodStart;
         SimTime arrives = weather.Strike(leaves, from, to, leaves + new SimDuration(latency),
-            unchecked(query.Occasion + attempt)).First;
+            unchecked(query.Occasion + attempt), bytes).First;
         return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;
     }
 

@@ -183,7 +183,7 @@ internal sealed class Transport(
     {
         SimTime arrival = sending.Arrival(at, to, out SimTime departure);
         if (isQuiet) agenda.PushArrival(arrival, to, from, message);
-        else Deliver(new Delivery(departure, from, to, message, arrival));
+        else Deliver(new Delivery(departure, from, to, message, arrival) { Bytes = sending.Bytes });
     }
 
     /// <summary>Delivers a copy on the slow path, with link faults, a schedule or a listener.</summary>

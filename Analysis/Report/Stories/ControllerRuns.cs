@@ -182,7 +182,8 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     private static string NameOf(LinkFault fault) => fault switch
     {
         LinkFault.Cut => "partition",
-        LinkFault.Loss => "packet loss",
+        LinkFault.Loss => "message loss",
+        LinkFault.PacketLoss => "packet loss",
         LinkFault.Slow => "slow links",
         LinkFault.Duplicate => "duplicate messages",
         _ => "link fault",

@@ -111,7 +111,9 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
     public static string Effect(LinkFault fault) => fault switch
     {
         { LosesAll: true } => "are lost",
-        LinkFault.Loss loss => $"lose {Digits.Percent(loss.ChancePerMillion / 1e6)} of their packets",
+        LinkFault.Loss loss =>
+            $"are lost and sent again with a chance of {Notation.Written.Text(loss.ChancePerMillion / 1e6)}",
+        LinkFault.PacketLoss loss => $"lose {Notation.Written.Text(loss.ChancePerMillion / 1e6)} of their packets",
         LinkFault.Slow(_, _, _, 1_000_000, var extra) => Invariant($"take {extra.TotalSeconds:0.###} s longer"),
         LinkFault.Slow(_, _, _, var factor, { Nanoseconds: 0 }) => Invariant($"take {factor / 1e6:0.##} times as long"),
         LinkFault.Slow(_, _, _, var factor, var extra) =>

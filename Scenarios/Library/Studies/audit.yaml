@@ -35,7 +35,7 @@ scenarios:
     sets: *sets
 
   - name: storm
-    question: How reliable are verdicts under packet loss and crashes?
+    question: How reliable are verdicts under message loss and crashes?
     profile: mainnet-2024
     nodes: *nodes
     epoch: *epoch

@@ -38,9 +38,11 @@ internal static partial class Applies
     public static RunCondition WithGossip => new("broadcasts use gossip", "broadcasts are direct",
         "write 'broadcast: gossip' under 'network'", use => use.Spec.Network.Gossip is not null);
 
-    public static RunCondition WithBandwidth => new("the uplink is limited, or the size exceeds gossip's limit",
+    public static RunCondition WithBandwidth => new(
+        "the uplink is limited, packets are lost, or the size exceeds gossip's limit",
         "the uplink is unlimited", "write a rate under 'network.uplink'",
         use => use.Spec.Network.UplinkBitsPerSecond > 0
+            || use.Spec.LinkFaults.Any(fault => fault is LinkFault.PacketLoss)
             || use.AnyValue<long>(bytes => bytes > GossipSpec.MaxMessageBytes));
 
     public static RunCondition WithUnplacedNodes => new("some node has no region in a node list",

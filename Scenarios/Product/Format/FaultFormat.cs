@@ -78,9 +78,13 @@ public static class FaultFormat
     private static readonly Kind<WrittenFault>[] Links =
     [
         OnTheWay(new Field<long>("loss", Applies.Always, Scalars.Percent,
-            "Packet loss probability. As in TCP, a lost message is retransmitted after 1.5 round trips (at least 200 "
-            + "ms), and the delay doubles with each further loss."),
+            "Message loss: the chance that a whole message of any size must be sent again. That takes 1.5 round "
+            + "trips (at least 200 ms), and doubles with each further loss. For a lossy network, use packet-loss."),
             chance => (during, from, to) => new LinkFault.Loss(during, from, to, chance)),
+        OnTheWay(new Field<long>("packet-loss", Applies.Always, Scalars.Percent,
+            "The chance that a packet is lost. As in Linux's TCP, a message's delay grows with its size, the round "
+            + "trip and this rate."),
+            chance => (during, from, to) => new LinkFault.PacketLoss(during, from, to, chance)),
         OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
             new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Increases network latency."),
             slow => (during, from, to) => new LinkFault.Slow(during, from, to, slow.Factor, slow.Extra)),

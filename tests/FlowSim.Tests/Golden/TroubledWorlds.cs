@@ -14,7 +14,7 @@ internal static class TroubledWorlds
         };
     }
 
-    /// <summary>Neither side of a partition is a quorum; before and after it packets are lost.</summary>
+    /// <summary>Neither side of a partition is a quorum; before and after it messages are lost.</summary>
     public static RunSpec PartitionAndLoss()
     {
         RunSpec spec = World(7);

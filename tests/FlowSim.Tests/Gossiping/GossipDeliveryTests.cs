@@ -99,7 +99,7 @@ public sealed class GossipDeliveryTests
 
     /// <summary>With 10 % loss, a tenth of direct copies wait for a retransmission of at least 200 ms.</summary>
     [Test]
-    public void Redundant_paths_hide_packet_loss()
+    public void Redundant_paths_hide_message_loss()
     {
         RunSpec spec = World with { LinkFaults = [new LinkFault.Loss(Trouble, Set(0, Nodes), Set(0, Nodes), 100_000)] };
         Assert.That(Delayed(spec with { Network = spec.Network with { Gossip = null } }), Is.EqualTo(0.1).Within(0.04));

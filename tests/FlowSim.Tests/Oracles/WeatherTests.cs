@@ -31,13 +31,14 @@ public sealed class WeatherTests
         from during in Windows
         from senders in Nodes(population)
         from receivers in Nodes(population)
-        from kind in Gen.Int[0, 3]
+        from kind in Gen.Int[0, 4]
         from chance in Gen.Long[0, 500_000]
         select (LinkFault)(kind switch
         {
             0 => new LinkFault.Cut(during, senders, receivers),
             1 => new LinkFault.Loss(during, senders, receivers, chance),
             2 => new LinkFault.Slow(during, senders, receivers, 1_000_000 + 10 * chance, new SimDuration(chance)),
+            3 => new LinkFault.PacketLoss(during, senders, receivers, chance),
             _ => new LinkFault.Duplicate(during, senders, receivers, chance, new SimDuration(chance * 1_000)),
         });
 

@@ -122,8 +122,8 @@ public sealed class AdversityTests
     [TestCase("loss: 2%", "loss: 2", "s.yaml:27:17: '2' has no unit; write 2%")]
     [TestCase("loss: 2%", "loss: 200%", "s.yaml:27:17: 200% is out of range; at most 100%")]
     [TestCase("loss: 2%", "lost: 2%",
-        "s.yaml:27:11: unknown key 'lost' in a fault; allowed: loss, slow-link, duplicate, partition, crash, "
-        + "pause, slow-node, clock-skew, during, from, to, loses, of (did you mean 'loss'?)")]
+        "s.yaml:27:11: unknown key 'lost' in a fault; allowed: loss, packet-loss, slow-link, duplicate, partition, "
+        + "crash, pause, slow-node, clock-skew, during, from, to, loses, of (did you mean 'loss'?)")]
     [TestCase("from: { region: us-east-1 }", "from: { region: us-eest-1 }",
         "s.yaml:27:37: there is no region 'us-eest-1'; allowed: us-east-1, us-east-2, us-west-1, us-west-2, "
         + "ca-central-1, eu-west-1, eu-central-1, eu-north-1, ap-northeast-1, ap-southeast-1, ap-southeast-2, "
@@ -160,12 +160,12 @@ public sealed class AdversityTests
     [TestCase(", of: { nodes: [consensus-003] }", "",
         "s.yaml:34:22: 'slow-node' lacks the key 'of', which selects the affected nodes")]
     [TestCase("{ vote-withholder: { role: consensus, count: 1 } }", "{ vote-withholder: { role: access } }",
-        "s.yaml:37:28: this selector matches no node in the consensus committee")]
+        "s.yaml:38:28: this selector matches no node in the consensus committee")]
     [TestCase(", to: { region: us-east-1 } }", " }",
-        "s.yaml:38:29: 'selective-sender' lacks the key 'to', which selects the nodes that receive its messages")]
-    [TestCase("margin: 50ms", "every: 50ms", "s.yaml:39:59: 'every' does not apply to 'late-leader'; remove it")]
+        "s.yaml:39:29: 'selective-sender' lacks the key 'to', which selects the nodes that receive its messages")]
+    [TestCase("margin: 50ms", "every: 50ms", "s.yaml:40:59: 'every' does not apply to 'late-leader'; remove it")]
     [TestCase("twin-region: eu-west-1", "twin-region: eu-west-9",
-        "s.yaml:41:62: region 'eu-west-9' is not in the matrix aws.csv (built in); "
+        "s.yaml:42:62: region 'eu-west-9' is not in the matrix aws.csv (built in); "
         + "the 8 nearest of 33 allowed: eu-west-1, "
         + "eu-west-2, eu-west-3, us-west-1, us-west-2, ca-west-1, us-east-1, us-east-2 (did you mean 'eu-west-1'?)")]
     [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s ends after calm-from, 39s\ns.yaml:30:66: "

@@ -36,8 +36,8 @@ public sealed class MistakeTests
     [TestCase("warmup-views: 10", "limits: { metric: mean-view-time, within: fast }",
         "s.yaml:17:47: 'fast' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
     [TestCase("warmup-views: 10", "faults: [ { role: consensus, during: 1s.. } ]",
-        "s.yaml:17:17: a fault needs one of loss, slow-link, duplicate, partition, crash, pause, slow-node, "
-        + "clock-skew; 'role' belongs inside it, as in 'crash: { role: … }'")]
+        "s.yaml:17:17: a fault needs one of loss, packet-loss, slow-link, duplicate, partition, crash, pause, "
+        + "slow-node, clock-skew; 'role' belongs inside it, as in 'crash: { role: … }'")]
     [TestCase("warmup-views: 10", "faults: [ { crash: consensus, during: 1s.. } ]",
         "s.yaml:17:24: expected a node selector, found 'consensus'; write '{ role: consensus }'")]
     [TestCase("warmup-views: 10", "faults: [ { crash: { share: 0.1 }, during: 1s.. } ]",

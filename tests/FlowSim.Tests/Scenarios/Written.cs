@@ -46,6 +46,7 @@ public sealed class Written : IDisposable
               - { pause: { operator: consensus-002 }, during: 5s..6s }
               - { slow-node: { factor: 5 }, of: { nodes: [consensus-003] }, during: 0s..10s }
               - { clock-skew: -2s, of: { nodes: [consensus-004] }, during: 0s..40s }
+              - { packet-loss: 0.5%, to: { region: us-east-1 }, during: 5s..15s }
             liars:
               - { vote-withholder: { role: consensus, count: 1 } }
               - { selective-sender: { nodes: [consensus-001] }, to: { region: us-east-1 } }

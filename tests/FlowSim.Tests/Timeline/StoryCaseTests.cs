@@ -55,7 +55,8 @@ public sealed class StoryCaseTests
     }
 
     [TestCase("loss: 100%, from: ONE, to: TWO", "from consensus-001 to consensus-002 are lost")]
-    [TestCase("loss: 10%, from: ONE, to: TWO", "from consensus-001 to consensus-002 lose 10% of their packets")]
+    [TestCase("packet-loss: 10%, from: ONE, to: TWO",
+        "from consensus-001 to consensus-002 lose 10% of their packets")]
     [TestCase("slow-link: { factor: 3 }, from: TWO, to: ONE",
         "from consensus-002 to consensus-001 take 3 times as long")]
     [TestCase("partition: [ONE, rest]", "from consensus-001 to all other nodes and back are lost")]

@@ -29,7 +29,8 @@ internal sealed record EntryKey(Field List, Field Kind, Field[] Chain, int? Numb
         ("crash", [Share]) => "Offline share",
         ("crash", [Count]) => "Offline nodes",
         ("slow-link", ["extra"]) => "Added link latency",
-        ("loss", []) => "Packet loss",
+        ("loss", []) => "Message loss",
+        ("packet-loss", []) => "Packet loss",
         _ => Analysis.Report.Digits.Capitalized(string.Join(' ', [Kind.Key, .. Steps])),
     } + (Number is null ? "" : FormattableString.Invariant($" of entry {Number}"));
 
@@ -116,7 +117,7 @@ internal sealed record EntryKey(Field List, Field Kind, Field[] Chain, int? Numb
     private string Example => $"{Kind.Key}: " + Kind.Key switch
     {
         "slow-link" => "{ extra: 50ms }",
-        "loss" => "1%",
+        "loss" or "packet-loss" => "1%",
         _ => Kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…",
     } + (List == OverrideLayer.Faults ? ", during: 0s.." : "");
 }

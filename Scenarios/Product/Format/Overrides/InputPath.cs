@@ -53,7 +53,7 @@ internal sealed class InputPath(Field[] chain)
     public bool IsOfEnvironment => IsOfSurroundings || Root == WorldFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..];
 
-    public static IReadOnlyList<string> DelayingFaults { get; } = ["slow-link", "slow-node", "loss"];
+    public static IReadOnlyList<string> DelayingFaults { get; } = ["slow-link", "slow-node", "loss", "packet-loss"];
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing

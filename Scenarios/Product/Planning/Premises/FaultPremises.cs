@@ -12,13 +12,13 @@ internal static class FaultPremises
     private static readonly NodeSet Nobody = new(0, []);
 
     public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults) =>
-        [.. Sentences(scenario, faults), .. OfPacketLoss(faults)];
+        [.. Sentences(scenario, faults), .. OfLosses(faults)];
 
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
     public static IEnumerable<string> Timed(Scenario scenario) =>
     [
         .. BySet(scenario, met => Sentences(met, met.Faults)),
-        .. OfPacketLoss(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
+        .. OfLosses(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
     ];
 
     /// <summary>The random outages and Byzantine nodes of all sets.</summary>
@@ -49,8 +49,15 @@ internal static class FaultPremises
         }
     }
 
-    private static IEnumerable<string> OfPacketLoss(IEnumerable<WrittenFault> faults) =>
-        faults.Any(LosesPackets) ? ["TCP resends a lost packet; its congestion control is not modelled."] : [];
+    private static IEnumerable<string> OfLosses(IEnumerable<WrittenFault> faults)
+    {
+        LinkFault[] onLinks =
+            [.. faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody))];
+        if (onLinks.Any(fault => fault is LinkFault.Loss { LosesAll: false }))
+            yield return "Message loss ignores a message's size; for TCP on a lossy network, use 'packet-loss'.";
+        if (onLinks.Any(fault => fault is LinkFault.PacketLoss { LosesAll: false }))
+            yield return "Packet loss slows each message as in TCP, but messages do not queue behind each other.";
+    }
 
     private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
     {
@@ -92,9 +99,6 @@ internal static class FaultPremises
             + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : SelectorPhrase.Of(side))]),
         _ => $"The fault '{fault.Written}' applies",
     };
-
-    private static bool LosesPackets(WrittenFault fault) =>
-        fault is WrittenFault.Link link && link.Make(fault.During, Nobody, Nobody) is LinkFault.Loss;
 
     private static string End(string word, WrittenChoice? nodes) =>
         nodes is null ? "" : $" {word} {SelectorPhrase.Of(nodes)}";

@@ -145,7 +145,7 @@ public sealed class EveryInputTests
 
     private static YamlMapping Entry(EntryKey key) => Parsed($"{key.Kind.Key}: " + key.Kind.Key switch
     {
-        "loss" => "1%",
+        "loss" or "packet-loss" => "1%",
         "slow-link" => "{ extra: 9ms }",
         "duplicate" => "{ chance: 1%, after: 9ms }",
         "partition" => $"[{One}, rest]",

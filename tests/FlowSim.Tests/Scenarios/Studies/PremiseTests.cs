@@ -8,8 +8,8 @@ public sealed class PremiseTests
     [TestCase("faults: [ { crash: { role: consensus, count: 1 }, during: 20s..80s } ]",
         "1 consensus node is offline from 20 s to 80 s.")]
     [TestCase("faults: [ { loss: 5%, to: { role: execution }, during: 0s.. } ]",
-        "Messages to the execution nodes lose 5% of their packets. "
-        + "TCP resends a lost packet; its congestion control is not modelled.")]
+        "Messages to the execution nodes are lost and sent again with a chance of 5%. "
+        + "Message loss ignores a message's size; for TCP on a lossy network, use 'packet-loss'.")]
     [TestCase("faults: [ { partition: [ { count: 2 }, rest ], during: 9s.. } ]",
         "The network is split between 2 nodes and the rest from 9 s on.")]
     [TestCase("liars: [ { vote-withholder: { count: 1 } } ]", "1 node is Byzantine (vote-withholder).")]
