@@ -1,15 +1,21 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Network;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Records a run's first partitioned mesh and first oversized message. It has no metrics.</summary>
-internal sealed class GossipWatch : IMeter
+/// <summary>Records a run's first partitioned mesh, its first oversized message, and whether its gossip exceeds the
+/// uplink. It has no metrics.</summary>
+/// <param name="uplink">Bits per second; 0 for no limit.</param>
+internal sealed class GossipWatch(long uplink) : IMeter
 {
-    public static readonly MeterKind Kind = new([], (_, _) => new GossipWatch()) { Frequent = [] };
+    public static readonly MeterKind Kind =
+        new([], (spec, _) => new GossipWatch(spec.Network.UplinkBitsPerSecond)) { Frequent = [] };
 
     public SplitMesh? Split { get; private set; }
 
     public OversizedMessage? Oversized { get; private set; }
+
+    public RelayRate? Exceeded { get; private set; }
 
     public void On(in TraceEvent entry)
     {
@@ -20,6 +26,7 @@ internal sealed class GossipWatch : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
+        if (uplink > 0 && result?.Relayed is { } needed && needed.BitsPerSecond > uplink) Exceeded = needed;
     }
 
     /// <summary>

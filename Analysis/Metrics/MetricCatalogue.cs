@@ -146,6 +146,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             ChangeGaps = meters.OfType<CauseObserver>().Single().Course.ChangeGaps,
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
+            ExceededUplink = gossip.Exceeded,
             Starts = divergence?.Starts ?? [],
             Upgrade = divergence?.Course(end),
             Divergence = divergence?.Log,

@@ -57,6 +57,9 @@ internal sealed class Gossip
         meshes = luck.For("gossip mesh");
     }
 
+    /// <summary>Counts what the nodes relay; null if nothing does.</summary>
+    public RelayTraffic? Traffic { get; init; }
+
     public bool IsOnline(int node) => peers.IsOnline(node);
 
     /// <summary>Records that a node's networking layer started or stopped.</summary>
@@ -96,6 +99,7 @@ internal sealed class Gossip
             Routes routes = isRefused ? finder.Nowhere(query)
                 : peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
             last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
+            Traffic?.Add(now, topic.Sent, routes, sending.Bytes);
             if (routes.MissesSome && !isRefused && topic.HasNewlySplit())
                 report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
@@ -188,6 +192,8 @@ internal sealed class Gossip
         private bool wasSplit;
 
         public TopicMesh Mesh => mesh;
+
+        public RelayTraffic.Tally Sent { get; } = new(mesh.Members);
 
         /// <summary>Storage for the routes of the last message that missed some members.</summary>
         public Route[] Recovered { get; } = new Route[mesh.Members.Length];

@@ -30,10 +30,16 @@ internal sealed class Routes
         (this.routes, this.isAnnounced) = (routes, isAnnounced);
         ChangesSeen = mesh.Changes.End;
         (long latency, long wait, int turns) = (0, 0, 0);
+        Reached = routes.Length;
         for (int member = 0; member < routes.Length; member++)
         {
             ref readonly Route route = ref routes[member];
-            if (!route.Exists && peers.IsOnline(mesh.Members[member])) MissesSome = true;
+            if (!route.Exists)
+            {
+                Reached--;
+                MissesSome |= peers.IsOnline(mesh.Members[member]);
+            }
+
             if (route.Latency > latency) latency = route.Latency;
             if (route.Wait > wait) wait = route.Wait;
             if (route.Turns > turns) turns = route.Turns;
@@ -55,6 +61,9 @@ internal sealed class Routes
 
     /// <summary>The number of copies that the publisher itself sends.</summary>
     public int Copies { get; }
+
+    /// <summary>The number of members that have a route, including the publisher.</summary>
+    public int Reached { get; }
 
     /// <summary>Whether a member that is online has no route.</summary>
     public bool MissesSome { get; }

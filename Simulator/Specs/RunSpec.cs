@@ -88,6 +88,15 @@ public sealed record RunSpec
 
     public IReadOnlyList<LinkFault> LinkFaults { get; init; } = [];
 
+    /// <summary>The periods of the faults and of the clients' load.</summary>
+    internal IEnumerable<Window> TrafficChanges =>
+    [
+        .. NodeFaults.Select(fault => fault.During), .. LinkFaults.Select(fault => fault.During),
+        .. Pipeline?.Workload is { } load
+            ? load.Steps.Select(step => step.During).Append(new Window(load.From, load.Until))
+            : [],
+    ];
+
     public IReadOnlyList<NodeFault> NodeFaults { get; init; } = [];
 
     /// <summary>Random node outages; null for none.</summary>

@@ -211,6 +211,9 @@ public static class FindingCatalogue
         new("split-mesh", "A gossip mesh stayed split", Warning, ProblemFindings.Of(ProblemKind.MeshSplit),
             text => text.InRuns("A gossip mesh stayed split"),
             "A gossip mesh formed during a partition and stayed split, so latencies stay higher."),
+        new(UplinkFindings.Code, UplinkFindings.Label, Warning, UplinkFindings.Of, UplinkFindings.Say,
+            "Relaying gossip [needs more bandwidth](../model.md#bandwidth) than `network.uplink`, so the simulated "
+            + "latencies are too low. `value` is the highest need of a run, in bits per second and node."),
         new("low-headroom", null, Warning, StudyFindings.LowHeadroom, text => text.Each(),
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
         new("few-outages", null, Warning, StudyFindings.FewOutages, text => text.Each(),

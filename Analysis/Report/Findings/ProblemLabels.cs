@@ -70,6 +70,7 @@ internal static class ProblemLabels
         "outside-window" => ["To count all divergences, write a longer 'divergence-window', or a study's 'observe'."],
         "procedure-overrun" => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
         "wrong-rules" => ["Only chance kept the nodes with the wrong rules from diverging."],
+        UplinkFindings.Code => [UplinkFindings.Consequence],
         BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
         _ => [],
     };
@@ -103,6 +104,7 @@ internal static class ProblemLabels
             + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : ""),
         "unsealed-transactions" =>
             Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
+        UplinkFindings.Code => UplinkFindings.Sized(some),
         DropFindings.Code => Say($"{Largest(some)} of transactions {DropFindings.Predicate}"),
         "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
         "off-schedule" =>

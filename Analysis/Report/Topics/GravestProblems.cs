@@ -11,7 +11,7 @@ internal static class GravestProblems
     private static readonly string[] OtherHarms =
     [
         "violation", "missed-expectation", "divergence", "not-activated", "spork", "outside-window",
-        BeaconKeyFindings.Code, DropFindings.Code,
+        BeaconKeyFindings.Code, DropFindings.Code, UplinkFindings.Code,
     ];
 
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)

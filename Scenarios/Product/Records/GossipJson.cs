@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
+using FlowSim.Network;
 
 namespace FlowSim.Scenarios.Records;
 
@@ -8,6 +9,7 @@ internal static class GossipJson
 {
     private const string Split = "split";
     private const string Oversized = "oversized";
+    private const string Exceeded = "uplink";
 
     /// <summary>Returns null if the run had no gossip failure.</summary>
     public static JsonObject? Of(Measurement run)
@@ -16,6 +18,8 @@ internal static class GossipJson
         if (run.SplitMesh is { } mesh) failures[Split] = new JsonArray(mesh.Since.Nanoseconds, mesh.Topic);
         if (run.Oversized is { } message)
             failures[Oversized] = new JsonArray(message.Since.Nanoseconds, message.Kind.ToString(), message.Bytes);
+        if (run.ExceededUplink is { } rate)
+            failures[Exceeded] = new JsonArray(rate.Since.Nanoseconds, rate.BitsPerSecond);
         return failures.Count > 0 ? failures : null;
     }
 
@@ -27,6 +31,9 @@ internal static class GossipJson
         ? new OversizedMessage(
             new SimTime(row[0].GetInt64()), Enum.Parse<MessageKind>(row[1].GetString()!), row[2].GetInt64())
         : null;
+
+    public static RelayRate? Uplink(JsonElement? failures) =>
+        Row(failures, Exceeded) is { } row ? new RelayRate(new SimTime(row[0].GetInt64()), row[1].GetInt64()) : null;
 
     private static JsonElement? Row(JsonElement? failures, string name) =>
         failures is { } known && known.TryGetProperty(name, out JsonElement row) ? row : null;

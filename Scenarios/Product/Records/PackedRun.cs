@@ -81,6 +81,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
                 : [],
             Disruptions = DisruptionJson.Read(root.TryGetProperty(Disruptions, out JsonElement rows) ? rows : null),
             SplitMesh = GossipJson.Mesh(gossip),
+            ExceededUplink = GossipJson.Uplink(gossip),
             Oversized = GossipJson.Message(gossip),
             FinalizedBlocks = root.TryGetProperty(Blocks, out JsonElement blocks) ? blocks.GetInt64() : null,
             Clamps = RuleClamps.Of(Integers(root, Clamps)),

@@ -107,6 +107,7 @@ internal sealed class RunJson
             LatencyQuantiles = Latency_ms ?? [],
             Disruptions = DisruptionJson.Read(Disruptions),
             SplitMesh = GossipJson.Mesh(Gossip),
+            ExceededUplink = GossipJson.Uplink(Gossip),
             Oversized = GossipJson.Message(Gossip),
             FinalizedBlocks = FinalizedBlocks,
             RuleAnswers = RuleAnswers,

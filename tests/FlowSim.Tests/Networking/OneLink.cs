@@ -43,7 +43,7 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
         Gossip gossip = new(new GossipSpec { HopCost = SimDuration.Zero }, nodes, [], [null, null], audiences, links,
             weather, keys, luck, (_, _) => { }, takesShortcuts: true);
         foreach (int node in Both.Members) gossip.SetOnline(SimTime.Zero, node, isOnline: true);
-        return new Transport(new Agenda(Seams.Honest.Queue()), links, new OutboundQueues(2), weather, audiences,
+        return new Transport(new Agenda(new TimingWheel()), links, new OutboundQueues(2), weather, audiences,
             new BroadcastOrder(keys, luck), (_, _) => false, null, listener, HasGossip ? gossip : null);
     }
 }

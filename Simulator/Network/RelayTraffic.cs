@@ -1,0 +1,111 @@
+using FlowSim.Faults;
+
+namespace FlowSim.Network;
+
+/// <summary>The mean rate at which a run's busiest nodes relayed gossip in its busiest period.</summary>
+/// <param name="Since">When that period began.</param>
+internal sealed record RelayRate(SimTime Since, long BitsPerSecond);
+
+/// <summary>Measures the bandwidth that nodes need to relay gossip. It does not affect the run.</summary>
+/// <remarks>Rates are means over periods that end when a disturbance begins or ends, so that calm time does not dilute
+/// them. A node sends the mean number of copies of each of its topics.</remarks>
+internal sealed class RelayTraffic
+{
+    /// <summary>Queues are assumed to absorb a shorter burst.</summary>
+    private static readonly SimDuration ShortestPeriod = SimDuration.FromSeconds(60);
+
+    private readonly Queue<SimTime> boundaries;
+    private readonly List<Tally> tallies = [];
+    private readonly int nodes;
+    private Window period;
+    private RelayRate highest = new(SimTime.Zero, 0);
+
+    public RelayTraffic(int nodes, IEnumerable<Window> disturbances)
+    {
+        this.nodes = nodes;
+        boundaries = new(disturbances.SelectMany(during => new[] { during.From, during.Until }).Order());
+        period = PeriodFrom(SimTime.Zero);
+    }
+
+    /// <summary>Counts a published message.</summary>
+    public void Add(SimTime now, Tally topic, Routes routes, long bytes)
+    {
+        Advance(now);
+        long sent = topic.BitsPerMember(routes, bytes);
+        if (topic.Bits == 0 && sent > 0) tallies.Add(topic);
+        topic.Bits += sent;
+    }
+
+    /// <summary>Ends the run, and returns its highest rate.</summary>
+    public RelayRate Conclude(SimTime end)
+    {
+        Advance(end);
+        SimDuration rest = end - period.From;
+        if (period.From > SimTime.Zero) rest = SimDuration.Max(rest, ShortestPeriod);
+        if (rest > SimDuration.Zero) Close(rest);
+        return highest;
+    }
+
+    private void Advance(SimTime now)
+    {
+        while (period.Until < now)
+        {
+            Close(period.Until - period.From);
+            period = PeriodFrom(period.Until);
+        }
+    }
+
+    private Window PeriodFrom(SimTime start)
+    {
+        while (boundaries.TryDequeue(out SimTime next))
+            if (next > start) return new Window(start, SimTime.Max(next, start + ShortestPeriod));
+        return new Window(start, SimTime.Never);
+    }
+
+    private void Close(SimDuration length)
+    {
+        long[] bits = new long[nodes];
+        foreach (Tally topic in tallies)
+        {
+            foreach (int member in topic.Members) bits[member] += topic.Bits;
+            topic.Bits = 0;
+        }
+
+        tallies.Clear();
+        Int128 rate = (Int128)bits.Max() * SimDuration.NanosecondsPerSecond / length.Nanoseconds;
+        if (rate > highest.BitsPerSecond) highest = new RelayRate(period.From, long.CreateSaturating(rate));
+    }
+
+    /// <summary>What each member of one topic has sent in the current period.</summary>
+    public sealed class Tally(int[] members)
+    {
+        private int version = -1;
+        private long connected;
+        private long copies;
+
+        public int[] Members => members;
+
+        public long Bits { get; set; }
+
+        /// <summary>The mean that a connected member sends of one message. Those that it misses send nothing.</summary>
+        public long BitsPerMember(Routes routes, long bytes)
+        {
+            if (version != routes.Mesh.Version) Count(routes.Mesh);
+            if (connected == 0 || routes.Copies == 0) return 0;
+            return 8 * bytes * copies / connected * routes.Reached / connected;
+        }
+
+        /// <summary>A member sends to all its mesh peers, except the one from which it got the message.</summary>
+        private void Count(TopicMesh mesh)
+        {
+            (version, connected, copies) = (mesh.Version, 0, 1);
+            for (int member = 0; member < members.Length; member++)
+            {
+                int peers = mesh.PeersOf(member).Length;
+                if (peers == 0) continue;
+                connected++;
+                copies += peers - 1;
+            }
+        }
+    }
+}

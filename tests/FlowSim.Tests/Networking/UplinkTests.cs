@@ -1,0 +1,63 @@
+using FlowSim.Tests.Scenarios;
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Networking;
+
+/// <summary>The bandwidth that gossip needs, and the warning if the uplink has less.</summary>
+public sealed class UplinkTests
+{
+    private const string Twenty = "nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }";
+
+    /// <remarks>In a full mesh of five, the leader sends four copies, and each other node three.</remarks>
+    [Test]
+    public void The_need_is_the_published_bytes_times_the_copies_per_node()
+    {
+        RunSpec spec = Some.World(5).WithGossip();
+        spec = spec with { Network = spec.Network with { Sizes = new MessageSizes(1_000_000, 200, 1_000) } };
+        Assert.That(Simulation.Run(spec, []).Relayed?.BitsPerSecond,
+            Is.EqualTo(8e6 / 0.8 * (4 + (4 * 3)) / 5).Within(2).Percent);
+    }
+
+    [Test]
+    public void Calm_time_does_not_dilute_the_need_of_an_outage()
+    {
+        RelayRate? shorter = Need("3m");
+        Assert.That(shorter?.Since, Is.EqualTo(SimTime.FromSeconds(60)));
+        Assert.That(Need("10m"), Is.EqualTo(shorter));
+
+        static RelayRate? Need(string duration) => Simulation.Run(Runs(
+            $"duration: {duration}", "network: { sizes: { proposal: 1kB, timeout: 20kB } }",
+            "faults: [{ crash: { role: consensus, count: 1 }, during: 1m..2m }]")[0].Spec, []).Relayed;
+    }
+
+    [Test]
+    public void A_curve_counts_the_warning_which_fails_nothing_and_is_stored()
+    {
+        using Tiny tiny = new(Text(Twenty, "network: { sizes: { proposal: 1kB } }", "duration: 4m",
+            "faults: [{ crash: { role: consensus, share: 10% }, during: 0s.. }]",
+            "sweep: { uplink: [1Gbps, 300kbps] }"));
+        (int code, string output, _) = tiny.Run();
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(output, Does.Contain("[uplink-exceeded]").And.Not.Contain("No level had a problem"));
+        Assert.That(tiny.Run().Output, Does.Contain("[uplink-exceeded]").And.Contain("0 runs simulated"));
+    }
+
+    /// <remarks>In a lost view, 16 nodes publish 5 kB once or twice. With six copies, each sends 4 to 8 Mbit, every two
+    /// or three seconds.</remarks>
+    [TestCase("uplink: 1Mbps", true)]
+    [TestCase("uplink: 10Mbps", false)]
+    [TestCase("uplink: unlimited", false)]
+    [TestCase("uplink: 1Mbps, broadcast: direct", false)]
+    public void Only_relays_beyond_the_uplink_are_warned_of(string network, bool isWarned)
+    {
+        ScenarioResult result = Simulate.Yaml(Text(Twenty, $"faults: [{Crash}]", "duration: 2m",
+            $"network: {{ {network}, sizes: {{ proposal: 1kB, timeout: 5kB }} }}")).Scenarios[0];
+        Assert.That(result.Findings.Any(finding => finding.Code is UplinkFindings.Code), Is.EqualTo(isWarned));
+    }
+
+    [TestCase(1_000_000, "1")]
+    [TestCase(1_000_001, "1.1")]
+    [TestCase(504_000, "0.51")]
+    public void A_need_is_rounded_up(long rate, string megabits) =>
+        Assert.That(UplinkFindings.Need(rate, runs: 1).Text, Is.EqualTo($"nodes need {megabits} Mbit/s"));
+}
