@@ -34,12 +34,7 @@ public static class ResultText
     public static ScenarioResult WithAnswer(ScenarioResult result)
     {
         (Statement statement, ArmLabels labels) = (Of(result), new(result));
-        // Programs may read the claims that earlier releases made about a sweep.
-        bool isRetold = result is { Curve.IsRanked: true } or { Lowest.VersusOwn: not null };
-        IEnumerable<AnswerClaim> claims = !isRetold ? statement.Claims
-            : Of(result with { Curve = null, Lowest = null }).Claims.Concat(statement.Claims
-                .Where(one => one.Topic is Topic.Sweep)
-                .Select(one => one.Rank < ClaimRank.Detail ? one with { Rank = ClaimRank.Detail } : one));
+        IEnumerable<AnswerClaim> claims = RankedSweep.AddedTo(statement.Claims, result);
         return Qualification.Applied(result) with
         {
             Answer = statement.Answer,

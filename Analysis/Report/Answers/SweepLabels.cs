@@ -60,8 +60,19 @@ internal static class SweepLabels
     {
         FactorKind.Series => level.Text,
         FactorKind.Size => $"{level.Text} {Digits.InLowerCase(level.Label)}",
-        _ => $"{Digits.InLowerCase(level.Label).Replace(":", "")} {level.Text}",
+        _ => $"{Axis(level)} {level.Text}",
     };
+
+    /// <summary>A level's factor inside a sentence.</summary>
+    public static string Axis(FactorLevel level) => Digits.InLowerCase(level.Label).Replace(":", "");
+
+    /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
+    public static string Listed(FactorLevel[] levels) =>
+        InWords(levels[0] with { Text = Strings.Capped(levels.Select(level => level.Text).Distinct(), "and") });
+
+    /// <summary>For instance <c>from 7 to 16 consensus nodes</c>.</summary>
+    public static string Span(FactorLevel start, FactorLevel end) =>
+        $"from {InWords(start with { Text = $"{start.Text} to {end.Text}" })}";
 
     /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)

@@ -78,8 +78,8 @@ internal static class TopicCatalogue
     private static Claims OfSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Estimates.Count: 0 } => Scores(result.Scoreboard),
-        { Curve: { } curve } => new CurveText(result, curve).Of(),
-        { Committees: { } committees } => new CommitteeText(result, committees).Of(),
+        { Curve: { } curve } => new CurveText(result).Of(curve),
+        { Committees: { } committees } => new CurveText(result).Of(committees),
         _ when LoadText.Leads(result) => new Claims(Topic.Study)
         {
             Caveats = [ContrastText.Evidence(null, result.Seeds)],

@@ -19,8 +19,8 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
     private IEnumerable<string> Charted => result.Subject is AnswerSubject.Liveness
-        ? SweepText.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
-        : SweepText.Metrics(result);
+        ? SweepTable.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
+        : SweepTable.Metrics(result);
 
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmText.ArmOf(result, set))];
 

@@ -153,7 +153,20 @@ internal sealed record Curves(
 {
     /// <summary>The levels whose texts label the rows.</summary>
     internal IReadOnlyList<FactorLevel> Levels { get; init; } = [];
+
+    /// <summary>The levels from left to right.</summary>
+    public IReadOnlyList<AxisStop> Stops =>
+        [.. Axis.Stops.Zip(Axis.Places, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];
+
+    /// <inheritdoc cref="LevelAxis.Spacing"/>
+    public string Spacing => Axis.Spacing;
+
+    private LevelAxis Axis => new(Levels, columns: 2);
 }
+
+/// <summary>A level on the horizontal axis.</summary>
+/// <param name="Place">From 0 to the number of levels minus one.</param>
+internal sealed record AxisStop(string Label, double Place, bool IsNumber);
 
 /// <summary>Cumulative distributions of the finality latency.</summary>
 /// <param name="Shares">The cumulative probabilities at which the curves are sampled.</param>

@@ -65,7 +65,7 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
         }
 
         // The sweep's tables have halts only if there are any.
-        IEnumerable<string> tabled = result.Decides is [] ? [] : SweepText.Metrics(result);
+        IEnumerable<string> tabled = result.Decides is [] ? [] : SweepTable.Metrics(result);
         IEnumerable<string> asked = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
         return asked.Take(1).Concat(tabled).Concat(asked.Concat(limited).Except([WindowMetrics.Halted.Name]));
     }

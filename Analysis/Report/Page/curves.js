@@ -1,7 +1,8 @@
 // Estimates against the levels of a swept factor: a line per series, and a panel per level of the second factor.
 
 /**
- * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[] }} panel
+ * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[], spacing: string,
+ *   stops: { label: string, place: number, isNumber: boolean }[] }} panel
  * @param {Scenario} scenario
  */
 kinds.curves = (panel, scenario) => {
@@ -13,24 +14,40 @@ kinds.curves = (panel, scenario) => {
   const symptomRing = (cx, cy) => shape('circle', { cx, cy, r: 8, class: 'wrong' });
 
   /**
-   * Levels are evenly spaced. A level's marks are offset so that equal values stay visible.
+   * The labels of the first level, the last, and those between them that have room.
+   * @param {(place: number) => number} xOf
+   * @param {number} y
+   */
+  const levelLabels = (xOf, y) => {
+    const all = panel.stops.map(({ label, place }) => ({ label, x: xOf(place), half: widthOf(label, 13) / 2 + 3 }));
+    const last = all[all.length - 1];
+    let free = -Infinity;
+    return all.flatMap(({ label, x, half }, i) => {
+      const isEnd = i === 0 || i === all.length - 1;
+      if (!isEnd && (x - half < free || x + half > last.x - last.half)) return [];
+      free = x + half;
+      return [shape('text', { x, y, 'text-anchor': 'middle' }, label)];
+    });
+  };
+
+  /**
+   * A number's marks stand at its value, and grow if others cover them. Those of a name stand side by side.
    * @param {Facet} facet
    * @param {{ from: number, to: number, top: number, bottom: number }} box
    */
   const drawFacet = (facet, { from, to, top, bottom }) => {
     const y = scaleOf([0, ...values.some(one => one !== 0) ? values : [1]], bottom - 7, top + titleHeight + 7, 0);
-    const step = (to - from) / facet.rows.length, aside = Math.min(12, step * 0.7 / panel.series.length);
-    const every = Math.ceil(Math.max(...facet.rows.map(row => widthOf(row.label, 13) + 6)) / step);
-    const last = facet.rows.length - 1;
-    /** @param {number} i */
-    const isLabelled = i => i === 0 || i === last || (i % every === 0 && i + every <= last);
+    const step = (to - from) / panel.stops.length, aside = Math.min(12, step * 0.7 / panel.series.length);
+    /** @param {number} place */
+    const xOf = place => from + (place + 0.5) * step;
     const axis = yAxis(y, from, to, facet.axis), middle = (from + to) / 2;
     if (from > left) for (const text of axis.querySelectorAll('text')) text.remove();
-    axis.append(...facet.rows.flatMap((row, i) => !isLabelled(i) ? []
-      : [shape('text', { x: from + (i + 0.5) * step, y: bottom + 14, 'text-anchor': 'middle' }, row.label)]),
-    fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, panel.factor, to - from, 13));
-    const points = facet.rows.flatMap((row, i) => row.marks.map(mark =>
-      ({ mark, x: from + (i + 0.5) * step + (mark.series - (panel.series.length - 1) / 2) * aside })));
+    const title = panel.spacing ? `${panel.factor} (${panel.spacing})` : panel.factor;
+    axis.append(...levelLabels(xOf, bottom + 14),
+      fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, title, to - from, 13));
+    const points = panel.stops.flatMap(({ label, place, isNumber }) =>
+      facet.rows.filter(row => row.label === label).flatMap(row => row.marks).map(mark =>
+        ({ mark, x: xOf(place) + (isNumber ? 0 : (mark.series - (panel.series.length - 1) / 2) * aside) })));
     return shape('g', {},
       shape('rect', { x: from, y: y.to - 7, width: to - from, height: y.from - y.to + 14, class: 'back' }), axis,
       ...allowedArea(scaleOf([], from, to), y, null, facet.band),
@@ -41,13 +58,16 @@ kinds.curves = (panel, scenario) => {
       ...points.map(({ mark, x }) => {
         const { colour } = panel.series[mark.series], hasInterval = mark.low !== null || mark.high !== null;
         const story = mark.story + (mark.symptoms ? ` Symptoms: ${mark.symptoms}.` : '');
+        const covering = points.filter(one => one.mark.series > mark.series && one.x === x
+          && Math.abs(y.at(one.mark.value) - y.at(mark.value)) < 2);
+        const radius = 4.5 + 2 * Math.min(covering.length, 3);
         return pressable(colourClass(colour), story,
           () => tell(story,
             mark.set ? commandOf({ ...scenario, name: mark.scenario ?? scenario.name }, mark.set) : ''),
-          shape('rect', { x: x - aside / 2, y: y.to, width: aside, height: y.from - y.to, class: 'field' }),
-          ...hasInterval ? [shape('path', { class: 'whisker light',
+          shape('circle', { cx: x, cy: y.at(mark.value), r: radius + 2, class: 'field' }),
+          ...hasInterval ? [shape('path', { class: 'whisker light', 'pointer-events': 'none',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],
-          marker(colour, x, y.at(mark.value), mark.isCensored, 4.5),
+          marker(colour, x, y.at(mark.value), mark.isCensored, radius),
           ...mark.sign ? [shape('text', { x: x + 8, y: y.at(mark.value) - 4 }, mark.sign)] : [],
           ...mark.symptoms ? [symptomRing(x, y.at(mark.value))] : []);
       }));

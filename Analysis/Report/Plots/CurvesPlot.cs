@@ -97,11 +97,11 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
 
     private void DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
     {
-        // A level's marks are offset, so that equal values stay visible.
-        double nearest = levels.Places.Zip(levels.Places.Skip(1), (one, next) => next - one).DefaultIfEmpty(1).Min();
-        double aside = Math.Min(30, 0.6 * nearest * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
+        // Only the marks of a name stand side by side, as a number's would seem to have other values.
+        double room = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
         var points = (from row in facet.Rows
                       let level = levels.IndexOf(row.Label)
+                      let aside = levels.Stops[level].Value is null ? room : 0
                       from mark in row.Marks
                       let at = x.At(levels.Places[level]) + aside * (mark.Series - (chart.Series.Count - 1) / 2.0)
                       select (Mark: mark, Level: level, X: at, Y: y.At(mark.Value))).ToArray();
@@ -111,15 +111,19 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
             if (y.IntervalOf(point.Mark) is var (low, high)) canvas.Whisker(point.X, low, point.X, high, color);
             // Nothing lies between two names, so no line joins them.
             if (levels.Stops[point.Level].Value is null) continue;
-            (int, int) previous = (point.Mark.Series, point.Level - 1);
-            foreach (var before in points.Where(one => (one.Mark.Series, one.Level) == previous))
+            var earlier = points.Where(one => one.Mark.Series == point.Mark.Series && one.Level < point.Level);
+            foreach (var before in earlier.TakeLast(1))
                 canvas.Line(before.X, before.Y, point.X, point.Y, color, 3);
         }
 
         PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
         foreach ((Mark mark, _, double across, double up) in points)
         {
-            canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored);
+            // A mark grows with those that cover it, so that equal values stay visible.
+            int covering = points.Count(one =>
+                one.Mark.Series > mark.Series && one.X == across && Math.Abs(one.Y - up) < 3);
+            double size = 1 + 0.35 * Math.Min(covering, 3);
+            canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored, size);
             string footnote = mark.Symptoms is "" ? "" : $"[{Letters(Array.IndexOf(problems, mark.Symptoms))}]";
             labels.Write(mark.Sign + footnote, across, up, footnote is "" ? Colors.Black : NodeGlyphs.Bad);
         }

@@ -124,7 +124,7 @@ internal sealed class PlotCanvas(Plot plot)
 
     /// <summary>Draws an estimate with a shape that tells its series without colour.</summary>
     /// <param name="series">A <see cref="Page.Series.Colour"/>.</param>
-    public void Mark(double x, double y, int series, bool isHollow = false)
+    public void Mark(double x, double y, int series, bool isHollow = false, double size = 1)
     {
         (int corners, double turn, double radius, double waist) = Markers[StyleOf(series) % Markers.Length];
         Shape([.. Enumerable.Range(0, corners).Select(Corner)], isHollow ? Colors.White : ColorOf(series),
@@ -132,7 +132,7 @@ internal sealed class PlotCanvas(Plot plot)
 
         (double, double) Corner(int i)
         {
-            double angle = Math.Tau * (i + turn) / corners, reach = i % 2 == 0 ? radius : radius * waist;
+            double angle = Math.Tau * (i + turn) / corners, reach = size * (i % 2 == 0 ? radius : radius * waist);
             return (x + reach * Math.Sin(angle), y - reach * Math.Cos(angle));
         }
     }

@@ -30,7 +30,7 @@ internal sealed class Scale
 
     private bool IsSigned { get; }
 
-    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
+    public static string TextOf(double value) => Page.LevelAxis.TextOf(value);
 
     public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
 

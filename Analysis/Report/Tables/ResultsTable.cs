@@ -61,7 +61,9 @@ internal static class ResultsTable
         IEnumerable<KeyColumn> columns = table.Header.Select((heading, column) =>
             new KeyColumn(heading, [.. table.Cells.Select(row => new KeyCell(row[column]))])
             { IsLabel = column < table.LabelColumns });
-        return new KeyTable(Digits.InLowerCase(table.Title), [.. table.Rows.Select(row => new KeyRow(row[0]))],
+        IEnumerable<KeyRow> rows =
+            table.Rows.Select((row, i) => new KeyRow(row[0]) { Group = table.Groups.ElementAtOrDefault(i) ?? "" });
+        return new KeyTable(Digits.InLowerCase(table.Title), [.. rows],
             [.. columns.Skip(1)], descriptions.Noted([table])[0].Notes)
         { Corner = table.Header[0] };
     }

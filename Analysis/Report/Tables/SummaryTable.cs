@@ -38,6 +38,18 @@ public sealed record SummaryTable(
     /// <summary>How many columns name a row.</summary>
     internal int LabelColumns { get; init; } = 1;
 
+    /// <summary>The heading above each row, as Results prints it; empty for none.</summary>
+    internal IReadOnlyList<string> Groups { get; init; } = [];
+
+    /// <summary>The same with each row's heading as its second label.</summary>
+    internal SummaryTable Ungrouped() => Groups is [] ? this : this with
+    {
+        Header = [Header[0], "", .. Header.Skip(1)],
+        Cells = [.. Cells.Zip(Groups, (row, group) => (Prose[])[row[0], Digits.InLowerCase(group), .. row.Skip(1)])],
+        LabelColumns = LabelColumns + 1,
+        Groups = [],
+    };
+
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>

@@ -1,63 +1,104 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The tables of an upgrade study's sweep, with a column for each level of its first factor.</summary>
-/// <param name="asked">The metrics that the Answer tells.</param>
-internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, string[] asked)
+internal sealed class SweepTable(ScenarioResult result)
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string[] levels =
+    private readonly string[] asked = [.. CurveText.Asked(result)];
+
+    private readonly StudyArm[][] lines = [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))
+        .GroupBy(line => line[0].Series).SelectMany(same => same)];
+
+    private string[] Levels => field ??=
         [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct()];
 
-    /// <summary>A table per metric and condition.</summary>
+    /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
+    public bool HasLowerBounds => Metrics(result).Any(shown =>
+        MetricCatalogue.Named(shown).IsOfWindow && Any(result, shown, one => one.Censoring is Bound.AtLeast));
+
+    /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
+    /// divergence, and halts if there are any.</summary>
+    public static string[] Metrics(ScenarioResult result) =>
+    [
+        .. Explained(result).Union(
+            Any(result, WindowMetrics.Halted.Name, one => one.Value > 0) ? [WindowMetrics.Halted.Name] : []),
+    ];
+
+    /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
+    /// those have no values or are zero by construction.</summary>
+    private static string[] Explained(ScenarioResult result)
+    {
+        string main = ExposureFigures.Shown(result, ArmText.MainMetric(result));
+        MetricDefinition known = MetricCatalogue.Named(main);
+        if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
+        IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
+            .Where(part => Any(result, part, one => one.High > 0));
+        return [.. parts.Prepend(main).Distinct()];
+    }
+
+    private static bool Any(ScenarioResult result, string metric, Func<IntervalEstimate, bool> isSo) =>
+        result.Conditions.Any(condition => result.Sets.Any(set =>
+            result.Find(metric, set, condition)?.Estimate is { } estimate && isSo(estimate)));
+
+    /// <summary>A table per metric and condition, with all that the Answer tells.</summary>
     public IEnumerable<SummaryTable> All() =>
-        from shown in SweepText.Metrics(result)
+        from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, asked).Select(Shown))
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
-        select Table([shown], [condition]);
+        select Table([shown], [condition]).Ungrouped();
 
     /// <summary>The deciding metrics and what explains them, under all conditions; null if the main one is weighted by
     /// their chances, or a latency needs its periods and causes beside it.</summary>
     public SummaryTable? Key()
     {
+        if (asked is []) return null;
         if (result.Conditions.Count > 1 && Digits.IsWeighted(result, ArmText.MainMetric(result))) return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
         IEnumerable<string> causes = UpgradeColumns.Metrics(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
-        return Table([.. asked.Concat(causes).Select(metric => ExposureFigures.Shown(result, metric))
-            .Distinct()], result.Conditions);
+        return Table([.. asked.Concat(causes).Select(Shown).Distinct()], result.Conditions);
     }
 
-    /// <summary>A row per series, condition and metric.</summary>
+    private string Shown(string metric) => ExposureFigures.Shown(result, metric);
+
+    /// <summary>A row per line, under a heading for each metric and condition.</summary>
     private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
     {
-        var rows = (from line in lines.GroupBy(one => one[0].Series).SelectMany(same => same)
-                    from condition in conditions
+        var rows = (from condition in conditions
                     from metric in metrics
+                    from line in lines
                     from row in Rows(line, metric, condition)
-                    where row.Label == Label(metrics[0]) || row.Cells.Any(one => one?.Figure?.Value > 0)
-                        || (ReadoutLeads.IsOfDivergence(metric) && metric != ExposureMetrics.Starts.Name
-                            && row.Cells.Any(one => one is not null))
-                    select (First: line[0], Condition: condition, row.Label, row.Cells)).ToArray();
-        bool hasLabels = rows.Any(row => row.Label != rows[0].Label);
-        Prose[][] printed = [.. rows.Select(row => (Prose[])
-        [
-            row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
-                + (row.First.Panel is "" ? "" : PlainTable.GroupMark + row.First.Panel),
-            .. Labels(Digits.Heading(row.Condition), row.Label), .. row.Cells.Select(cell => cell?.Content ?? "-"),
-        ])];
+                    where row.Label == Label(metrics[0]) || IsTelling(metric, row.Cells)
+                    let heading = row.Label + (conditions.Count > 1 ? Digits.Under(condition, result) : "")
+                    select (Heading: heading, Cells: Printed(line[0], row.Cells)))
+            .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
+        Prose[][] printed = [.. rows.Select(row => row.Cells)];
         bool hasZero = printed.SelectMany(row => row).Any(cell => cell.Text.EndsWith('†'));
-        return new SummaryTable(Title(metrics[0], conditions), ["", .. Labels("", ""), .. levels], printed,
-            hasZero ? [DivergenceRows.ZeroNote] : [])
-        { LabelColumns = 1 + Labels("", "").Length };
+        SummaryTable table =
+            new(Title(metrics[0], conditions), ["", .. Levels], printed, hasZero ? [DivergenceRows.ZeroNote] : []);
+        if (rows.All(row => row.Heading == rows[0].Heading)) return table;
+        return table with { Groups = [.. rows.Select(row => Digits.Capitalized(row.Heading))] };
+    }
 
-        string[] Labels(string condition, string metric) =>
-            [.. conditions.Count > 1 ? [condition] : (string[])[], .. hasLabels ? [metric] : (string[])[]];
+    private static Prose[] Printed(StudyArm first, KeyCell?[] row)
+    {
+        string name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+        if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
+        return [name, .. row.Select(cell => cell?.Content ?? "-")];
+    }
+
+    /// <summary>Halts and exposed starts need no row of zeros.</summary>
+    private static bool IsTelling(string metric, KeyCell?[] row)
+    {
+        bool keepsZeros = Tally.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
+        return row.Any(cell => cell is not null && (keepsZeros || cell.Figure?.Value > 0));
     }
 
     private string Title(string metric, IReadOnlyList<string> conditions)
@@ -78,7 +119,7 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
 
         KeyCell?[] Row(Func<string, KeyCell?> cell) =>
         [
-            .. levels.Select(level => Array.Find(line, arm => arm.Factors[0].Text == level)?.Set switch
+            .. Levels.Select(level => Array.Find(line, arm => arm.Factors[0].Text == level)?.Set switch
             {
                 null => null,
                 var set when result.IsCancelled(set, condition) => new KeyCell(OverrideText.NotTested),
@@ -92,8 +133,8 @@ internal sealed class SweepTable(ScenarioResult result, StudyArm[][] lines, stri
     {
         var known when known == ExposureMetrics.Diverged => "diverged nodes",
         var known when known == ExposureMetrics.Starts => "exposed starts",
-        var known when known == WindowMetrics.Diverged => "of all nodes",
-        var known when metric != asked[0] && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
+        var known when known == WindowMetrics.Diverged => "diverged share of all nodes",
+        var known when metric != asked.FirstOrDefault() && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
             known.Called + PeriodText.Over(result, metric),
         var known => known.Called + CompressionText.ClockOf(result, metric),
     };

@@ -26,7 +26,7 @@ internal sealed class ArmText(ScenarioResult result)
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
-    private SweepText? Sweep { get; } = new SweepText(result) is { HasLines: true } lines ? lines : null;
+    private SweepTable? Sweep { get; } = SweepTrend.HasLines(result) ? new(result) : null;
 
     /// <summary>Whether the conclusion is on the sets that flow-go supports.</summary>
     private bool IsOfToday => result.Decision is { } decision && Sweep is null
@@ -52,7 +52,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (result is not { Curve: null, Decision: { } decision })
             return claims with { Provisos = [("rejoins", rejoins)] };
         claims = claims with { Favoured = Favoured(decision) };
-        claims = Sweep is null ? Ranked(claims, decision) : new SweepText(marked).AddedTo(claims) with
+        claims = Sweep is null ? Ranked(claims, decision) : new CurveText(result).AddedTo(claims) with
         {
             Details = [.. result.Decides.Select(new ReadoutCounts(result, new(result)).CalculatedRisk),
                 .. LimitText.Standings(result, decision, new(result))],
@@ -141,8 +141,8 @@ internal sealed class ArmText(ScenarioResult result)
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Caveats = DivergenceAnswer.Gaps(divergence),
-            Key = Sweep?.Table.Key(),
-            Tables = [.. Sweep?.Table.All() ?? Tables(isExplained: cases.Length > 0), .. cases],
+            Key = Sweep?.Key(),
+            Tables = [.. Sweep?.All() ?? Tables(isExplained: cases.Length > 0), .. cases],
             Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told), .. Drawbacks(divergence)] : [],
             Notes = [.. Notes(Sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
@@ -170,7 +170,7 @@ internal sealed class ArmText(ScenarioResult result)
     private string[] Favoured(Decision decision)
     {
         if (HasNoPair) return [];
-        if (Sweep is not null) return Sweep.Compared;
+        if (Sweep is not null) return SweepTrend.Favoured(result);
         if (IsOfToday) return downtime.Favoured();
         return !IsDecided && AsksForRates ? [] : DecisionText.Favoured(result, decision);
     }
@@ -292,7 +292,7 @@ internal sealed class ArmText(ScenarioResult result)
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
-    private IEnumerable<Prose> Notes(SweepText? sweep)
+    private IEnumerable<Prose> Notes(SweepTable? sweep)
     {
         if (sweep is null)
         {

@@ -5,81 +5,120 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reads out the cells of Results at both ends of a curve's lines, in one metric.</summary>
-internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string metric)
+/// <summary>Reads out the cells of Results at both ends of a sweep's lines, in one metric and condition. One line gets
+/// a sentence, and several get a list.</summary>
+internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string metric, string condition)
 {
-    /// <summary>Of more lines, the Answer has the two that end lowest and highest.</summary>
-    private const int MostLines = 4;
+    /// <summary>Of more lines, the Answer has those of each strategy that end lowest and highest.</summary>
+    private const int MostLines = 6;
 
     private readonly ResultCells cells = new(result);
 
-    /// <summary>The sets whose values it gives.</summary>
-    public IEnumerable<string> Quoted => Told.SelectMany(line => new[] { line.Points[0].Set, line.Points[^1].Set });
+    /// <summary>The words that follow a line's values.</summary>
+    public Func<CurveLine, string> Verdict { get; init; } = _ => "";
 
-    /// <summary>The first condition that measures the metric; null for none.</summary>
-    private string? Condition { get; } = FirstMeasuring(result, metric);
+    /// <summary>The sets whose values it gives.</summary>
+    public IEnumerable<string> Quoted => Told.SelectMany(Stops).Select(point => point.Set);
+
+    public bool HasEveryLine => Told.Length == lines.Length;
 
     private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
 
-    private CurveLine[] Told
-    {
-        get
-        {
-            if (lines.Length <= MostLines) return lines;
-            CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(line.Points[^1].Set) ?? double.PositiveInfinity)];
-            return [sorted[0], sorted[^1]];
-        }
-    }
+    private CurveLine[] Told => field ??= lines.Length <= MostLines ? lines
+        : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
 
-    /// <summary>The same without the lines that are 0 throughout.</summary>
-    public CurveEnds WithoutZeros() =>
-        new(result, [.. lines.Where(line => line.Points.Any(point => ValueOf(point.Set) > 0))], metric);
+    /// <summary>Whether the list's heading can name the levels of all its values.</summary>
+    private bool SharesEnds => Counted is null && Told.All(line => Stops(line).Length == 2 && !IsFlat(line))
+        && Told.Select(Span).Distinct().Count() == 1;
 
     public Prose Text()
     {
-        if (Condition is null)
-        {
-            return result.Decides is [] ? Say($"No run measured {MetricCatalogue.Named(metric).Called}.")
-                : Say($"{Digits.Capitalized(DecisionText.NotMeasured(metric))}.");
-        }
-
-        IEnumerable<Prose> sentences = Told.GroupBy(line => Values(line, isFirst: false).Text)
-            .Select((alike, i) => Sentence([.. alike], isFirst: i == 0));
-        return Join(" ", sentences) + (lines.Length > MostLines ? " The other lines end between these." : "");
+        CurveLine[][] items = [.. Told.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
+        Prose text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
+        return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
 
-    private static string? FirstMeasuring(ScenarioResult result, string metric)
+    private static string Names(CurveLine[] alike) => Joined(alike.Select(line => line.Name), "and");
+
+    private static string Span(CurveLine line) => SweepLabels.Span(line.Points[0].Level, line.Points[^1].Level);
+
+    private Prose Sentence(CurveLine[] alike)
     {
-        ResultCells cells = new(result);
-        return result.Conditions.FirstOrDefault(there => result.Sets.Any(set => cells.Of(metric, set, there) != null));
+        string with = alike[0].Name is "" ? "" : $"with {Names(alike)}, ";
+        string subject = Digits.Capitalized(with + Subject());
+        return $"{subject} {Verb()}{Values(alike[0], namesAxis: true)}{Verdict(alike[0])}.";
     }
 
-    private double? ValueOf(string set) => cells.Of(metric, set, Condition ?? result.Conditions[0])?.Figure?.Value
-        ?? result.Find(metric, set, Condition)?.Compared?.Value;
-
-    private Prose Sentence(CurveLine[] alike, bool isFirst)
+    private Prose Heading()
     {
-        string with = alike[0].Name is "" ? "" : $"with {Joined(alike.Select(line => line.Name), "and")}, ";
-        return $"{Digits.Capitalized(with + Subject(isFirst))} {Values(alike[0], isFirst)}.";
+        string axis = SharesEnds ? Span(Told[0]) : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
+        return $"{Digits.Capitalized(Subject())}, {axis}:";
     }
 
-    private string Subject(bool isFirst)
+    private Prose Item(CurveLine[] alike)
     {
-        string under = isFirst ? Digits.Under(Condition, result, metric) : "";
-        if (Counted is { } tally) return $"{tally.Event}{(result.Conditions.Count > 1 ? under : "")} in";
-        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(metric));
-        if (!isFirst) return isPlural ? "they are" : "it is";
+        CurveLine line = alike[0];
+        Prose values = SharesEnds ? Join(" to ", Stops(line).Select(point => Words(point.Set))) : Values(line);
+        return $"{Names(alike)}: {values}{Verdict(line)}";
+    }
+
+    private string Subject()
+    {
+        if (Counted is { Rate.DependsOnWindow: true } rate) return rate.Event + Digits.Under(condition, result, metric);
+        if (Counted is { } tally) return tally.Event + Digits.Under(condition, result);
         return new ReadoutNames(result).Metric(metric) + CompressionText.ClockOf(result, metric)
-            + $"{under} {(isPlural ? "are" : "is")}";
+            + Digits.Under(condition, result, metric);
     }
 
-    private Prose Values(CurveLine line, bool isFirst)
+    private string Verb()
+    {
+        if (Counted is not null) return "";
+        return Digits.IsPlural(MetricCatalogue.Named(metric)) ? "are " : "is ";
+    }
+
+    /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>
+    private Prose Values(CurveLine line, bool namesAxis = false)
+    {
+        (string set, FactorLevel level) = line.Points[0];
+        Prose first = Words(set, hasNoun: true);
+        if (IsFlat(line)) return $"{first} at every level{(namesAxis ? $" {Span(line)}" : "")}";
+        Prose start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : level.Text)}";
+        IEnumerable<Prose> rest = Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {one.Level.Text}"));
+        return Joined(rest.Prepend(start), "and");
+    }
+
+    private Prose Words(string set, bool hasNoun = false)
+    {
+        Prose value = cells.Words(metric, set, condition);
+        if (Counted is not { } tally || cells.Of(metric, set, condition) is null) return value;
+        return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
+    }
+
+    /// <summary>A line's ends, and between them the peak of an upgrade's harm, which they would hide.</summary>
+    private (string Set, FactorLevel Level)[] Stops(CurveLine line)
     {
         var (start, end) = (line.Points[0], line.Points[^1]);
-        string noun = Counted is { } tally && ValueOf(start.Set) is not null ? $" {tally.NounFor(0)}" : "";
-        string level = isFirst ? SweepLabels.InWords(start.Level) : start.Level.Text;
-        Prose first = $"{cells.Words(metric, start.Set, Condition)}{noun} at {level}";
-        if (line.Points.Count == 1) return first;
-        return $"{first} and {cells.Words(metric, end.Set, Condition)} at {end.Level.Text}";
+        if (line.Points.Count == 1) return [start];
+        if (!IsOfUpgrade) return [start, end];
+        var peak = line.Points.MaxBy(point => ValueOf(point.Set));
+        double atEnds = Math.Max(ValueOf(start.Set) ?? 0, ValueOf(end.Set) ?? 0);
+        return ValueOf(peak.Set) > atEnds ? [start, peak, end] : [start, end];
     }
+
+    private bool IsOfUpgrade => MetricCatalogue.Named(metric).IsOfWindow;
+
+    private bool IsFlat(CurveLine line) => IsOfUpgrade && line.Points.Count > 1
+        && line.Points.Select(point => Words(point.Set)).Distinct().Count() == 1;
+
+    private string? StrategyOf(CurveLine line) =>
+        result.Arms.FirstOrDefault(arm => arm.Set == line.Points[0].Set)?.Strategy;
+
+    private CurveLine[] Extremes(IEnumerable<CurveLine> some)
+    {
+        CurveLine[] sorted = [.. some.OrderBy(line => ValueOf(line.Points[^1].Set) ?? double.PositiveInfinity)];
+        return [sorted[0], sorted[^1]];
+    }
+
+    private double? ValueOf(string set) =>
+        cells.Of(metric, set, condition)?.Figure?.Value ?? result.Find(metric, set, condition)?.Compared?.Value;
 }

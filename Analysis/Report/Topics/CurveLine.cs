@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Result;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -7,8 +8,35 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Points">From the mildest level to the harshest; words stay as written.</param>
 internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorLevel Level)> Points)
 {
-    /// <summary>The lines of the sets that were run.</summary>
-    public static CurveLine[] All(ScenarioResult result, string axis)
+    /// <summary>The lines of the sets that were run: along the environment, a node count, or a study's first factor.
+    /// </summary>
+    public static CurveLine[] All(ScenarioResult result)
+    {
+        if (result.Curve is { } curve) return OfEnvironment(result, curve.Axis);
+        if (result.Committees is { } committees) return OfSizes(result, committees);
+        return [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set))).Select(OfArms)];
+
+        CurveLine OfArms(StudyArm[] arms)
+        {
+            string axis = arms[0].Factors[0].Factor;
+            return new(NameOf(result, arms[0].Set, level => level.Factor != axis),
+                [.. arms.Select(arm => (arm.Set, arm.Factors[0]))]);
+        }
+    }
+
+    /// <summary>A set's name by some of its levels, such as <c>min timeout 2s</c>.</summary>
+    public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
+    {
+        if (!result.LevelsOf(set).Any()) return Marked(result, set, set);
+        IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
+        IEnumerable<string> levels = result.LevelsOf(set).Where(isNamed).Select(SweepLabels.InWords);
+        return Marked(result, set, string.Join(" + ", series.Concat(levels)));
+    }
+
+    private static string Marked(ScenarioResult result, string set, string name) =>
+        name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
+
+    private static CurveLine[] OfEnvironment(ScenarioResult result, string axis)
     {
         // A set whose runs all violated an invariant has only a problem.
         HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(one => one.Set)];
@@ -20,16 +48,29 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         ];
     }
 
-    /// <summary>A set's name by some of its levels, such as <c>min timeout 2s</c>.</summary>
-    public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
+    private static CurveLine[] OfSizes(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
-        IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
-        string name = !result.LevelsOf(set).Any() ? set
-            : string.Join(" + ", series.Concat(result.LevelsOf(set).Where(isNamed).Select(SweepLabels.InWords)));
-        return name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
+        CommitteeResult[][] lines =
+            [.. committees.GroupBy(one => one.Settings).Select(line => line.OrderBy(one => one.Size).ToArray())];
+        return [.. lines.Select(line => new CurveLine(
+            Marked(result, line[0].Set, Name(line)), [.. line.Select(one => (one.Set, SizeOf(one)))]))];
+
+        string Name(CommitteeResult[] line) => line switch
+        {
+            _ when lines.Length == 1 => "",
+            [var only] => only.Set,
+            [{ Settings: "" }, ..] => "the scenario's settings",
+            _ => line[0].Settings,
+        };
     }
 
+    private static FactorLevel SizeOf(CommitteeResult set) =>
+        new(Strings.NodesOf(set.Varied), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
+
     /// <summary>A word such as <c>none</c> or <c>unlimited</c> comes before the numbers.</summary>
-    private static double? Harshness(FactorLevel level) =>
-        level.Value is { } value ? (level.IsHigherMilder ? -1 : 1) * Math.Abs(value) : null;
+    private static double? Harshness(FactorLevel level)
+    {
+        if (level.Value is not { } value) return null;
+        return level.IsHigherMilder ? -Math.Abs(value) : Math.Abs(value);
+    }
 }

@@ -28,8 +28,8 @@ internal sealed class CurveProblems
         ];
     }
 
-    /// <summary>The code of a problem whose runs another sentence counts; null for none.</summary>
-    public string? Counted { get; init; }
+    /// <summary>The codes of the problems whose runs other sentences count.</summary>
+    public IReadOnlyList<string> Counted { get; init; } = [];
 
     /// <summary>The first problem of each line, with all its sets.</summary>
     public HashSet<(string Code, string? Set)> Told => field ??=
@@ -47,8 +47,8 @@ internal sealed class CurveProblems
     /// <summary>The key with which the runs would show the first problem; null if they are long enough.</summary>
     public static string? Duration(ScenarioResult result)
     {
-        if (result is not { Curve: { } curve, Arms: [] }) return null;
-        CurveProblems problems = new(result, CurveLine.All(result, curve.Axis));
+        if (result is not { Curve: not null, Arms: [] }) return null;
+        CurveProblems problems = new(result, CurveLine.All(result));
         double? needed = problems.Milder.SelectMany(point => problems.Unjudged(point.Set))
             .SelectMany(run => new[] { 2 * run.Periods?.End.TotalSeconds, AmpleViews * run[ViewTimes.Mean.Name] })
             .Max();
@@ -62,7 +62,7 @@ internal sealed class CurveProblems
     {
         string gaps = string.Join(", and ", Gaps());
         if (onsets.Any(onset => onset.First is not null))
-            return First() + (gaps is "" ? "" : $" Problems may begin earlier: {gaps}.");
+            return First() + (gaps is "" ? "" : $"\nProblems may begin earlier: {gaps}.");
         return gaps is "" ? "No level had a problem." : $"It is unknown whether a level has a problem: {gaps}.";
     }
 
@@ -70,17 +70,23 @@ internal sealed class CurveProblems
     {
         Onset[][] alike = [.. onsets.OrderBy(one => (one.First is null, one.Index))
             .GroupBy(one => (one.Level, one.First?.Name, one.First?.Where)).Select(same => same.ToArray())];
-        return $"The first level with a problem is {string.Join("; ", alike.Select(Clause))}.";
+        if (alike is not [var all]) return $"The first level with a problem:{string.Concat(alike.Select(Item))}";
+        string everywhere = onsets.Length == 1 ? "" : " on every line";
+        return $"The first level with a problem is {SweepLabels.InWords(all[0].Level!)}{everywhere} ({What(all)}).";
+    }
 
-        string Clause(Onset[] same, int place)
-        {
-            string names = $" with {OverrideText.Named(same.Select(one => one.Line.Name))}";
-            if (alike.Length == 1) names = onsets.Length == 1 ? "" : " on every line";
-            if (same[0] is not { First: { } problem, Level: { } level }) return $"none was found{names}";
-            RunCount[] counts = [.. same.Select(one => one.First!.Count).OfType<RunCount>()];
-            return $"{(place == 0 ? SweepLabels.InWords(level) : level.Text)}{names} "
-                + $"({problem.Name}{(problem.Code == Counted ? "" : InRuns(counts))}{problem.Where})";
-        }
+    private string Item(Onset[] same)
+    {
+        string start = $"\n  {OverrideText.Named(same.Select(one => one.Line.Name))}:";
+        if (same[0].Level is not { } level) return $"{start} none was found";
+        return $"{start} {SweepLabels.InWords(level)} ({What(same)})";
+    }
+
+    private string What(Onset[] same)
+    {
+        Problem problem = same[0].First!;
+        if (Counted.Contains(problem.Code)) return problem.Name + problem.Where;
+        return problem.Name + InRuns([.. same.Select(one => one.First!.Count).OfType<RunCount>()]) + problem.Where;
     }
 
     private static string InRuns(RunCount[] counts)

@@ -5,76 +5,123 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a sweep of the environment: the ends of each line, and the verdict at each level.</summary>
-internal sealed class CurveText(ScenarioResult result, SweepCurve curve)
+/// <summary>The summary of a sweep of the environment, of a node count or of an upgrade: the verdicts by level, and
+/// then the ends of each line in each deciding metric.</summary>
+internal sealed class CurveText(ScenarioResult result)
 {
-    private readonly CurveLine[] lines = CurveLine.All(result, curve.Axis);
+    private readonly CurveLine[] lines = CurveLine.All(result);
 
     private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
 
-    private CurveProblems Problems => field ??= new(result, lines)
-    {
-        Counted = metrics is [var first, ..] && Tally.Of(first) is { } tally ? tally.Code ?? "divergence" : null,
-    };
+    private CurveMetric[] Told => field ??=
+        [.. metrics.Select((metric, i) => new CurveMetric(result, lines, metric, isFirst: i == 0))];
 
-    public Claims Of() => Sentences() with
+    private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
+
+    /// <summary>A sweep of the environment.</summary>
+    public Claims Of(SweepCurve curve) => OfEnvironment(curve) with
     {
         Details = [ExpectationText.Answer(result)],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [.. metrics.Select(Table)],
     };
 
+    /// <summary>Sets that differ in a node count.</summary>
+    public Claims Of(IReadOnlyList<CommitteeResult> committees)
+    {
+        SizeVerdicts sizes = new(result, committees);
+        return WithLines(new(Topic.Study), sizes.Of(lines) ?? ExpectationText.Answer(result)) with
+        {
+            Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
+            Provisos = [("limits", sizes.Advice())],
+            Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
+            Caveats = [ContrastText.Evidence(null, result.Seeds)],
+            Tables = [new CommitteeText(result, committees).Table()],
+            Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
+                + "so no size wins."],
+        };
+    }
+
+    /// <summary>Adds the sweep of an upgrade's own inputs to its study's claims.</summary>
+    public Claims AddedTo(Claims study)
+    {
+        SweepTrend trend = new(result, Asked(result).First());
+        Contrast? gap = trend.BetweenSets();
+        return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", Advice(gap ?? trend.Steepest))] };
+    }
+
     /// <summary>The curve of an upgrade study, whose own topic has the tables; null without one.</summary>
     public static Claims? OfStudy(ScenarioResult result) =>
         result is { Arms.Count: > 0, Curve: { } curve } && result.Subject.IsOfUpgrade()
-            ? new CurveText(result, curve).Sentences()
+            ? new CurveText(result).OfEnvironment(curve)
             : null;
 
-    /// <summary>The sets whose values the Answer gives; none without a curve.</summary>
-    public static IEnumerable<string> Quoted(ScenarioResult result) =>
-        result.Curve is { } curve ? new CurveText(result, curve).Ends().SelectMany(ends => ends.Quoted) : [];
-
-    /// <summary>A study's halts are told as problems, unless they are its main metric.</summary>
-    private static IEnumerable<string> Asked(ScenarioResult result)
+    /// <summary>The sets whose values the Answer gives; none without a curve or node counts.</summary>
+    public static IEnumerable<string> Quoted(ScenarioResult result)
     {
+        if (result is { Curve: null, Committees: null }) return [];
+        return new CurveText(result).Told.SelectMany(metric => metric.Ends).SelectMany(ends => ends.Quoted);
+    }
+
+    /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
+    /// </summary>
+    public static IEnumerable<string> Asked(ScenarioResult result)
+    {
+        if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
         if (result.Arms is []) return SweepCurve.MetricsOf(result);
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Metrics(result).Take(1);
-        string[] runs = ReadoutLeads.CountsRuns(result) ? [Tally.DivergedRuns.Metric] : [];
-        return runs.Concat(result.Decides).Where((metric, i) => i == 0 || Tally.Of(metric)?.Code is null)
-            .Select(metric => ExposureFigures.Shown(result, metric));
+        if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
+        return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
     }
 
-    private Claims Sentences() => new(Topic.Sweep)
+    /// <param name="verdicts">Null if the values are the conclusion.</param>
+    private Claims WithLines(Claims claims, Prose? verdicts)
     {
-        Conclusion = Ends().FirstOrDefault()?.Text(),
-        Qualifiers = [Problems.Text()],
-        ToldOnsets = Problems.Told,
-        Details =
-        [
-            .. Ends().Skip(1).Select(ends => ends.Text()), Cause(),
-            AnswerSubjects.HasNoRisk(result) ? null : new CurveVerdicts(result, Problems).Of(curve),
-        ],
-        Drawbacks = curve.Levels.SelectMany(level =>
-            DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
-        Caveats = [Pairing()],
+        Prose[] values = [.. Told.SelectMany(metric => metric.Sentences())];
+        claims = claims with { ToldProblems = CountedProblems };
+        if (verdicts is not null) return claims with { Conclusion = verdicts, Details = values };
+        return claims with { Conclusion = values.FirstOrDefault(), Qualifiers = values.Skip(1) };
+    }
+
+    private Claims OfEnvironment(SweepCurve curve)
+    {
+        CurveProblems problems = new(result, lines) { Counted = CountedProblems };
+        return WithLines(new(Topic.Sweep), new CurveVerdicts(result, problems).Of(curve)) with
+        {
+            Qualifiers = [problems.Text()],
+            ToldOnsets = problems.Told,
+            Details = [Cause()],
+            Drawbacks = curve.Levels.SelectMany(level =>
+                DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
+            Caveats = [("levels", Pairing(curve))],
+        };
+    }
+
+    private string? Pairing(SweepCurve curve)
+    {
+        const string ByLevel = "Each level is tested by itself, and a paired change is from its first set.";
+        if (curve.Levels is []) return result.Committees is null ? $"A paired change is from {result.Sets[0]}." : null;
+        if (result is { PrimaryMetrics.Count: > 0, HasDefaultMetric: false }) return ByLevel;
+        return $"{ByLevel} Sets are ranked by {ArrivalObserver.FinalP50.Name}, because the scenario has no 'decides'.";
+    }
+
+    /// <summary>A significant difference between two sets at one level; otherwise null.</summary>
+    private string? Verdict(Contrast? gap)
+    {
+        if (gap is not { IsSignificant: true }) return null;
+        ReadoutNames names = new(result);
+        return $"{names.Set(gap.Set)} differs significantly from {names.Set(gap.Reference)} in "
+            + $"{names.Metric(gap.Metric)}{Digits.Under(gap, result)}.";
+    }
+
+    /// <summary>What more seeds can do; null with a verdict.</summary>
+    private static string? Advice(Contrast? change) => change switch
+    {
+        null or { IsSignificant: true } or { IsEqual: true, Difference.Value: 0 } => null,
+        { IsOpenOffZero: true } =>
+            $"Significance also allows for all other pairs of sets ({InconclusiveText.Hint(change)}).",
+        _ => InconclusiveText.Advice(change),
     };
-
-    private (string, Prose?) Pairing()
-    {
-        const string Label = "levels";
-        if (curve.Levels is [])
-            return (Label, result.Committees is null ? $"A paired change is from {result.Sets[0]}." : null);
-        string ranking = result.PrimaryMetrics is [] || result.HasDefaultMetric
-            ? $" Sets are ranked by {ArrivalObserver.FinalP50.Name}, because the scenario has no 'decides'."
-            : "";
-        return (Label, $"Each level is tested by itself, and a paired change is from its first set.{ranking}");
-    }
-
-    /// <summary>A study's table has no rows of zeros for its later metrics.</summary>
-    private IEnumerable<CurveEnds> Ends() =>
-        from metric in metrics.Index()
-        let ends = new CurveEnds(result, lines, metric.Item)
-        select metric.Index > 0 && result.Arms.Count > 0 ? ends.WithoutZeros() : ends;
 
     /// <summary>Explains a finality latency that is lower at a harsher level; null if the runs show no such cause.
     /// </summary>

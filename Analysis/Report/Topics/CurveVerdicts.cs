@@ -8,19 +8,21 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problems)
 {
-    public string Of(SweepCurve curve) => string.Join(' ', curve.Levels
-        .GroupBy(Verdicts)
-        .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
+    /// <summary>Null if no level ranks any sets.</summary>
+    public string? Of(SweepCurve curve)
+    {
+        if (curve.Levels is [] || AnswerSubjects.HasNoRisk(result)) return null;
+        return string.Join('\n', curve.Levels.GroupBy(Verdicts)
+            .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
+    }
 
     private static string Where(CurveLevel[] levels, SweepCurve curve)
     {
         if (levels.Length > 1 && levels.Length == curve.Levels.Count) return "every level";
-        return Capped(levels.Select((level, i) => level.Factors switch
-        {
-            [] => "the scenario's own values",
-            [var only] when i > 0 => only.Text,
-            var all => string.Join(" + ", all.Select(SweepLabels.InWords)),
-        }), "and");
+        if (levels.All(level => level.Factors is [_]))
+            return SweepLabels.Listed([.. levels.Select(level => level.Factors[0])]);
+        return Capped(levels.Select(level => string.Join(" + ",
+            level.Factors.Select(SweepLabels.InWords).DefaultIfEmpty("the scenario's own values"))), "and");
     }
 
     private string Verdicts(CurveLevel level)

@@ -1,13 +1,16 @@
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report.Plots;
+namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The horizontal axis of a sweep's panels: the levels of its first factor.</summary>
 internal sealed class LevelAxis
 {
     /// <summary>Roughly how many tick label characters fit across a row of panels.</summary>
     private const double LettersAcross = 85;
+
+    /// <summary>Beyond this ratio of levels, a linear axis would crowd the small ones.</summary>
+    private const double WidestRatio = 30;
 
     private static readonly (string Name, double Size)[] Times =
         [("d", 86_400), ("h", 3_600), ("min", 60), ("s", 1), ("ms", 0.001)];
@@ -17,9 +20,9 @@ internal sealed class LevelAxis
         Stops = [.. levels.DistinctBy(level => level.Text).OrderBy(level => level.Value ?? double.PositiveInfinity)];
         double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
         (string Name, double Size)? unit = UnitOf(values);
-        Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? Scale.TextOf(value) : stop.Text)];
-        (Places, string scale) = Spread(values, columns);
-        string[] remarks = [.. ((string[])[unit?.Name ?? "", scale]).Where(remark => remark.Length > 0)];
+        Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? TextOf(value) : stop.Text)];
+        (Places, Spacing) = Spread(values, columns);
+        string[] remarks = [.. ((string[])[unit?.Name ?? "", Spacing]).Where(remark => remark.Length > 0)];
         Title = Stops[0].Label + (remarks.Length > 0 ? $" ({string.Join(", ", remarks)})" : "");
     }
 
@@ -33,6 +36,11 @@ internal sealed class LevelAxis
     public double[] Places { get; }
 
     public string Title { get; }
+
+    /// <summary>How the axis departs from a linear one; empty if it does not.</summary>
+    public string Spacing { get; }
+
+    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
 
     public int IndexOf(string level) => Array.FindIndex(Stops, stop => stop.Text == level);
 
@@ -48,23 +56,22 @@ internal sealed class LevelAxis
         return values[^1] / unit.Size < 10_000 ? unit : null;
     }
 
-    /// <summary>Levels are evenly spaced only if they are names, or their labels would overlap otherwise.</summary>
+    /// <summary>Levels are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
     private (double[] Places, string Scale) Spread(double[] values, int columns)
     {
         double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
-        if (values.Length < 3) return (even, "");
+        if (values.Length < 3 || values[0] == values[^1]) return (even, "");
         double least = Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
-        if (Placed(values) is { } linear) return (linear, "");
-        return values[0] > 0 && Placed([.. values.Select(Math.Log10)]) is { } log
-            ? (log, "log scale")
-            : (even, "not to scale");
+        double[] linear = Placed(values);
+        if (AreApart(linear)) return (linear, "");
+        bool isNarrow = values[^1] <= WidestRatio * values.FirstOrDefault(value => value > 0);
+        if (values[0] <= 0) return isNarrow ? (linear, "") : (even, "not to scale");
+        double[] log = Placed([.. values.Select(Math.Log10)]);
+        return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
 
-        double[]? Placed(double[] all)
-        {
-            double[] places = [.. all.Select(one => (all.Length - 1) * (one - all[0]) / (all[^1] - all[0]))];
-            return places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= least)
-                ? [.. places, .. even.Skip(all.Length)]
-                : null;
-        }
+        double[] Placed(double[] all) =>
+            [.. all.Select(one => (all.Length - 1) * (one - all[0]) / (all[^1] - all[0])), .. even.Skip(all.Length)];
+
+        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= least);
     }
 }

@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Chooses the conditions and lines with which the Answer of a sweep tells one metric.</summary>
+/// <param name="isFirst">Whether the Answer tells no other metric before it.</param>
+internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, string metric, bool isFirst)
+{
+    private readonly ResultCells cells = new(result);
+
+    private readonly string shown = result.Arms is [] ? metric : ExposureFigures.Shown(result, metric);
+
+    /// <summary>Null where the levels are not compared with each other.</summary>
+    private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
+
+    public CurveEnds[] Ends => field ??=
+    [
+        .. from condition in Conditions()
+           let told = Array.FindAll(lines, line => IsTold(line, condition))
+           where told.Length > 0
+           select new CurveEnds(result, told, shown, condition) { Verdict = line => Verdict(line, condition) },
+    ];
+
+    /// <summary>The code of the finding whose runs it counts on every line; null for none.</summary>
+    public string? CountedProblem
+    {
+        get
+        {
+            if (Ends is [] || !Ends.All(ends => ends.HasEveryLine)) return null;
+            return Counted == Tally.DivergedRuns ? "divergence" : Counted?.Code;
+        }
+    }
+
+    private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
+
+    private string[] Measuring => field ??=
+        [.. result.Conditions.Where(there => result.Sets.Any(set => cells.Of(shown, set, there) is not null))];
+
+    public IEnumerable<Prose> Sentences()
+    {
+        if (Ends.Length > 0) return Ends.Select(ends => ends.Text());
+        if (Measuring.Length > 0 && Counted is { } tally)
+            return [Digits.Capitalized(tally.Event) + " in no run within the observed period."];
+        if (result.Decides is []) return [Prose.Say($"No run measured {MetricCatalogue.Named(shown).Called}.")];
+        return [Digits.Capitalized(DecisionText.NotMeasured(shown)) + "."];
+    }
+
+    /// <summary>Harms are counted under every condition. Other values are of the first that measures them, and of the
+    /// one with the clearest trend.</summary>
+    private IEnumerable<string> Conditions()
+    {
+        if (Counted is not null) return Measuring;
+        string? clearest = trend?.Steepest?.Condition;
+        return Measuring.Where((there, i) => i == 0 || there == clearest);
+    }
+
+    /// <summary>Zeros are told only under the first condition, and for a halt or the like only if it is the question.
+    /// </summary>
+    private bool IsTold(CurveLine line, string condition)
+    {
+        if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
+        if (condition == Measuring[0] && (isFirst || Counted?.Code is null)) return true;
+        return line.Points.Any(point =>
+            cells.Of(shown, point.Set, condition)?.Figure is not (null or { Value: 0, Bound: Bound.None }));
+    }
+
+    private string Verdict(CurveLine line, string condition)
+    {
+        // The verdict on the diverged runs covers the other measures of divergence.
+        if (!isFirst && ReadoutLeads.IsOfDivergence(metric)) return "";
+        return trend?.Along(line).FirstOrDefault(one => one.Condition == condition) switch
+        {
+            null or { IsEqual: true } or { CannotDiffer: true } => "",
+            { IsSignificant: true } => ", a significant change",
+            { Difference: null or { Value: 0 } } => "",
+            _ => " (not significant)",
+        };
+    }
+}

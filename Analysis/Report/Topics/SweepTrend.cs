@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The paired changes of one metric along the lines of an upgrade study's sweep.</summary>
+internal sealed class SweepTrend(ScenarioResult result, string metric)
+{
+    private readonly CurveLine[] lines = CurveLine.All(result);
+
+    private readonly Contrast[] contrasts =
+        [.. result.Verdicts.Concat(result.DivergedRuns.Listed).Where(one => one.Metric == metric)];
+
+    /// <summary>The largest change from a line's first level to its last; null if none has paired runs.</summary>
+    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>().Where(one => one.Difference is not null)
+        .MaxBy(one => (SizeOf(one), !one.IsEqual));
+
+    /// <summary>Whether a study is told as a sweep. Words have no trend, and neither have unpaired levels, or those of
+    /// which only some need a change to flow-go. Such sets are compared as usual.</summary>
+    public static bool HasLines(ScenarioResult result)
+    {
+        if (result.Curve is not null) return true;
+        SweepTrend trend = new(result, ArmText.MainMetric(result));
+        return trend.Steepest is not null && trend.lines.All(line =>
+            line.Points.Any(point => point.Level.Text.Any(char.IsAsciiDigit))
+            && line.Points.DistinctBy(point => result.IsInFlowGo(point.Set)).Count() == 1);
+    }
+
+    /// <summary>The sets that the answer makes look good: those that it compares or calls the same, or the better end
+    /// of a significant trend.</summary>
+    public static string[] Favoured(ScenarioResult result)
+    {
+        SweepTrend trend = new(result, ArmText.MainMetric(result));
+        if (trend.BetweenSets() is { } gap) return [gap.Set, gap.Reference];
+        if (trend.Steepest is not { Difference.Value: not 0 } ends)
+            return [.. trend.lines.SelectMany(line => new[] { line.Points[0].Set, line.Points[^1].Set })];
+        if (!ends.IsSignificant) return [ends.Set, ends.Reference];
+        return [ends.MeanGain > 0 ? ends.Set : ends.Reference];
+    }
+
+    /// <summary>A line's change from its first level to its last, under each condition.</summary>
+    public IEnumerable<Contrast> Along(CurveLine line) => contrasts
+        .Where(one => (one.Set, one.Reference) == (line.Points[^1].Set, line.Points[0].Set))
+        .Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue);
+
+    /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
+    public Contrast? BetweenSets()
+    {
+        if (Steepest is not { IsSignificant: false } trend) return null;
+        return contrasts.Where(gap => gap.Condition == trend.Condition && SizeOf(gap) > SizeOf(trend))
+            .Where(IsAtOneLevel).MaxBy(gap => (gap.IsSignificant, SizeOf(gap)));
+    }
+
+    private static double SizeOf(Contrast change) => Math.Abs(change.Difference?.Value ?? 0);
+
+    private bool IsAtOneLevel(Contrast gap)
+    {
+        (StudyArm arm, StudyArm rival) = (ArmText.ArmOf(result, gap.Set), ArmText.ArmOf(result, gap.Reference));
+        return arm.Strategy == rival.Strategy && arm.Factors.SequenceEqual(rival.Factors);
+    }
+
+    private Contrast? Clearest(CurveLine line) =>
+        Along(line).MaxBy(one => (one.IsSignificant, SizeOf(one), !one.IsEqual));
+}
