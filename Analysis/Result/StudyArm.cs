@@ -33,6 +33,8 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
 /// <param name="Value">The numeric value: real seconds for a duration, 0 to 1 for a share; null if not numeric.</param>
 public sealed record FactorLevel(string Factor, string Text, double? Value)
 {
+    internal const string OfflineShare = "Offline share";
+
     /// <summary>The factor's name on axes and sliders.</summary>
     internal string Label { get; init; } = Factor;
 
@@ -43,6 +45,15 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 
     /// <summary>Whether a higher value is easier on the network.</summary>
     internal bool IsHigherMilder { get; init; }
+
+    /// <summary>A share in whole nodes, or a period as its length; null if the written value says it all.</summary>
+    internal FactorLevel? Simulated { get; init; }
+
+    /// <summary>The level as answers and axes give it. Set names and data files keep the written one.</summary>
+    internal FactorLevel Shown => Simulated ?? this;
+
+    /// <summary>The nodes behind a <see cref="Simulated"/> share; otherwise null.</summary>
+    internal NodeShare? Nodes { get; init; }
 
     internal static FactorLevel OfSeries(string set) =>
         new("series", set, null) { Label = "Set", Kind = FactorKind.Series };

@@ -38,7 +38,7 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
 
     /// <summary>The first factor of the environment that has several levels; null for none.</summary>
     public static string? AxisOf(IEnumerable<FactorLevel> levels) => levels
-        .Where(level => level.Kind is FactorKind.Environment).Distinct()
+        .Where(level => level.Kind is FactorKind.Environment).DistinctBy(level => (level.Factor, level.Text))
         .GroupBy(level => level.Factor).FirstOrDefault(same => same.Skip(1).Any())?.Key;
 
     /// <summary>The metrics of a sweep: the primary ones, or else the usual latencies.</summary>

@@ -15,7 +15,7 @@ internal static class SweepLabels
     /// <summary>A set's label; null if it is not part of a sweep.</summary>
     public static SweepLabel? Of(ScenarioResult result, string set)
     {
-        if (result.LevelsOf(set).ToArray() is not [_, ..] levels) return null;
+        if (result.LevelsOf(set).Select(level => level.Shown).ToArray() is not [_, ..] levels) return null;
         string[] series = [.. result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series)];
         return new SweepLabel(
             string.Join(", ", [.. series, .. levels.Select(level => level.Kind is FactorKind.Series ? level.Text
@@ -44,9 +44,9 @@ internal static class SweepLabels
            let axis = levels.First(level =>
                result.Curve is { } curve ? level.Factor == curve.Axis : level.Kind is not FactorKind.Series)
            let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
-           select new StudyArm(set, Named(others.Take(1)), "")
+           select new StudyArm(set, Named(others.Take(1).Select(level => Across(result, level))), "")
            {
-               Factors = [axis, .. others.Skip(1)],
+               Factors = [axis.Shown, .. others.Skip(1).Select(level => Across(result, level))],
                IsInFlowGo = result.IsInFlowGo(set),
            },
     ];
@@ -56,23 +56,51 @@ internal static class SweepLabels
         levels.Select(level => level.Kind is FactorKind.Series ? level.Text : $"{level.Label} {level.Text}"));
 
     /// <summary>A level inside a sentence, such as <c>backup age 2m</c>.</summary>
-    public static string InWords(FactorLevel level) => level.Kind switch
+    public static string InWords(FactorLevel level) => level.Shown switch
     {
-        FactorKind.Series => level.Text,
-        FactorKind.Size => $"{level.Text} {Digits.InLowerCase(level.Label)}",
-        _ => $"{Axis(level)} {level.Text}",
+        { Kind: FactorKind.Series } => level.Text,
+        { Kind: FactorKind.Size } => $"{level.Text} {Axis(level)}",
+        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => $"{nodes.Text()} offline",
+        _ => $"{Axis(level)} {Brief(level)}",
     };
 
+    /// <summary>A level whose factor is known.</summary>
+    public static string Brief(FactorLevel level) => level.Shown.Nodes?.Text() ?? level.Shown.Text;
+
     /// <summary>A level's factor inside a sentence.</summary>
-    public static string Axis(FactorLevel level) => Digits.InLowerCase(level.Label).Replace(":", "");
+    public static string Axis(FactorLevel level) => Digits.InLowerCase(level.Shown.Label).Replace(":", "");
 
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
     public static string Listed(FactorLevel[] levels) =>
-        InWords(levels[0] with { Text = Strings.Capped(levels.Select(level => level.Text).Distinct(), "and") });
+        WithFactor(levels[0], Strings.Capped(levels.Select(level => level.Shown.Text).Distinct(), "and"));
 
     /// <summary>For instance <c>from 7 to 16 consensus nodes</c>.</summary>
-    public static string Span(FactorLevel start, FactorLevel end) =>
-        $"from {InWords(start with { Text = $"{start.Text} to {end.Text}" })}";
+    public static string Span(FactorLevel start, FactorLevel end)
+    {
+        if (end.Shown is { Nodes: not null, Label: FactorLevel.OfflineShare })
+            return FormattableString.Invariant($"from {start.Shown.Nodes?.Count ?? 0} to {InWords(end)}");
+        return $"from {WithFactor(start, $"{start.Shown.Text} to {Brief(end)}")}";
+    }
+
+    /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.
+    /// </summary>
+    public static string Common(IEnumerable<FactorLevel> same) =>
+        same.Select(level => level.Shown.Text).Distinct().ToArray() is [var only] ? only : $"up to {same.First().Text}";
+
+    /// <summary>A level as it names a line or panel. It keeps the written text if another level simulated the same.
+    /// </summary>
+    public static FactorLevel Across(ScenarioResult result, FactorLevel level)
+    {
+        if (level.Simulated is not { } shown) return level;
+        ILookup<bool, FactorLevel> isSame = result.Levels.Select(one => one.Level)
+            .Where(one => one.Factor == level.Factor).ToLookup(one => one.Text == level.Text);
+        string text = Common(isSame[true]);
+        if (isSame[false].Any(other => other.Shown.Text == text)) text += $" (written {level.Text})";
+        return shown with { Text = text, Nodes = null };
+    }
+
+    private static string WithFactor(FactorLevel level, string text) =>
+        InWords(level.Shown with { Text = text, Nodes = null });
 
     /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)

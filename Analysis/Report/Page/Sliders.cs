@@ -38,7 +38,7 @@ public sealed record Sliders : Panel
                select new SweepPoint([.. same.Select(one => one.Set)], same.First().Place),
         ]);
 
-        int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Stops, levels[i].Text);
+        int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Texts, levels[i].Text);
     }
 
     /// <summary>A copy with each point's results, starting at the set that the report's conclusion describes.</summary>
@@ -64,14 +64,19 @@ public sealed record Sliders : Panel
 }
 
 /// <summary>A swept parameter.</summary>
-/// <param name="Stops">The simulated values as written: ascending if all are numbers, else in file order.</param>
+/// <param name="Stops">The simulated values: ascending if all are numbers, else in file order.</param>
 internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
 {
+    /// <summary>The stops as written.</summary>
+    internal IReadOnlyList<string> Texts { get; private init; } = Stops;
+
     public static Slider Of(FactorLevel[] levels)
     {
-        bool isNumeric = levels.All(level => level.Value is not null);
-        return new Slider(levels[0].Label, [.. levels.OrderBy(level => isNumeric ? level.Value : 0)
-            .Select(level => level.Text).Distinct()]);
+        bool isNumeric = levels.All(level => level.Shown.Value is not null);
+        var stops = levels.OrderBy(level => isNumeric ? level.Value ?? level.Shown.Value : 0)
+            .GroupBy(level => level.Text).ToArray();
+        return new Slider(levels[0].Shown.Label, [.. stops.Select(SweepLabels.Common)])
+        { Texts = [.. stops.Select(same => same.Key)] };
     }
 }
 

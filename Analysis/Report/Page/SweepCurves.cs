@@ -25,8 +25,12 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
             .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis)
             .Select(sweep.Of)];
 
-        StudyArm AxisFirst(StudyArm arm) =>
-            arm with { Factors = [.. arm.Factors.OrderBy(level => level.Factor != result.Curve?.Axis)] };
+        StudyArm AxisFirst(StudyArm arm)
+        {
+            if (result.Curve is not { } curve) return arm;
+            FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
+            return arm with { Factors = [all[0].Shown, .. all.Skip(1).Select(one => SweepLabels.Across(result, one))] };
+        }
     }
 
     private Curves Of(MetricMarks metric)

@@ -81,10 +81,16 @@ internal sealed class SweepTable(ScenarioResult result)
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
         Prose[][] printed = [.. rows.Select(row => row.Cells)];
         bool hasZero = printed.SelectMany(row => row).Any(cell => cell.Text.EndsWith('†'));
-        SummaryTable table =
-            new(Title(metrics[0], conditions), ["", .. Levels], printed, hasZero ? [DivergenceRows.ZeroNote] : []);
+        SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
+            hasZero ? [DivergenceRows.ZeroNote] : []);
         if (rows.All(row => row.Heading == rows[0].Heading)) return table;
         return table with { Groups = [.. rows.Select(row => Digits.Capitalized(row.Heading))] };
+    }
+
+    private string Heading(string level)
+    {
+        StudyArm arm = result.Arms.First(one => one.Factors is [var first, ..] && first.Text == level);
+        return SweepLabels.Across(result, result.LevelsOf(arm.Set).FirstOrDefault(arm.Factors[0])).Text;
     }
 
     private static Prose[] Printed(StudyArm first, KeyCell?[] row)

@@ -82,8 +82,9 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
         (string set, FactorLevel level) = line.Points[0];
         Prose first = Words(set, hasNoun: true);
         if (IsFlat(line)) return $"{first} at every level{(namesAxis ? $" {Span(line)}" : "")}";
-        Prose start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : level.Text)}";
-        IEnumerable<Prose> rest = Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {one.Level.Text}"));
+        Prose start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
+        IEnumerable<Prose> rest =
+            Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {SweepLabels.Brief(one.Level)}"));
         return Joined(rest.Prepend(start), "and");
     }
 

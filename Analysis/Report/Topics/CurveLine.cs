@@ -29,7 +29,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     {
         if (!result.LevelsOf(set).Any()) return Marked(result, set, set);
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
-        IEnumerable<string> levels = result.LevelsOf(set).Where(isNamed).Select(SweepLabels.InWords);
+        IEnumerable<string> levels =
+            result.LevelsOf(set).Where(isNamed).Select(level => SweepLabels.InWords(SweepLabels.Across(result, level)));
         return Marked(result, set, string.Join(" + ", series.Concat(levels)));
     }
 
@@ -70,7 +71,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     /// <summary>A word such as <c>none</c> or <c>unlimited</c> comes before the numbers.</summary>
     private static double? Harshness(FactorLevel level)
     {
-        if (level.Value is not { } value) return null;
+        if (level.Shown.Value is not { } value) return null;
         return level.IsHigherMilder ? -Math.Abs(value) : Math.Abs(value);
     }
 }

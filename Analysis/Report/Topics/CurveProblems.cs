@@ -63,7 +63,21 @@ internal sealed class CurveProblems
         string gaps = string.Join(", and ", Gaps());
         if (onsets.Any(onset => onset.First is not null))
             return First() + (gaps is "" ? "" : $"\nProblems may begin earlier: {gaps}.");
-        return gaps is "" ? "No level had a problem." : $"It is unknown whether a level has a problem: {gaps}.";
+        if (gaps is not "") return $"It is unknown whether a level has a problem: {gaps}.";
+        return $"No level had a problem {InSimulatedTime()}.";
+    }
+
+    /// <summary>For instance <c>in 10 runs of 6 min</c>. Longer runs may show problems that these do not.</summary>
+    private string InSimulatedTime()
+    {
+        string runs = $"in {Count(result.Seeds, "run")}";
+        if (result is { Arms.Count: > 0, Divergence: { } rates })
+            return $"{runs} observed for {PeriodText.Length(rates)}";
+        double[] seconds = [.. result.Samples.SelectMany(sample => sample.Runs)
+            .Select(run => run.Periods?.End.TotalSeconds).OfType<double>()];
+        if (seconds is []) return runs;
+        Figure shortest = Figure.Duration(seconds.Min()), longest = Figure.Duration(seconds.Max());
+        return shortest.Words.Equals(longest.Words) ? $"{runs} of {shortest}" : $"{runs} of {shortest} to {longest}";
     }
 
     private string First()
@@ -78,7 +92,7 @@ internal sealed class CurveProblems
     private string Item(Onset[] same)
     {
         string start = $"\n  {OverrideText.Named(same.Select(one => one.Line.Name))}:";
-        if (same[0].Level is not { } level) return $"{start} none was found";
+        if (same[0].Level is not { } level) return $"{start} none {InSimulatedTime()}";
         return $"{start} {SweepLabels.InWords(level)} ({What(same)})";
     }
 
@@ -109,7 +123,7 @@ internal sealed class CurveProblems
     {
         FactorLevel[] found = [.. Milder.Where(point => isSo(point.Set)).Select(point => point.Level)];
         IEnumerable<FactorLevel> inOrder = Milder.Select(point => point.Level).Intersect(found);
-        return found is [] ? null : Capped(inOrder.Select(level => level.Text), "and");
+        return found is [] ? null : Capped(inOrder.Select(level => level.Shown.Text).Distinct(), "and");
     }
 
     private IEnumerable<Measurement> Unjudged(string set) => result.SamplesOf(set).SelectMany(sample => sample.Runs)

@@ -93,8 +93,17 @@ internal sealed class CurveText(ScenarioResult result)
             Details = [Cause()],
             Drawbacks = curve.Levels.SelectMany(level =>
                 DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
-            Caveats = [("levels", Pairing(curve))],
+            Caveats = [("levels", Rounding()), ("levels", Pairing(curve))],
         };
+    }
+
+    /// <summary>Relates the shares in the sets' names to the simulated ones; null if they are the same.</summary>
+    private string? Rounding()
+    {
+        string[] rounded = [.. result.Levels.Select(one => one.Level)
+            .Where(level => level.Shown.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
+            .Select(level => $"{level.Text} to {SweepLabels.Brief(level)}").Distinct()];
+        return rounded is [] ? null : $"The shares in set names are rounded down: {Capped(rounded, "and")}.";
     }
 
     private string? Pairing(SweepCurve curve)
@@ -129,7 +138,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         string[] waits = [.. metrics.Where(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal))];
         if (result.Causes is []) return null;
-        bool isExplained = lines.Any(line => line.Points.Skip(1).Any(point => point.Level.Value is not null
+        bool isExplained = lines.Any(line => line.Points.Skip(1).Any(point => point.Level.Shown.Value is not null
             && waits.Any(metric => Falls(metric, line.Points[0].Set, point.Set)
                 && Falls(DelayBeside(metric), line.Points[0].Set, point.Set))));
         return !isExplained ? null : "A lower latency at a slower level is no gain: cruise control lets leaders hold "

@@ -12,9 +12,13 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
     public string? Of(SweepCurve curve)
     {
         if (curve.Levels is [] || AnswerSubjects.HasNoRisk(result)) return null;
-        return string.Join('\n', curve.Levels.GroupBy(Verdicts)
+        return string.Join('\n', curve.Levels.OrderBy(Length).GroupBy(Verdicts)
             .Select(same => $"At {Where([.. same], curve)}, {same.Key}."));
     }
+
+    /// <summary>The length of a swept period. Other levels are in order already.</summary>
+    private static double? Length(CurveLevel level) =>
+        level.Factors is [{ Value: null } first, ..] ? first.Shown.Value : null;
 
     private static string Where(CurveLevel[] levels, SweepCurve curve)
     {

@@ -53,10 +53,21 @@ internal static class UnchangedText
         IEnumerable<Prose> runs =
             from one in isKey[false].Select(found => found.Unchanged!)
             where !IsExplained(one, told)
-            group one by (IsVariant: IsVariant(one), one.CannotApply, IsLate: IsTooLate(one, text.Result)) into same
-            select same.Key.IsLate ? $"No run changed with {Names([.. same])}, as the runs ended before the fault."
+            group one by (IsVariant(one), one.CannotApply, Reason: Reason(one, text.Result)) into same
+            select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
                 : Sentence([.. same]);
         return Prose.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
+    }
+
+    /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
+    private static string? Reason(UnchangedInput one, ScenarioResult result)
+    {
+        if (IsTooLate(one, result)) return "the runs ended before the fault";
+        if (one is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
+        var differing = result.LevelsOf(one.Name).Zip(result.LevelsOf(reference))
+            .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
+        if (differing is not [({ Shown.Nodes: { } nodes }, var other)] || nodes != other.Shown.Nodes) return null;
+        return $"the shares round down to the same {nodes.Text()}";
     }
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
@@ -83,6 +94,8 @@ internal static class UnchangedText
             StudyKind.Tune => "sets that the search tried",
             _ => "sets",
         };
+        if (result.Unchanged.Inputs.Select(one => Reason(one, result)).Distinct().ToArray() is [{ } reason])
+            return $"Nothing was compared, as {reason}.";
         return result.Unchanged.NoSetCanDiffer
             ? $"Nothing was compared: all {sets} have the same runs, as their differences cannot apply here."
             : $"All {sets} have the same runs in {Count(result.Seeds, "seed")}: no situation arose in which their "

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -6,11 +7,12 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A node selector in words, such as <c>2 execution nodes of operator a</c>.</summary>
 internal static class SelectorPhrase
 {
-    public static string Of(WrittenChoice choice)
+    /// <param name="taken">What its share selects; null to give the share as written.</param>
+    public static string Of(WrittenChoice choice, NodeShare? taken = null)
     {
         string?[] parts =
         [
-            Nodes(choice),
+            Nodes(choice, taken),
             choice.Operator is { } owner ? $"of operator {owner.Text}" : null,
             choice.Region is { } region ? $"in {region.Text}" : null,
             choice.Except.Count > 0 ? $"other than {Listed(choice.Except)}" : null,
@@ -18,12 +20,13 @@ internal static class SelectorPhrase
         return string.Join(' ', parts.OfType<string>());
     }
 
-    private static string Nodes(WrittenChoice choice)
+    private static string Nodes(WrittenChoice choice, NodeShare? taken)
     {
         if (choice is { Names: { } only, Role: null, IsDrawn: false }) return Listed(only);
         string node = choice.Role is { } role ? $"{NameOf(role)} node" : "node";
         string among = choice.Names is { } names ? $" among {Listed(names)}" : "";
         if (choice.Count is { } count) return Count((int)count, node) + among;
+        if (taken is not null) return taken.Text($"{node}s") + among;
         string part = choice.SharePerMillion is { } share ? $"{Scalars.Percent.TextOf(share)} of " : "";
         return $"{part}the {node}s{among}";
     }

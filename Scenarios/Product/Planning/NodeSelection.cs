@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -27,8 +28,28 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
 
     /// <summary>Resolves a selector within the consensus committee, since only its members can be Byzantine.</summary>
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
-    public NodeSet Members(WrittenChoice choice, string purpose) => Of(choice, purpose,
-        node => node is { Role: Role.Consensus, Weight: > 0 }, " in the consensus committee");
+    public NodeSet Members(WrittenChoice choice, string purpose) =>
+        Of(choice, purpose, IsMember, " in the consensus committee");
+
+    /// <summary>The whole nodes that a selector's share takes in every seed; null without a share or such nodes.
+    /// </summary>
+    internal static NodeShare? ShareOf(WrittenChoice choice, Scenario scenario, bool isByzantine = false)
+    {
+        if (choice.SharePerMillion is null) return null;
+        try
+        {
+            Pick pick = new NodeSelection(scenario.Nodes, scenario.Network.Regions, null)
+                .Ranked(choice, "", node => !isByzantine || IsMember(node));
+            return new NodeShare(pick.Count, pick.Ranked.Count);
+        }
+        catch (ScenarioException)
+        {
+            // The selector is another set's, or names a twin. The plan has checked it where it applies.
+            return null;
+        }
+    }
+
+    private static bool IsMember(NodeSpec node) => node is { Role: Role.Consensus, Weight: > 0 };
 
     /// <summary>Resolves a selector among the nodes not yet taken.</summary>
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>

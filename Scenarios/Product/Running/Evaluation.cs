@@ -184,8 +184,7 @@ internal static class Evaluation
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Runs.Select(run => run.Run)))],
             Premises = PremisesOf(on),
-            Levels = [.. (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, Levels: arm.Factors))
-                : PageReport.LevelsOf(on)).SelectMany(one => one.Levels, (one, level) => (one.Set, level))],
+            Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,

@@ -134,13 +134,9 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private static Sliders? SlidersOf(ScenarioOutcome outcome) => outcome switch
     {
         { Judged: null } or { Map: not null } or { Result.RareCause: not null } => null,
-        { Result.Arms: [_, ..] arms } => Sliders.Of(arms.Select(arm => (arm.Set, arm.Factors))),
-        _ => Sliders.Of(LevelsOf(outcome.On!)),
+        _ => Sliders.Of(outcome.Result.Levels.GroupBy(one => one.Set, one => one.Level)
+            .Select(set => (set.Key, (IReadOnlyList<FactorLevel>)[.. set]))),
     };
-
-    /// <summary>Each set with its level of each swept factor.</summary>
-    internal static IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> LevelsOf(OnRecord on) =>
-        on.Scenario.Sets.Select(set => (set.Name, (IReadOnlyList<FactorLevel>)SweepFactors.LevelsOf(set)));
 
     private void Add(OnRecord on, PageScenario scenario) =>
         made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));

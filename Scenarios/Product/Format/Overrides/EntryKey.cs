@@ -26,7 +26,7 @@ internal sealed record EntryKey(Field List, Field Kind, Field[] Chain, int? Numb
 
     public string Label => (Kind.Key, Steps) switch
     {
-        ("crash", [Share]) => "Offline share",
+        ("crash", [Share]) => Analysis.Result.FactorLevel.OfflineShare,
         ("crash", [Count]) => "Offline nodes",
         ("slow-link", ["extra"]) => "Added link latency",
         ("loss", []) => "Message loss",

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
 
@@ -30,7 +31,7 @@ internal static class FaultPremises
     {
         if (scenario.Sets.All(set => set.Troubles is null)) return sentences(scenario);
         (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
-            (set.Name, sentences(scenario.In(set with { Faults = [], Liars = [] })).ToArray()))];
+            (set.Name, sentences(Alone(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
         ILookup<string, string> holders = sets
             .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
             .ToLookup(one => one.Text, one => one.Name);
@@ -41,9 +42,11 @@ internal static class FaultPremises
         return [.. shared, $"They vary by set. In {own[^1].First()}, {Digits.InLowerCase(own[^1].Key)}"];
     }
 
+    private static Scenario Alone(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
+
     private static IEnumerable<string> Sentences(Scenario scenario, IEnumerable<WrittenFault> faults)
     {
-        foreach (var same in faults.GroupBy(Clause, fault => fault.During))
+        foreach (var same in faults.GroupBy(fault => Clause(scenario, fault), fault => fault.During))
         {
             foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
         }
@@ -62,9 +65,11 @@ internal static class FaultPremises
     private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
     {
         if (scenario.Outages is { } outages)
-            yield return $"{Clause(outages.Of, "go offline")} at random, for {StudyText.Interval(outages.Lasting)} "
+            yield return $"{Clause(scenario, outages.Of, "go offline")} at random, "
+                + $"for {StudyText.Interval(outages.Lasting)} "
                 + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
-        foreach (WrittenLiar liar in scenario.Liars) yield return $"{Clause(liar.Who, "are Byzantine")} ({liar.Kind}).";
+        foreach (WrittenLiar liar in scenario.Liars)
+            yield return $"{Clause(scenario, liar.Who, "are Byzantine", isByzantine: true)} ({liar.Kind}).";
     }
 
     /// <summary>What follows a time that compression has not converted.</summary>
@@ -90,23 +95,39 @@ internal static class FaultPremises
         return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
     }
 
-    private static string Clause(WrittenFault fault) => fault switch
+    private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
     {
-        WrittenFault.AtNodes nodes => Clause(nodes.Who, PlanChapters.Effect(nodes.Make(fault.During, Nobody))),
-        WrittenFault.Link link => $"Messages{End("from", link.From)}{End("to", link.To)} "
+        WrittenFault.AtNodes nodes =>
+            Clause(scenario, nodes.Who, PlanChapters.Effect(nodes.Make(fault.During, Nobody))),
+        WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
             + PlanChapters.Effect(link.Make(fault.During, Nobody, Nobody)),
         WrittenFault.Partition partition => "The network is split between "
-            + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : SelectorPhrase.Of(side))]),
+            + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : Phrase(scenario, side))]),
         _ => $"The fault '{fault.Written}' applies",
     };
 
-    private static string End(string word, WrittenChoice? nodes) =>
-        nodes is null ? "" : $" {word} {SelectorPhrase.Of(nodes)}";
+    private static string End(Scenario scenario, string word, WrittenChoice? nodes) =>
+        nodes is null ? "" : $" {word} {Phrase(scenario, nodes)}";
 
-    private static string Clause(WrittenChoice who, string predicate)
+    /// <summary>A share in whole nodes. If those differ between the sets, it is only their upper bound.</summary>
+    private static string Phrase(Scenario scenario, WrittenChoice who, bool isByzantine = false)
     {
-        string subject = SelectorPhrase.Of(who);
-        bool isOne = who.Count == 1;
+        if (who.SharePerMillion is null) return SelectorPhrase.Of(who);
+        if (Taken(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Of(who, nodes);
+        return $"up to {SelectorPhrase.Of(who)}";
+    }
+
+    private static NodeShare? Taken(Scenario scenario, WrittenChoice who, bool isByzantine)
+    {
+        NodeShare?[] shares = [.. scenario.Sets.DistinctBy(set => set.Population?.Nodes)
+            .Select(set => NodeSelection.ShareOf(who, scenario.In(set), isByzantine)).Distinct()];
+        return shares is [var common] ? common : null;
+    }
+
+    private static string Clause(Scenario scenario, WrittenChoice who, string predicate, bool isByzantine = false)
+    {
+        string subject = Phrase(scenario, who, isByzantine);
+        bool isOne = (who.Count ?? Taken(scenario, who, isByzantine)?.Count) == 1;
         if (who is { Names: { } names, Role: null, IsDrawn: false })
         {
             isOne = names.Count == 1;
