@@ -60,7 +60,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         {
             _ when lines.Length == 1 => "",
             [var only] => only.Set,
-            [{ Settings: "" }, ..] => "the scenario's settings",
+            [{ Settings: "" } first, ..] => result.LevelsOf(first.Set)
+                .FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text ?? "the scenario's settings",
             _ => line[0].Settings,
         };
     }

@@ -28,7 +28,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         get
         {
-            if (Ends is [] || !Ends.All(ends => ends.HasEveryLine)) return null;
+            if (Ends is [] || result.Cancelled.Count > 0 || !Ends.All(ends => ends.HasEveryLine)) return null;
             return Counted == Tally.DivergedRuns ? "divergence" : Counted?.Code;
         }
     }
@@ -75,7 +75,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
             null or { IsEqual: true } or { CannotDiffer: true } => "",
             { IsSignificant: true } => ", a significant change",
             { Difference: null or { Value: 0 } } => "",
-            _ => " (not significant)",
+            _ => " (change not significant)",
         };
     }
 }

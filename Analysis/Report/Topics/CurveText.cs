@@ -14,7 +14,7 @@ internal sealed class CurveText(ScenarioResult result)
     private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
 
     private CurveMetric[] Told => field ??=
-        [.. metrics.Select((metric, i) => new CurveMetric(result, lines, metric, isFirst: i == 0))];
+        [.. metrics.Union(Harms()).Select((metric, i) => new CurveMetric(result, lines, metric, isFirst: i == 0))];
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
@@ -72,6 +72,14 @@ internal sealed class CurveText(ScenarioResult result)
         if (AnswerSubjects.HasNoRisk(result)) return PriceText.Metrics(result).Take(1);
         if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
         return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
+    }
+
+    /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
+    private IEnumerable<string> Harms()
+    {
+        if (!result.Subject.IsOfUpgrade()) return [];
+        return new[] { WindowMetrics.IncorrectSeal.Name, WindowMetrics.Halted.Name }
+            .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
     }
 
     /// <param name="verdicts">Null if the values are the conclusion.</param>

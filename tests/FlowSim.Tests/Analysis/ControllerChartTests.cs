@@ -119,6 +119,7 @@ public sealed class ControllerChartTests
 
     [TestCase("10 20 50", "0 0.5 2", "")]
     [TestCase("1 10 1000", "0 0.667 2", "log scale")]
+    [TestCase("0 99 100", "0 1.98 2", "")]
     [TestCase("0 1 1000", "0 1 2", "not to scale")]
     public void The_plot_of_a_swept_study_places_levels_by_their_values(string levels, string places, string scale)
     {

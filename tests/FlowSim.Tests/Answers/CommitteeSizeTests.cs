@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
@@ -56,12 +57,16 @@ public sealed class CommitteeSizeTests
         Assert.That(result.Part("decision"), Is.Null);
         Assert.That(result.All("contrasts"), Is.Empty);
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
-        const string Answer = "The limit lost-views ≤ 170 per 1000 is met with 24 consensus nodes; broken with 5; "
-            + "the chain halts with 3. Most runs of consensus-nodes=5 and consensus-nodes=24 ended too early to "
-            + "measure the latency after the recovery.";
-        Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
-        Assert.That(output.Replace("\n  ", " "), Does.Contain(Answer).And.Contain("0 runs simulated"));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
+        string[] formats =
+        [
+            result.Text("answer")!, string.Join(' ', tiny.Html().Texts("answer")), output,
+            File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
+        ];
+        Assert.That(formats.Select(text => Regex.Replace(text, @"\s+", " ")),
+            Has.All.Contain("At 24 consensus nodes, the limit lost-views ≤ 170 per 1000 is met.")
+                .And.All.Contain("At 5 consensus nodes, the limit lost-views ≤ 170 per 1000 is broken.")
+                .And.All.Contain("At 3 consensus nodes, the chain halts."));
+        Assert.That(output, Does.Contain("0 runs simulated"));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
             .Where(line => line.Contains(",consensus-nodes=24,")),
             Is.Not.Empty.And.All.Contain(",unpaired,"));
@@ -75,8 +80,9 @@ public sealed class CommitteeSizeTests
                 sweep: { consensus-nodes: [4, 7], target-view-time: [600ms, 800ms] }
                 limits: [ { metric: mean-view-time, max: 0.7 } ]
             """).Scenarios.Single();
-        Assert.That(result.Answer, Is.EqualTo("Sizes that meet mean-view-time ≤ 0.7 s: 4 and 7 consensus nodes "
-            + "with target-view-time=600ms; no size with target-view-time=800ms."));
+        Assert.That(ResultText.Of(result).At(ClaimRank.Conclusion).Single(), Is.EqualTo(
+            "At 4 and 7 consensus nodes with target-view-time=600ms, the limit mean-view-time ≤ 0.7 s is met.\n"
+            + "At 4 and 7 consensus nodes with target-view-time=800ms, the limit mean-view-time ≤ 0.7 s is broken."));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
     }
@@ -85,7 +91,7 @@ public sealed class CommitteeSizeTests
     [Long]
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
-        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.$"));
+        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes and \S+ s at 24\.$"));
 
     [Test]
     public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()
@@ -99,8 +105,8 @@ public sealed class CommitteeSizeTests
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], criteria),
         };
-        Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Is.EqualTo(
-            $"No size is shown to meet {P50} ≤ 1 s: not confirmed with 4 and 7 consensus nodes (too few seeds)."));
+        Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Does.StartWith(
+            $"At 4 and 7 consensus nodes, the limit {P50} ≤ 1 s is not confirmed (too few seeds)."));
     }
 
     [Test]

@@ -57,9 +57,9 @@ public sealed class NodeCountTests
 
     [Long]
     [TestCase("sweep: { verification-nodes: [3, 6], execution-nodes: [2, 3] }",
-        "14 to 18 nodes (2 to 3 execution, 3 to 6 verification)", @"s at 3 verification nodes and \S+ s at 6\.")]
+        "14 to 18 nodes (2 to 3 execution, 3 to 6 verification)", @"(?s)execution-nodes=2.*execution-nodes=3.*\d s")]
     [TestCase("sets: [{ name: a }, { name: b, verification-nodes: 6, access-nodes: 1 }]",
-        "15 to 16 nodes (3 to 6 verification, 1 to 3 access)", @"s with a and \S+ s with b\.")]
+        "15 to 16 nodes (3 to 6 verification, 1 to 3 access)", @"a: \S+ s at 3\s+b: \S+ s at 6")]
     [TestCase("conditions: [{ name: more, nodes: { verification: 6 } }]",
         "15 to 18 nodes (3 to 6 verification)", "time to seal")]
     public void The_heading_and_the_table_of_runs_have_the_sizes(string key, string heading, string answer)

@@ -66,9 +66,9 @@ public sealed partial class QualifiedAnswerTests
     public void A_lower_bound_is_marked_in_every_format()
     {
         using Tiny tiny = Case("sweep-with-halts");
-        Assert.That(Flat(tiny.Run().Output), Does.Match(@"diverged nodes 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
-        Assert.That((string?[])[tiny.Result().Text("answer"), tiny.Html().Texts("answer")[0]],
-            Has.All.Match(@"to at least [\d.]+ at"));
+        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Diverged nodes rolling 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
+        Assert.That((string?[])[tiny.Result().Text("answer"), string.Concat(tiny.Html().Texts("answer"))],
+            Has.All.Match(@"and at least [\d.]+ at"));
         Assert.That(Qualifiers(tiny.Result(), "diverged-execution-share"),
             Is.EqualTo((string[][])[[], ["lower-bound"]]));
         Assert.That((string[])[Csv(tiny, "arms.csv"), Csv(tiny, "divergence-rates.csv")],

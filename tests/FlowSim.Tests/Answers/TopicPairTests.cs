@@ -122,7 +122,7 @@ public sealed class TopicPairTests
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
             foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place is not ClaimPlace.Details))
-                Assert.That(text, Does.Contain(claim.Sentence), format);
+                Assert.That(text, Does.Contain(Regex.Replace(claim.Sentence, @"\s+", " ")), format);
         }
     }
 

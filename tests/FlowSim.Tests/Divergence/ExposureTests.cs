@@ -179,7 +179,7 @@ public sealed class ExposureTests
     public void The_figures_are_swept_and_keep_their_values_when_they_decide_limit_and_are_checked()
     {
         using Tiny tiny = new(Restores + "    sweep: { backup-age: [1m, 2m] }\n");
-        Assert.That(Answered.Of(tiny).Text, Does.Contain("exposed starts").And.Not.Contain("rejoin"));
+        Assert.That(Answered.Of(tiny).Text, Does.Contain("Exposed starts").And.Not.Contain("rejoin"));
         string[] unnamed = Rows();
         Assert.That(unnamed, Has.Length.EqualTo(6));
         File.AppendAllText(tiny.Scenario, """
@@ -218,7 +218,7 @@ public sealed class ExposureTests
                   rollout: { over: 1m, roles: execution-and-verification }
                   restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
             """, "--seeds", "2");
-        Assert.That(answer.Result.Answer, Does.Contain("exposed starts at offline-for 2s, and in 2 of 2 at"));
+        Assert.That(answer.Result.Answer, Does.Match("exposed starts at [a-z ]+ 2s and in 2 of 2 at 1m"));
     }
 
     [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]

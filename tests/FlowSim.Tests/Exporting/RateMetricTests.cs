@@ -40,7 +40,9 @@ public sealed class RateMetricTests
         using Tiny tiny = new(Study.Replace("1..3", "1..2")
             .Replace("execution: 3", "execution: 6")
             .Replace("over: 1m", "over: 2m") + Sweep);
-        KeyColumn[] ages = [.. Answered.Of(tiny).Table.Columns.Where(column => !column.IsLabel)];
+        KeyTable grid = Answered.Of(tiny).Table;
+        KeyColumn[] ages = [.. grid.Columns.Where(column => !column.IsLabel)];
+        int nodes = grid.Rows.TakeWhile(row => !row.Group.Contains("Diverged nodes")).Count();
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
@@ -62,8 +64,8 @@ public sealed class RateMetricTests
             }
         }
 
-        // The second row has the nodes in the base case of hcu, with the smallest share of chunks.
-        Assert.That(ages.Select(column => column.Cells[1].Text.TrimStart('≥', ' ').Split(' ')[0]),
+        // The first row of nodes is the base case of hcu, with the smallest share of chunks.
+        Assert.That(ages.Select(column => column.Cells[nodes].Text.TrimStart('≥', ' ').Split(' ')[0]),
             Is.EqualTo(groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)).Select(all =>
                 Notation.MeanCount.Text(all.Average(run => run.Number("execution-nodes-diverged"))).ToString())));
 
@@ -172,8 +174,8 @@ public sealed class RateMetricTests
             Is.EqualTo(printed.Select(row => row.Number("rate"))).Within(1e-5));
 
         File.AppendAllText(tiny.Scenario, $"    decides: [{Split}, {Verifiers}, diverged-access-share]\n");
-        Assert.That(Answered.Of(tiny, "--figures").Table.Columns[0].Cells.Select(cell => cell.Text),
-            Has.Member("divergence per restore (new image, old state)"));
+        Assert.That(Answered.Of(tiny, "--figures").Table.Rows.Select(row => row.Group),
+            Has.Member("Divergence per restore (new image, old state)"));
         Assert.That(Named().Select(Cells), Is.EquivalentTo(unnamed.Select(Cells)));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("verification"));
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
@@ -230,11 +232,11 @@ public sealed class RateMetricTests
             .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3");
         Statement flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
-        Assert.That(flat.Conclusion, Does.Contain("in 0 of 3 at backup-age 10s (not significant)"));
+        Assert.That(flat.Conclusion, Does.Contain("in 0 of 3 runs at every level from backup age 5s to 10s"));
         Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
-        Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at backup-age 5s, and in 0 of 3 at"));
+        Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
         Statement rising = Of(study, "[5s, 90s]");
-        Assert.That(rising.Conclusion, Does.Contain("(not significant)."));
+        Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
         Assert.That(rising.Details, Has.Some.Match(@"About \d+ seeds should decide\.$"));
 
         static Statement Of(string text, string ages) =>

@@ -50,13 +50,13 @@ internal sealed class CellData(StudyData data)
     /// <summary>The headings and row labels that name a metric in other words than its catalogue does.</summary>
     private static readonly (string Words, string Metric)[] Aliases =
     [
-        ("^diverged$|^execution nodes: distinct nodes|of all nodes$", "diverged-execution-share"),
+        ("^diverged$|^execution nodes: distinct nodes|of all nodes", "diverged-execution-share"),
         ("^verification nodes: distinct nodes", "diverged-verification-share"),
         ("^diverged execution nodes per upgrade", "diverged-per-upgrade"),
         ("calculated risk per exposed start", "diverged-per-exposed-start:calculated"),
         ("calculated risk per rejoin", "diverged-per-rejoin:calculated"),
         ("calculated risk per node upgrade", "diverged-per-node-upgrade:calculated"),
-        (", diverged nodes$", "diverged-per-upgrade"), (", halted runs$", "halted"),
+        ("^diverged nodes,|, diverged nodes$", "diverged-per-upgrade"), (", halted runs$", "halted"),
         ("(^|, )exposed starts", "exposed-starts"), ("(^|, )risk per exposed start", "diverged-per-exposed-start"),
         ("^runs: any divergence|of any role diverged", "diverged-run"), ("^runs: halted", "halted"),
         ("^runs: incorrect seal", "incorrect-seal"), ("^runs: epoch fallback", "fallback-run"),

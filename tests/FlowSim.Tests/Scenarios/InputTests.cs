@@ -88,10 +88,10 @@ public sealed class InputTests
 
     [Test]
     [Long]
-    public void A_sweep_leads_with_the_sets_if_they_matter_more_than_its_factor() => Assert.That(
+    public void A_sweep_tells_both_sets_if_they_matter_more_than_its_factor() => Assert.That(
         Simulate.Yaml(Study("sweep: { diagnosis: [60s, 61s] }", "sets:", "- { name: prompt }",
             "- { name: slow, upgrade-study: { operators: { swap-delay: 2m } } }")).Scenarios[0].Answer,
-        Does.Match(@"^[^;]* with \w+\+(6.s), vs .* with \w+\+\1 \(not significant\)"));
+        Does.Match(@"prompt: 0\.\d min at .*\s+slow: 2\.\d min at 60s"));
 
     [Test]
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()

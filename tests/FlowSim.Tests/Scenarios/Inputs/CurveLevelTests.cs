@@ -21,7 +21,7 @@ public sealed class CurveLevelTests
             Does.Contain("too short to judge the epoch schedule at 800ms.").And.Not.Contain("No level"));
 
         ScenarioResult longer = Run(Links, Sweep, CurveProblems.Duration(brief)!.Trim('\''));
-        Assert.That(ResultText.Of(longer).Parts.Answer[0], Does.EndWith("is added link latency 800ms (off-schedule)."));
+        Assert.That(longer.Answer, Does.Contain("is added link latency 800ms (off-schedule)."));
         Assert.That(CurveProblems.Duration(longer), Is.Null);
     }
 
@@ -59,7 +59,7 @@ public sealed class CurveLevelTests
     {
         ScenarioResult result =
             Run(Links, Delays, Sets, "limits: [{ metric: wait-to-finality-p50, max: 1%, than: a }]");
-        Assert.That(ResultText.Of(result).Parts.Answer,
+        Assert.That(ResultText.Of(result).At(ClaimRank.Conclusion),
             Does.Contain("At every level, only a is shown to meet the limits."));
     }
 

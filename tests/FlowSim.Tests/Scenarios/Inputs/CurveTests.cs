@@ -17,6 +17,8 @@ public sealed class CurveTests
         Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.EqualTo(["80ms"]));
 
         Statement statement = ResultText.Of(result);
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,
+            Is.EqualTo(statement.At(ClaimRank.Conclusion).Single()));
         Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(statement.Of(ClaimRank.Conclusion).Single().Content.Figures.Select(one => one.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
@@ -40,7 +42,7 @@ public sealed class CurveTests
         Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
-    [TestCase("crash.share: [60%, 0%, 40%]", "offline share 40% (halt)")]
+    [TestCase("crash.share: [60%, 0%, 40%]", "2 of 5 nodes (40%) offline (halt)")]
     [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "uplink 2bps (halt)")]
     public void The_first_problem_is_that_of_the_mildest_level(string sweep, string words) => Assert.That(
         Run($"faults: [{Crash}]", "duration: 90s", $"sweep: {{ {sweep} }}").Answer,
@@ -79,7 +81,7 @@ public sealed class CurveTests
         Assert.That(string.Join(' ', ResultText.Of(result).Parts.Answer),
             Does.Contain("with target-view-time=800ms").And.Not.Contain("900ms").And.Contain("more blocks"));
         Assert.That(result.Decision!.Reference, Is.EqualTo("900ms"));
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Contain("900ms"));
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Not.Contain("900ms"));
     }
 
     [Test]
@@ -91,7 +93,8 @@ public sealed class CurveTests
         Assert.That(result.Curve!.Levels.Select(level => level.Sets.Count), Is.EqualTo([2, 2]));
         Assert.That(result.Contrasts.Select(one => result.LevelsOf(one.Set).Except(result.LevelsOf(one.Reference))),
             Is.Not.Empty.And.All.Empty);
-        Assert.That(result.Answer, Does.Contain("at 50ms").And.Contain("with a problem is added link latency 0s"));
+        Assert.That(result.Claims.Select(one => one.Sentence), Has.Some.StartsWith("Nodes diverged, by added link")
+            .And.Some.Contains("with a problem:\n  rolling + chunks affected 50%: added link latency 0s"));
         Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }

@@ -24,5 +24,5 @@ public sealed class SweepAnswerTests
     }
 
     private static IEnumerable<string> Latencies(IEnumerable<string> texts) =>
-        texts.SelectMany(text => Regex.Matches(text, @"[\d.]+(?=\ss\b)")).Select(match => match.Value);
+        texts.SelectMany(text => Regex.Matches(text, @"\d+\.\d+(?=\ss\b)")).Select(match => match.Value);
 }

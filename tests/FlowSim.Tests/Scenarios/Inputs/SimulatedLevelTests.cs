@@ -1,0 +1,62 @@
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Scenarios.Inputs;
+
+/// <summary>Answers and axes give the nodes, periods and time that were simulated.</summary>
+public sealed class SimulatedLevelTests
+{
+    private const string Ten = "nodes: { consensus: 10, collection: 0, execution: 0, verification: 0, access: 0 }";
+
+    private const string Crashes = $"faults: [{Crash}]";
+
+    [Test]
+    public void A_share_is_told_and_drawn_in_whole_nodes()
+    {
+        ScenarioResult result = Run(Ten, Crashes, "sweep: { crash.share: [0%, 19%, 30%, 34%] }");
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,
+            Does.EndWith("at 3 of 10 nodes (30%)."));
+        Assert.That(result.Claims.Where(one => one.Label is "faults").Select(one => one.Sentence),
+            Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
+        Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message,
+            Does.Contain("round down to the same 3 of 10 nodes"));
+        Assert.That(Stops(result), Is.EqualTo(["0%", "10%", "30%"]));
+        Assert.That(result.LevelsOf("share=34%").Single().Value, Is.EqualTo(0.34));
+    }
+
+    [TestCase(Crashes, "crash.share: [34%], consensus-nodes: [7, 20]", "2 of 7 nodes (28.6%)|6 of 20 nodes (30%)")]
+    [TestCase("liars: [{ twins: { share: 20% } }]", "liars.twins.share: [39%]", "1 of 5 nodes (20%)")]
+    [TestCase("outages: { of: { share: 50% }, every: 9m, for: 5s }", "outages.of.share: [30%]", "4 of 16 nodes (25%)")]
+    [TestCase($"faults: [{Crash}, {{ crash: {{ role: execution, count: 1 }}, during: 0s.. }}]",
+        "crash.2.share: [30%], crash.1.share: [0%, 30%]", "1 of 4 nodes (25%)")]
+    [TestCase($"{Crashes}, upgrade-study: {{ strategies: [hcu] }}", "crash.share: [0%, 30%]", "0%|1 of 5 nodes (20%)")]
+    [TestCase(Crashes, "crash.during: [10s..30s, 20s..25s]", "20s|5s")]
+    [TestCase(Crashes, "crash.during: [10s..20s, 20s..30s]", "10s..20s|20s..30s")]
+    [TestCase(Crashes, "crash.during: [10s..20s, 20s..]", "10s..20s|20s..")]
+    public void Each_set_has_its_own_level(string keys, string sweep, string levels)
+    {
+        var all = SimulatedLevels.Of(Load(AllRoles, keys, $"sweep: {{ {sweep} }}").Scenarios[0]);
+        Assert.That(all.DistinctBy(one => one.Set).Select(one => SweepLabels.Brief(one.Level)).Distinct(),
+            Is.EqualTo(levels.Split('|')));
+    }
+
+    [Test]
+    public void Outages_are_ordered_by_their_lengths()
+    {
+        ScenarioResult result = Run("faults: [{ crash: { role: consensus }, during: 60s..90s }], duration: 8m",
+            "decides: [longest-finality-gap], sweep: { crash.during: [60s..360s, 60s..70s, 60s..150s] }");
+        Assert.That(result.Answer, Does.Match(@"at outage length 10s and .* at 300s\.")
+            .And.Contain("The first level with a problem is outage length 90s"));
+        Assert.That(Stops(result), Is.EqualTo(["10s", "90s", "300s"]));
+        Assert.That(result.Levels.Select(one => one.Level.Value), Is.All.Null);
+    }
+
+    [Test]
+    public void No_problem_holds_for_the_simulated_time() => Assert.That(
+        Run("seeds: 1..2, duration: 3m, sweep: { persist: [1ms, 5ms] }").Answer,
+        Does.Contain("No level had a problem in 2 runs of 3 min."));
+
+    private static IEnumerable<string> Stops(ScenarioResult result) =>
+        new FigureCharts(result, null).Sweep[0].Stops.Select(stop => stop.Label);
+
+    private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
+}
