@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using FlowSim.Clusters;
 using FlowSim.Epochs;
+using FlowSim.Executing;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
@@ -180,5 +181,12 @@ internal sealed class NodeDisk
     }
 
     public NodeDisk Copy() =>
-        new() { Written = Written, Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
+        new() { Written = Detached(), Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
+
+    /// <summary>What is written, with a copy of a database that the node will change.</summary>
+    private Disk? Detached()
+    {
+        if (Written is not { } written || OfRole is not OpenDatabase { Copy: var copy }) return Written;
+        return written with { Engine = written.Engine is KeeperDisk keeper ? keeper with { Role = copy } : copy };
+    }
 }

@@ -14,6 +14,9 @@ internal sealed class ExecutionArchive(
     private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
+    /// <summary>Whether the shelf may have collections of pruned blocks, which only a copy leaves out.</summary>
+    private bool hasOrphans;
+
     public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id.Value, planned);
 
     /// <summary>Restores the stored collections and the result index after a restart. The execution queue must already
@@ -30,7 +33,17 @@ internal sealed class ExecutionArchive(
         }
     }
 
-    /// <summary>The state to persist.</summary>
+    public bool CanReopen(ExecutionSpec next) => !hasOrphans && next == spec;
+
+    /// <summary>Hands the stored blocks and collections to the node's next process.</summary>
+    public (ExecutionPlan Plan, CollectionShelf Shelf) Reopen(Seal lastSeal)
+    {
+        sealedHeight = lastSeal.Height.Value;
+        plan.Reopen(shelf);
+        return (plan, shelf);
+    }
+
+    /// <summary>A copy of the persisted state.</summary>
     public ExecutionDisk Written(Seal lastSeal)
     {
         var entries = new List<ExecutionDisk.Entry>();
@@ -90,6 +103,7 @@ internal sealed class ExecutionArchive(
     {
         if (past.Result is { } result) byResult.Remove(result.Id.Value);
         history.Add(past);
+        hasOrphans |= !past.IsLoaded;
         if (!past.IsLoaded) return;
         foreach (Guarantee guarantee in past.Guarantees.Items())
         {
@@ -277,6 +291,17 @@ internal sealed class CollectionShelf
             planned.Missing++;
             (place.Waiting ??= new(1)).Add(planned);
             missing.Add(guarantee);
+        }
+    }
+
+    /// <summary>Takes back a block's reservation, but keeps the collections that have arrived.</summary>
+    public void Unreserve(PlannedBlock planned)
+    {
+        foreach (Guarantee guarantee in planned.Guarantees.Items())
+        {
+            Shelved place = PlaceOf(guarantee.CollectionId);
+            place.Waiting = null;
+            if (--place.Users == 0 && place.Collection is null) places.Remove(guarantee.CollectionId.Value);
         }
     }
 

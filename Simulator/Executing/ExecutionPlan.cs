@@ -11,6 +11,9 @@ internal sealed class ExecutionPlan
     private readonly Queue<PlannedBlock> finalized = new();
     private readonly Queue<PlannedBlock> unloadedFinalized = new();
     private readonly List<PlannedBlock> unloaded = [];
+
+    /// <summary>All blocks without a result, in arrival order. Those that get one are removed lazily.</summary>
+    private readonly Queue<PlannedBlock> unexecuted = new();
     private IdMap<PlannedBlock> blocks = new();
     private ulong finalizedHeight;
     private bool isCatchingUp;
@@ -91,6 +94,7 @@ internal sealed class ExecutionPlan
     {
         planned.Result = result;
         foreach (PlannedBlock child in planned.Children) Consider(child);
+        while (unexecuted.TryPeek(out PlannedBlock? first) && !AwaitsResult(first)) unexecuted.Dequeue();
         Advance();
     }
 
@@ -111,6 +115,27 @@ internal sealed class ExecutionPlan
         all.Sort((a, b) => a.Order.CompareTo(b.Order));
         return all;
     }
+
+    /// <summary>Forgets what a process keeps only in memory: its work on the blocks without a result.</summary>
+    public void Reopen(CollectionShelf shelf)
+    {
+        ready.Clear();
+        unloadedFinalized.Clear();
+        unloaded.Clear();
+        unloaded.AddRange(unexecuted.Where(AwaitsResult));
+        unexecuted.Clear();
+        foreach (PlannedBlock planned in unloaded)
+        {
+            if (planned.IsLoaded) shelf.Unreserve(planned);
+            (planned.IsLoaded, planned.IsQueued, planned.Missing) = (false, false, 0);
+            if (planned.IsFinalized) unloadedFinalized.Enqueue(planned);
+            unexecuted.Enqueue(planned);
+        }
+
+        isCatchingUp = IsFarBehind;
+    }
+
+    private static bool AwaitsResult(PlannedBlock planned) => planned is { Result: null, IsDropped: false };
 
     private static void Load(PlannedBlock planned, List<PlannedBlock> into)
     {
@@ -143,6 +168,7 @@ internal sealed class ExecutionPlan
         var planned = new PlannedBlock(block, added++);
         blocks.At(block.Id.Value) = planned;
         byHeight.Add(block.Height, planned);
+        unexecuted.Enqueue(planned);
         return planned;
     }
 

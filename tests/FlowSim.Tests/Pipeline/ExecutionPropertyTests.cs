@@ -36,6 +36,38 @@ public sealed class ExecutionPropertyTests
             }
         }, iter: 300);
 
+    [Test]
+    public void A_database_in_place_behaves_like_its_copy() => Any.Sample(
+        (parents, choices) =>
+        {
+            Block[] blocks = Tree(parents);
+            Course copied = new(blocks), reopened = new(blocks, isInPlace: true);
+            foreach (int choice in choices.Select(one => one % 13 == 0 ? 0 : one))
+            {
+                copied.Do(choice);
+                reopened.Do(choice);
+                Assert.That(reopened.Pending, Is.EqualTo(copied.Pending));
+            }
+
+            Assert.That(reopened.Executed.Select(one => one.Id), Is.EqualTo(copied.Executed.Select(one => one.Id)));
+        }, iter: 100);
+
+    [Test]
+    public void A_restart_allocates_no_more_after_a_longer_halt()
+    {
+        Assert.That(BytesOfRestart(blocks: 400), Is.LessThan(2 * BytesOfRestart(blocks: 10)));
+
+        static long BytesOfRestart(int blocks)
+        {
+            Course course = new(Tree([.. Enumerable.Repeat(1, blocks)]), isInPlace: true);
+            course.ToEnd();
+            course.Restart();
+            long before = GC.GetAllocatedBytesForCurrentThread();
+            course.Restart();
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+    }
+
     private static Block[] Tree(int[] parents)
     {
         var blocks = new Block[parents.Length + 1];
@@ -57,14 +89,22 @@ public sealed class ExecutionPropertyTests
     }
 
     /// <summary>A node and what happens to it.</summary>
-    private sealed class Course(Block[] blocks)
+    private sealed class Course(Block[] blocks, bool isInPlace = false)
     {
-        private Driven node = Node(null);
+        private Driven node = Node(null, isInPlace);
         private int certified = 1;
 
         public Block[] Blocks => blocks;
 
         public List<ExecutionResult> Executed { get; } = [];
+
+        /// <summary>The blocks that it executes, and the collections that it has asked for.</summary>
+        public ulong[] Pending =>
+        [
+            .. node.Jobs.OfType<Job.Execute>().Select(job => job.Block.Id.Value),
+            .. node.SentOf<Message.Pipeline.CollectionRequest>().SelectMany(sent => sent.Item2.Guarantees)
+                .Select(one => one.CollectionId.Value),
+        ];
 
         /// <summary>A block, a collection, the end of a piece of work, time, or now and then a restart.</summary>
         public void Do(int choice)
@@ -88,10 +128,11 @@ public sealed class ExecutionPropertyTests
             }
         }
 
-        private static Driven Node(object? written) => new Driven(new ExecutionEngine(Start(Self, written),
-            ExecutionSpec.FlowGo, SomeResults.Machine(Behaviour))).Start();
+        public void Restart() => node = Node(node.Engine.Saved, isInPlace);
 
-        private void Restart() => node = Node(node.Engine.Saved);
+        private static Driven Node(object? written, bool isInPlace) => new Driven(
+            new ExecutionEngine(Start(Self, written), ExecutionSpec.FlowGo, SomeResults.Machine(Behaviour))
+            { SavesInPlace = isInPlace }).Start();
 
         private void Deliver(int which)
         {
