@@ -92,11 +92,25 @@ public sealed record WrittenChoice(
     Place At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator, long? Count,
     long? SharePerMillion)
 {
-    /// <summary>Nodes that are left out, by name.</summary>
+    /// <summary>Nodes and groups that are left out, by name.</summary>
     public IReadOnlyList<YamlScalar> Except { get; init; } = [];
 
-    /// <summary>Whether the selection is random per seed.</summary>
-    public bool IsDrawn => Count is not null || SharePerMillion is not null;
+    /// <summary>The name under which all selectors of a run get the same nodes; null for none.</summary>
+    internal YamlScalar? Group { get; init; }
+
+    /// <summary>Whether the selection is random per seed. That of a group may be.</summary>
+    public bool IsDrawn => HasSize || Group is not null;
+
+    internal bool HasSize => Count is not null || SharePerMillion is not null;
+
+    internal bool HasFilter => this is not { Names: null, Role: null, Region: null, Operator: null, Except: [] };
+
+    /// <summary>Equal for the selectors that have the same keys and values, apart from their group.</summary>
+    internal (string, Role?, string?, string?, string, long?, long?) Content =>
+        (Sorted(Names ?? []), Role, Region?.Text, Operator?.Text, Sorted(Except), Count, SharePerMillion);
+
+    private static string Sorted(IEnumerable<YamlScalar> names) =>
+        string.Join('\n', names.Select(name => name.Text).Order(StringComparer.Ordinal));
 }
 
 /// <summary>A node selector: <c>{ role: consensus, share: 10% }</c>. A node must match all keys.</summary>
@@ -117,8 +131,21 @@ public static class ChoiceFormat
     private static readonly Field<YamlScalar> Operator = new("operator", Applies.Always, Word,
         "Only nodes of this operator.");
 
+    internal static readonly Field<YamlScalar> Group = new("group", Applies.Always, Scalars.Placed(Scalars.Name),
+        "A name for these nodes, such as canaries. Any other selector of the run gets the same nodes with this key "
+        + "alone. Without a name, each selector draws its own.");
+
+    private static readonly ScalarShape<string> Excluded =
+        new(Word.Expected, Scalars.Text.Parse, () => Word.Schema(isPartial: false))
+        {
+            Advice = node => (node as YamlMapping)?.Find(Group.Key) is YamlScalar group
+                ? $"write 'except: [{group.Text}]'"
+                : null,
+        };
+
     private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except", Applies.Always,
-        new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes to exclude, by name.");
+        new ListShape<YamlScalar>("a list of at least one node name", Scalars.Placed(Excluded), 1, 10_000),
+        "Nodes or groups to exclude, by name.");
 
     private static readonly Field<long> Count = new("count", Applies.Always, Scalars.Whole(1, 10_000),
         "This many of the matching nodes, drawn at random for each seed.");
@@ -127,7 +154,7 @@ public static class ChoiceFormat
         "This share of the matching nodes, rounded down, drawn at random for each seed.");
 
     public static readonly Section<WrittenChoice> Section = new("a node selector",
-        [Names, RoleField, Region, Operator, Except, Count, Share], Build);
+        [Names, RoleField, Region, Operator, Except, Count, Share, Group], Build);
 
     /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
     internal static readonly Shape<WrittenChoice> Replaced =
@@ -145,14 +172,14 @@ public static class ChoiceFormat
     {
         if (at.Has(Count) && at.Has(Share))
             throw at.Error("'count' and 'share' are mutually exclusive; keep one", Share);
-        if (!at.Has(Names) && !at.Has(RoleField) && !at.Has(Region) && !at.Has(Operator)
-            && !at.Has(Except) && !at.Has(Count) && !at.Has(Share))
+        if (!Section.Fields.Any(at.Has))
             throw at.Error("this selector is empty; write for instance { role: consensus }");
         return new WrittenChoice(at.At, at.Or(Names, null!), at.Has(RoleField) ? at.Get(RoleField) : null,
             at.Or(Region, null!), at.Or(Operator, null!), at.Has(Count) ? at.Get(Count) : null,
             at.Has(Share) ? at.Get(Share) : null)
         {
             Except = at.Or(Except, []),
+            Group = at.Or(Group, null!),
         };
     }
 

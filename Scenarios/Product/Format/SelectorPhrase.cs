@@ -16,6 +16,7 @@ internal static class SelectorPhrase
             choice.Operator is { } owner ? $"of operator {owner.Text}" : null,
             choice.Region is { } region ? $"in {region.Text}" : null,
             choice.Except.Count > 0 ? $"other than {Listed(choice.Except)}" : null,
+            choice.Group is { } group ? (choice.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
         ];
         return string.Join(' ', parts.OfType<string>());
     }

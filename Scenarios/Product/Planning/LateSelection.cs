@@ -42,7 +42,7 @@ internal static class LateSelection
         double? chance = late.Of switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
-            { Choice.IsDrawn: false } => hit.Length > 0 ? 1 : 0,
+            { Choice: var choice } when !Selectors.Vary(choice, runs[0].Met) => hit.Length > 0 ? 1 : 0,
             _ => null,
         };
         return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.World, large, chance, hit.Length, runs.Length)

@@ -15,6 +15,9 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <summary>Whether any resolved selector was random, so that the nodes depend on the seed.</summary>
     public bool IsDrawn { get; private set; }
 
+    /// <summary>The run's named selectors, resolved for the same seed.</summary>
+    internal IReadOnlyList<NodeGroup> Groups { get; init; } = [];
+
     /// <summary>The names of the nodes matching a non-random selector.</summary>
     /// <exception cref="ScenarioException">A name is unknown, or no node matches.</exception>
     public static IReadOnlySet<string> NamesOf(WrittenChoice choice, Scenario scenario) =>
@@ -111,7 +114,8 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     internal Pick Ranked(WrittenChoice choice, string purpose, Predicate<NodeSpec>? isAble = null, string of = "")
     {
-        bool mustDraw = choice.IsDrawn;
+        if (choice.Group is { } name) return OfGroup(Groups.First(one => one.Name == name.Text), choice, isAble, of);
+        bool mustDraw = choice.HasSize;
         List<int> candidates =
             Candidates(choice, node => isAble?.Invoke(node) != false && !(mustDraw && node.TwinOf is not null));
         if (candidates.Count == 0) throw choice.At.Error($"this selector matches no node{of}");
@@ -119,6 +123,32 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         int taken = Taken(choice, candidates.Count);
         IsDrawn = true;
         return new Pick(luck is { } seed ? Draw(candidates, seed.For(purpose)) : candidates, taken);
+    }
+
+    internal NodeGroup? GroupCalled(YamlScalar name) =>
+        Groups.FirstOrDefault(group => Nearest.IsSame(group.Name, name.Text));
+
+    /// <summary>A whole group. Without a seed, all its candidates must fit, so that no draw invalidates the file.
+    /// </summary>
+    private Pick OfGroup(NodeGroup group, WrittenChoice use, Predicate<NodeSpec>? isAble, string of)
+    {
+        Pick pick = luck is null ? group.Pick : group.Pick with { Ranked = [.. group.Members] };
+        if (pick.Ranked.Except(Candidates(use, node => isAble?.Invoke(node) != false)).ToArray() is not [var unfit, ..])
+            return pick;
+        string needed = isAble?.Invoke(nodes[unfit]) == false ? $"a node{of}"
+            : $"among {SelectorPhrase.Of(use with { Group = null, Count = null, SharePerMillion = null })}";
+        throw use.At.Error($"the group '{group.Name}' may have {nodes[unfit].Name}, which is not {needed}; a group "
+            + "is used whole, so narrow it where it is defined");
+    }
+
+    /// <summary>The names of the excluded nodes. Without a seed, a random group excludes none.</summary>
+    private HashSet<string> Excluded(IReadOnlyList<YamlScalar> names)
+    {
+        HashSet<string> excluded = Known([.. names.Where(name => GroupCalled(name) is null)], mayBeGroups: true);
+        excluded.UnionWith(names.Select(GroupCalled).OfType<NodeGroup>()
+            .Where(group => luck is not null || !group.IsRandom)
+            .SelectMany(group => group.Members).Select(node => nodes[node].Name));
+        return excluded;
     }
 
     private NodeSet Of(WrittenChoice choice, string purpose, Predicate<NodeSpec> isAble, string of)
@@ -148,7 +178,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     private List<int> Candidates(WrittenChoice choice, Predicate<NodeSpec> isAble)
     {
         HashSet<string>? names = choice.Names is null ? null : Known(choice.Names);
-        HashSet<string>? except = choice.Except.Count == 0 ? null : Known(choice.Except);
+        HashSet<string>? except = choice.Except.Count == 0 ? null : Excluded(choice.Except);
         int? region = choice.Region is null ? null : Region(choice.Region);
         string? owner = choice.Operator is null ? null : OperatorOf(choice.Operator);
         List<int> candidates = [];
@@ -164,7 +194,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         return candidates;
     }
 
-    private HashSet<string> Known(IReadOnlyList<YamlScalar> names)
+    private HashSet<string> Known(IReadOnlyList<YamlScalar> names, bool mayBeGroups = false)
     {
         List<string> all = [];
         foreach (NodeSpec node in nodes) all.Add(node.Name);
@@ -173,6 +203,11 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         foreach (YamlScalar name in names)
         {
             int node = known.IndexOf(name.Text);
+            if (node < 0 && GroupCalled(name) is { } group)
+                throw name.At.Error($"'{name.Text}' is a group; write '{{ group: {group.Name} }}'");
+            if (node < 0 && mayBeGroups && Groups.Count > 0)
+                throw name.At.Error($"there is no node or group '{name.Text}'; "
+                    + Nearest.Allowed(name.Text, [.. Groups.Select(one => one.Name), .. all]));
             if (node < 0)
                 throw name.At.Error($"there is no node '{name.Text}'; {Nearest.Allowed(name.Text, all)}");
             if (!asked.Add(all[node])) throw name.At.Error($"node '{name.Text}' is listed twice");

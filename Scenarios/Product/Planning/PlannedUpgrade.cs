@@ -23,19 +23,20 @@ internal record PlannedUpgrade(
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
     /// <summary>Whether a selector's nodes are known.</summary>
-    public bool IsSettled(WrittenChoice? choice) => IsOfOneSeed || choice is not { IsDrawn: true };
+    public bool IsSettled(WrittenChoice? choice) => IsOfOneSeed || !Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
     /// are validated for each seed.
     /// </summary>
-    public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
+    public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
     /// unlucky draw cannot invalidate the plan.
     /// </summary>
-    public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
+    public bool HasDrawnMembers =>
+        IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => Selectors.Vary(entry.Of, Scenario));
 
     /// <summary>Whether version beacons stop any node.</summary>
     public bool HasStops => Spec.Images.Any(image =>

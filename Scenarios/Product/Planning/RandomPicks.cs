@@ -37,6 +37,7 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
             int[] first = [.. order[entry].Take(picks[entry].Count)];
             if (IsUnfit(entry, first) || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node)))
                 order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
+            else held[entry].UnionWith(first);
             while (held[entry].Count < picks[entry].Count)
             {
                 if (!TryAdd(entry, [])) throw tooFew(entry);

@@ -13,6 +13,7 @@ public sealed class ResolvedScenario
 {
     private readonly List<LinkFault> linkFaults = [];
     private readonly List<NodeFault> nodeFaults = [];
+    private readonly List<(WrittenFault.AtNodes Text, Pick Pick)> atNodes = [];
     private readonly List<Liar> liars = [];
     private readonly List<Deviation> deviations = [];
     private readonly Dictionary<string, int> occurrences = [];
@@ -22,15 +23,17 @@ public sealed class ResolvedScenario
     {
         Scenario = scenario;
         IsOfOneSeed = luck is not null;
-        NodeSelection natives = new(scenario.Nodes, scenario.Network.Regions, luck);
+        Groups = NodeGroups.Of(scenario, luck);
+        NodeSelection natives = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = Groups };
         Nodes = WithTwins(scenario, natives, Members(scenario, natives));
-        cast = new NodeSelection(Nodes, scenario.Network.Regions, luck);
+        cast = new NodeSelection(Nodes, scenario.Network.Regions, luck) { Groups = Groups };
         foreach (WrittenLiar liar in scenario.Liars)
         {
             if (liar.Make is not null) Add(liar, liar.Make);
         }
 
         foreach (WrittenFault fault in scenario.Faults) Add(fault);
+        AddNodeFaults();
         if (scenario.Outages is { } outages)
             Outages = new Outages(cast.Of(outages.Of, Purpose("outages")), outages.Every, outages.Lasting);
         foreach (WrittenBehaviour behaviour in scenario.Pipeline?.Behaviours ?? []) Add(behaviour);
@@ -43,7 +46,7 @@ public sealed class ResolvedScenario
             ? new ResolvedUpgrade(scenario, upgrade, Nodes, cast, IsOfOneSeed) { Pipeline = Pipeline }.Spec()
             : null;
         // Without a seed, 'members' entries may overlap, so they must always be resolved per seed.
-        IsDrawn = natives.IsDrawn || cast.IsDrawn || scenario.Protocol?.Members is { Count: > 0 };
+        IsDrawn = natives.IsDrawn || cast.IsDrawn || Groups.Count > 0 || scenario.Protocol?.Members is { Count: > 0 };
         PlanRules.Refuse(this);
     }
 
@@ -62,6 +65,8 @@ public sealed class ResolvedScenario
 
     /// <summary>All nodes; the second processes of twins come last.</summary>
     public IReadOnlyList<NodeSpec> Nodes { get; }
+
+    internal IReadOnlyList<NodeGroup> Groups { get; }
 
     public IReadOnlyList<LinkFault> LinkFaults => linkFaults;
 
@@ -100,7 +105,7 @@ public sealed class ResolvedScenario
         PipelineSpec shared = written.Spec with { Deviations = deviations, EmergencySealers = EmergencySealers };
         ResolvedSwitches switches = new(shared, Nodes,
             [.. written.NodeSwitches.Select(entry => (cast.Of(entry.Of, Purpose("node switches")), entry.Switches))]);
-        bool isSettled = IsOfOneSeed || !written.NodeSwitches.Any(entry => entry.Of.IsDrawn);
+        bool isSettled = IsOfOneSeed || !written.NodeSwitches.Any(entry => Selectors.Vary(entry.Of, Scenario));
         return shared with { OfNodes = switches.Under(Scenario.Upgrade?.ImageTexts ?? [], isSettled) };
     }
 
@@ -210,9 +215,21 @@ public sealed class ResolvedScenario
                 Part(partition, purpose);
                 break;
             case WrittenFault.AtNodes trouble:
-                nodeFaults.Add(trouble.Make(fault.During, cast.Of(trouble.Who, purpose)));
+                atNodes.Add((trouble, cast.Ranked(trouble.Who, purpose)));
                 break;
         }
+    }
+
+    /// <summary>A random crash skips the nodes of the crashes that overlap it.</summary>
+    private void AddNodeFaults()
+    {
+        Pick[] picks =
+            [.. atNodes.Select(one => IsOfOneSeed ? one.Pick : one.Pick with { Count = one.Pick.Ranked.Count })];
+        var chosen = new RandomPicks(picks, (a, b) => FaultRules.Collide(atNodes[a].Text, atNodes[b].Text))
+            .Assign(entry => atNodes[entry].Text.Who.At.Error("too few of these nodes are online: overlapping crashes "
+                + "take the others; select fewer nodes, or leave time between the crashes"));
+        nodeFaults.AddRange(atNodes.Zip(chosen,
+            (one, nodes) => one.Text.Make(one.Text.During, new NodeSet(Nodes.Count, nodes))));
     }
 
     private NodeSet Side(WrittenChoice? choice, string purpose) =>
@@ -224,7 +241,7 @@ public sealed class ResolvedScenario
         int[] sideOf = new int[Nodes.Count];
         Array.Fill(sideOf, -1);
         // Without a seed, random sides contain all their candidates and may overlap.
-        bool isSettled = IsOfOneSeed || !partition.Sides.Any(side => side?.IsDrawn == true);
+        bool isSettled = IsOfOneSeed || !partition.Sides.Any(side => Selectors.Vary(side, Scenario));
         for (int side = 0; side < partition.Sides.Count; side++)
         {
             if (partition.Sides[side] is not { } choice) continue;

@@ -205,7 +205,7 @@ internal sealed class ResolvedUpgrade(
         if (choice is null)
             return new Pick([.. Enumerable.Range(0, nodes.Count).Where(node => isAble?.Invoke(nodes[node]) ?? true)],
                 nodes.Count);
-        hasDrawn |= choice.IsDrawn;
+        hasDrawn |= choice is { HasSize: true, Group: null };
         int occurrence = occurrences[what] = occurrences.GetValueOrDefault(what) + 1;
         string purpose = FormattableString.Invariant($"choice of nodes: {what} {occurrence}")
             + (attempt == 0 ? "" : FormattableString.Invariant($", attempt {attempt}"));

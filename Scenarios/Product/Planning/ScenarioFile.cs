@@ -317,8 +317,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (text.DivergenceWindow?.LastHeight is { } last
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
-        static bool IsAlike(ParameterSet set) =>
-            set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
+        bool IsAlike(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
+            && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
         ParameterSet[] alike = [.. scenario.Sets.Where(IsAlike)];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)

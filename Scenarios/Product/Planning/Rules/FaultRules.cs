@@ -13,24 +13,33 @@ internal static class FaultRules
     private static readonly SimTime Latest = SimTime.FromSeconds(365 * 86_400);
 
     /// <summary>Rejects overlapping or adjacent crashes of one node.</summary>
-    /// <remarks>Random selectors are checked only once a seed is known.</remarks>
+    /// <remarks>Random selectors avoid each other, so with a seed this only finds a group that crashes twice, or
+    /// selectors that have no other nodes left.</remarks>
     public static void Crashes(ResolvedScenario world)
     {
         List<(WrittenFault Text, NodeFault Fault)> crashes = [];
         foreach ((WrittenFault.AtNodes text, NodeFault fault) in
             world.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(world.NodeFaults))
         {
-            if (!fault.Effect.IsDown || (!world.IsOfOneSeed && text.Who.IsDrawn)) continue;
+            if (!fault.Effect.IsDown || (!world.IsOfOneSeed && Selectors.Vary(text.Who, world.Scenario))) continue;
             foreach ((WrittenFault earlier, NodeFault other) in crashes)
                 RefuseOverlap(text, fault, earlier, other, world.Nodes);
             crashes.Add((text, fault));
         }
     }
 
+    /// <summary>Whether two faults are crashes that one node cannot both have.</summary>
+    public static bool Collide(WrittenFault.AtNodes one, WrittenFault.AtNodes other) =>
+        Touch(one.During, other.During) && IsCrash(one) && IsCrash(other);
+
+    private static bool IsCrash(WrittenFault.AtNodes text) => text.Make(text.During, new NodeSet(0, [])).Effect.IsDown;
+
+    private static bool Touch(Window one, Window other) => one.From <= other.Until && other.From <= one.Until;
+
     private static void RefuseOverlap(
         WrittenFault text, NodeFault fault, WrittenFault earlier, NodeFault other, IReadOnlyList<NodeSpec> nodes)
     {
-        if (fault.During.From > other.During.Until || other.During.From > fault.During.Until) return;
+        if (!Touch(fault.During, other.During)) return;
         foreach (int node in fault.Nodes.Members)
         {
             if (other.Nodes.Contains(node))

@@ -100,6 +100,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(MemberRules.Ejections),
         new Noted<PlannedRun>(MemberRules.NoApprovals),
         new Noted<PlannedRun>(SwitchRules.Unread) { Caveat = "unread-switch" },
+        new Noted<PlannedRun>(SelectorRules.Repeated) { Caveat = "repeated-selector" },
         new Noted<PlannedRun>(OperatorRules.LateReturn),
         new Noted<PlannedRun>(OperatorRules.LateRecovery) { Caveat = "recovery-after-the-end" },
         new Noted<PlannedRun>(WaitRules.Loading) { Caveat = "loading-counts-as-back" },

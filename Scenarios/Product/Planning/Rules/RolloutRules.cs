@@ -36,7 +36,7 @@ internal static class RolloutRules
         {
             plan.PlannedLength.Refuse(text.FromAt, rollout.From);
             if (rollout.NotBefore is { } height) plan.PlannedLength.Refuse(text.FromAt, "height", height.Value);
-            if (plan.IsDue(text.Of)) RefuseLoneOperators(plan.Nodes, text, rollout);
+            if (!plan.IsOfOneSeed) RefuseLoneOperators(plan.Nodes, text, rollout);
             if (plan.IsSettled(text.Of)) RefuseIdleComparison(plan.Nodes, text, rollout);
         }
 

@@ -18,8 +18,9 @@ internal static class SwitchRules
     private static IEnumerable<Note> OfNodes(Scenario scenario)
     {
         if (scenario.Pipeline is not { NodeSwitches: [_, ..] entries }) return [];
-        IReadOnlyList<NodeSpec> nodes = ResolvedScenario.OfAnySeed(scenario).Nodes;
-        NodeSelection candidates = new(nodes, scenario.Network.Regions, luck: null);
+        var resolved = ResolvedScenario.OfAnySeed(scenario);
+        IReadOnlyList<NodeSpec> nodes = resolved.Nodes;
+        NodeSelection candidates = new(nodes, scenario.Network.Regions, luck: null) { Groups = resolved.Groups };
         bool Includes(NodeSet some, Role role) => some.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
                from one in entry.Switches.Entries

@@ -90,6 +90,8 @@ public sealed class PlanRuleTests
         ["BoundRules.CannotFail"] = (World("expect: [ { metric: tx-unfinished, max: 20 } ]"), "cannot fail"),
         ["FaultRules.UnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",
             "sets: [ { name: one }, { name: two, epoch: { target-view-time: 700ms } } ]"), "the same fault covers"),
+        ["SelectorRules.Repeated"] = (Fault("crash: { count: 1 }", "5s..9s",
+            $"upgrade: {{ {Images}, rollouts: [ {{ image: new, from: 20s, of: {{ count: 1 }} }} ] }}"), "'group: "),
         ["ImageRules.Unused"] = (World($"upgrade: {{ {Images} }}"), "no node gets image 'new'"),
         ["ParameterRules.Limits"] = (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs can end early"),
         ["ParameterRules.OfImages"] = (Newer("parameters: { cruise-ctl-max-view-duration: 5s }"),

@@ -1,0 +1,66 @@
+using FlowSim.Faults;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Lists the node selectors of a scenario to which a set has been applied.</summary>
+internal static class Selectors
+{
+    public static IEnumerable<WrittenChoice> In(Scenario scenario) => OfSteps(scenario.Upgrade)
+        .Concat(OfBugs(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
+
+    /// <summary>The selectors of what operators do in an upgrade.</summary>
+    public static IEnumerable<WrittenChoice> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : Written(
+    [
+        .. upgrade.Initial.Select(entry => entry.Of),
+        .. upgrade.Rollouts.Select(entry => entry.Of),
+        .. upgrade.Acts.Select(entry => entry.Of),
+        .. upgrade.Recoveries.SelectMany(entry => entry.Steps).Select(step => step.Of),
+        upgrade.Late?.Of?.Choice, upgrade.WrittenOperator.Restores?.Of, upgrade.WrittenOperator.Restarts?.Of,
+    ]);
+
+    /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
+    public static bool Vary(WrittenChoice? choice, Scenario scenario) => choice is not null
+        && (choice.IsDrawn || choice.Except.Any(name => IsGroup(name, scenario)));
+
+    private static bool IsGroup(YamlScalar name, Scenario scenario) =>
+        In(scenario).Any(one => one.Group is { } group && Nearest.IsSame(group.Text, name.Text));
+
+    private static IEnumerable<WrittenChoice> OfBugs(WrittenUpgrade? upgrade) =>
+        Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Of) ?? []);
+
+    private static IEnumerable<WrittenChoice> OutsideUpgrade(Scenario scenario) => Written(
+    [
+        .. scenario.Faults.SelectMany(OfFault),
+        .. scenario.Liars.SelectMany(OfLiar),
+        .. scenario.LiveChanges.Select(change => change.Of),
+        .. scenario.Pipeline?.Behaviours.Select(entry => entry.Of) ?? [],
+        .. scenario.Pipeline?.NodeSwitches.Select(entry => entry.Of) ?? [],
+        .. scenario.Protocol?.Members.Select(entry => entry.Of) ?? [],
+        .. scenario.Protocol?.Governance.Select(act => act.Ejects) ?? [],
+        scenario.Pipeline?.EmergencySealers, scenario.Outages?.Of,
+    ]);
+
+    private static IEnumerable<WrittenChoice?> OfFault(WrittenFault fault) => fault switch
+    {
+        WrittenFault.Link link => [link.From, link.To],
+        WrittenFault.Partition partition => partition.Sides,
+        WrittenFault.AtNodes trouble => [trouble.Who],
+        _ => [],
+    };
+
+    /// <remarks>A behaviour reveals its further selectors only when it asks for their nodes.</remarks>
+    private static List<WrittenChoice> OfLiar(WrittenLiar liar)
+    {
+        List<WrittenChoice> all = [liar.Who];
+        NodeSet nobody = new(0, []);
+        liar.Make?.Invoke(nobody, choice =>
+        {
+            all.Add(choice);
+            return nobody;
+        });
+        return all;
+    }
+
+    private static IEnumerable<WrittenChoice> Written(IEnumerable<WrittenChoice?> all) => all.OfType<WrittenChoice>();
+}

@@ -1,0 +1,112 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The nodes of a named selector.</summary>
+/// <param name="Pick">Its candidates in draw order, and its size.</param>
+/// <param name="IsRandom">Whether its members depend on the seed.</param>
+internal sealed record NodeGroup(string Name, Pick Pick, bool IsRandom)
+{
+    public IEnumerable<int> Members => Pick.Ranked.Take(Pick.Count);
+}
+
+/// <summary>Draws the groups of a run, before any other selector.</summary>
+/// <remarks>A group's random stream has its name, so all sets of a seed share it, and a larger group includes a smaller
+/// one.</remarks>
+internal sealed class NodeGroups
+{
+    private readonly Scenario scenario;
+    private readonly List<NodeGroup> drawn = [];
+    private readonly List<WrittenChoice> waiting;
+    private readonly NodeSelection selection;
+
+    private NodeGroups(Scenario scenario, Luck? luck)
+    {
+        this.scenario = scenario;
+        selection = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = drawn };
+        waiting = [.. Named(scenario).GroupBy(one => one.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
+    }
+
+    public static bool AreIn(Scenario scenario) => Named(scenario).Any();
+
+    /// <param name="luck">Null to rank the candidates by their position.</param>
+    /// <exception cref="ScenarioException">A group has no definition, two, or a circular one.</exception>
+    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, Luck? luck)
+    {
+        NodeGroups groups = new(scenario, luck);
+        while (groups.waiting.Count > 0) groups.DrawNext();
+        return groups.drawn;
+    }
+
+    private static IEnumerable<WrittenChoice> Named(Scenario scenario) =>
+        Selectors.In(scenario).Where(one => one.Group is not null);
+
+    private WrittenChoice DefinitionAmong(WrittenChoice[] uses)
+    {
+        YamlScalar name = uses[0].Group!;
+        if (scenario.Nodes.Any(node => Nearest.IsSame(node.Name, name.Text)))
+            throw name.At.Error($"'{name.Text}' is the name of a node; give the group another");
+        bool isRandom = uses.Any(one => one.HasSize);
+        return uses.Where(one => isRandom ? one.HasSize : one.HasFilter).DistinctBy(one => one.Content).ToArray() switch
+        {
+            [] => throw Undefined(name),
+            [var only] => only,
+            [var first, var second, ..] => throw second.At.Error(
+                Invariant($"line {first.At.Line} selects other nodes for the group '{name.Text}'; define it once, ")
+                + $"and write only '{{ group: {name.Text} }}' elsewhere"),
+        };
+    }
+
+    private ScenarioException Undefined(YamlScalar name)
+    {
+        string[] others = [.. Named(scenario).Select(one => one.Group!.Text).Except([name.Text])];
+        string advice = Nearest.Closest(name.Text, others) is { } meant ? $"did you mean '{meant}'?"
+            : $"write for instance '{{ group: {name.Text}, role: execution, count: 2 }}' once, and again in each set "
+                + "that replaces that list";
+        return name.At.Error($"nothing in this run says which nodes the group '{name.Text}' has; {advice}");
+    }
+
+    private void DrawNext()
+    {
+        WrittenChoice next = waiting.Find(one => !one.Except.Any(IsWaiting)) ?? throw waiting[0].At.Error(
+            "a group excludes itself, directly or through another; remove one name from 'except'");
+        string name = next.Group!.Text;
+        Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
+        HashSet<int> avoided = [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)];
+        bool isRandom = !pick.IsFixed || next.Except.Any(other => selection.GroupCalled(other) is { IsRandom: true });
+        drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
+        waiting.Remove(next);
+    }
+
+    private bool IsWaiting(YamlScalar name) => waiting.Exists(one => Nearest.IsSame(one.Group!.Text, name.Text));
+
+    private bool IsKnown(WrittenChoice choice) =>
+        (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !choice.Except.Any(IsWaiting);
+
+    private int[] MembersOf(WrittenChoice choice) => selection.Of(choice, "").Members.ToArray();
+
+    /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
+    private IEnumerable<WrittenChoice> RivalsOf(string group)
+    {
+        IReadOnlyList<WrittenAct> acts = scenario.Upgrade?.Acts ?? [];
+        return
+        [
+            .. Among(scenario.Faults.OfType<WrittenFault.AtNodes>(), one => one.Who, FaultRules.Collide),
+            .. scenario.Faults.OfType<WrittenFault.Partition>()
+                .SelectMany(partition => Among(partition.Sides, side => side, (_, _) => true)),
+            .. Among(scenario.Protocol?.Members ?? [], one => one.Of, (_, _) => true),
+            .. Among(scenario.Upgrade?.Initial ?? [], one => one.Of, (_, _) => true),
+            .. Among(scenario.Upgrade?.Rollouts ?? [], one => one.Of,
+                (one, other) => one.Plan.From == other.Plan.From || one.Image.Text == other.Image.Text),
+            .. Among(acts, one => one.Of, (one, other) => one.At == other.At),
+            .. acts.Where(act => act.From is not null && act.Of.Group?.Text == group)
+                .Select(clone => new WrittenChoice(clone.From!.At, [clone.From], null, null, null, null, null)),
+        ];
+
+        IEnumerable<WrittenChoice> Among<T>(IEnumerable<T> all, Func<T, WrittenChoice?> of, Func<T, T, bool> clash) =>
+            all.Where(own => of(own)?.Group?.Text == group)
+                .SelectMany(own => all.Where(other => clash(own, other))).Select(of).OfType<WrittenChoice>();
+    }
+}

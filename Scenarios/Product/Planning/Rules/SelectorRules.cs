@@ -1,0 +1,34 @@
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Checks that the steps of a scripted upgrade get the nodes that their author means.</summary>
+internal static class SelectorRules
+{
+    /// <summary>Warns if a step repeats an unnamed random selector, which then draws again.</summary>
+    public static IEnumerable<Note> Repeated(PlannedRun run)
+    {
+        if (run.Met is not { Arms: [], Upgrade: { } upgrade } scenario) return [];
+        return from choice in Selectors.In(scenario)
+               where choice is { HasSize: true, Group: null }
+               group choice by choice.Content into same
+               where same.Skip(1).Any() && Selectors.OfSteps(upgrade).Intersect(same).Any()
+                   && HasChoice(same.First(), scenario)
+               select NoteOn([.. same]);
+    }
+
+    private static bool HasChoice(WrittenChoice choice, Scenario scenario)
+    {
+        var resolved = ResolvedScenario.OfAnySeed(scenario);
+        NodeSelection selection = new(resolved.Nodes, scenario.Network.Regions, null) { Groups = resolved.Groups };
+        return !selection.Ranked(choice, "").IsFixed;
+    }
+
+    private static Note NoteOn(WrittenChoice[] same)
+    {
+        string nodes = SelectorPhrase.Of(same[0]);
+        return new Note($"repeated {nodes}", FormattableString.Invariant(
+                $"{same.Length} steps each draw their own {nodes} (first in line {same.Min(one => one.At.Line)}), ")
+            + "so they may get different nodes; add 'group: NAME' to each selector, with one name for the same nodes");
+    }
+}
