@@ -188,6 +188,15 @@ internal static class StudyConflicts
                 + "like-execution' beside 'max-version'");
     }
 
+    /// <summary>Rejects a control under a strategy that activates the release even if no node has it.</summary>
+    public static void RefuseActivatedControl(WrittenStudy study)
+    {
+        if (study.Rollout.Never == StudyFormat.Everything
+            && study.Strategies.FirstOrDefault(one => one != StrategySetup.Rolling) is { } other)
+            throw study.At.Error($"with 'never: 100%' there is no rollout, which '{other.Name}' needs; write less, or "
+                + "for a control that does not upgrade, also 'strategies: [rolling]'");
+    }
+
     /// <summary>Rejects screening for orderings with late operators, whose steps the screening cannot predict.
     /// </summary>
     public static void RefuseScreenedLateness(WrittenStudy study)

@@ -5,7 +5,6 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>rollout</c> of an upgrade study.</summary>
 internal static class StudyRolloutFormat
 {
-    private const long Everything = StudyFormat.Everything;
     private const string Times = StudyFormat.Times;
     private const string Switchover = "epoch-switchover";
 
@@ -30,7 +29,8 @@ internal static class StudyRolloutFormat
         "Share of a role's weight that the rollout takes offline at a time; at least one node.", "25%");
 
     private static readonly Field<long> Never = new("never", Applies.WithWaves, ShareFormat.Share,
-        "Probability that a node misses its wave and still runs the old image at activation.", "0%")
+        "Probability that a node misses its wave and still runs the old image at activation. Under rolling, 100% "
+            + "gives a control that does not upgrade.", "0%")
     { Alias = "never", Label = "Miss their wave", Stops = "0..4/1% 5..50/5%" };
 
     private static readonly Field<SimDuration> Staged = new("staged", Applies.Always,
@@ -102,7 +102,6 @@ internal static class StudyRolloutFormat
 
     private static StudyRollout RolloutOf(Values at)
     {
-        if (at.Or(Never, 0) == Everything) throw at.Error("with 'never: 100%' there is no rollout; write less", Never);
         bool crosses = at.Or(Across, "") is Switchover;
         if (crosses && at.Or(Phase, RolloutPhase.None) != RolloutPhase.None)
             throw at.Error("'phase' keeps the waves within one phase, and 'across' puts a switchover among them; "

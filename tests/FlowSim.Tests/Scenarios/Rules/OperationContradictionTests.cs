@@ -5,8 +5,6 @@ public sealed class OperationContradictionTests
 {
     [TestCase("lead: 20s", "lead: 50s",
         "s.yaml:39:17: the image would be staged before the run begins; 'lead' can be at most 'from', which is 40s")]
-    [TestCase("never: 10%", "never: 100%",
-        "s.yaml:40:71: with 'never: 100%' no node is upgraded; write a smaller share")]
     [TestCase("share: 10%, image: new", "share: 100%, image: new",
         "s.yaml:40:83: with 100% every node gets the wrong image; write a smaller share, or roll out that image")]
     [TestCase("gate: true", "restart: false",
