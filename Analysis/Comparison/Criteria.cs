@@ -19,6 +19,9 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     /// <summary>The timing inputs by set; null without a plan.</summary>
     internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
 
+    /// <summary>Whether any upgrade is a script. A study plans the length of its runs, and has its own rules.</summary>
+    internal bool IsScripted { get; init; }
+
     /// <summary>The primary metrics with any <c>:run</c> that the scenario gives them.</summary>
     internal IReadOnlyList<string> Written { get; init; } = [];
 

@@ -316,14 +316,17 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         MetricComparison waits = study.Metrics.Single(metric => metric.Metric == Standstill.Tells);
         int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
             .Select(against => against.Select(Standstill.Longer).ToArray())];
+        bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
         return
         [
             .. judged.Select(metric => metric with
             {
                 Against = [.. metric.Against.Select((others, i) => others.Select((set, k) => set with
                 {
-                    Claim = Standstill.Reserved(ShortPeriods.Reserved(set, metric, sets[i + 1 + k], sets[i]),
-                        PeriodChoice.WithStalls(metric.Metric, sets[i], sets[i + 1 + k]), longer[i][k]),
+                    Claim = CutRollouts.Reserved(
+                        Standstill.Reserved(ShortPeriods.Reserved(set, metric, sets[i + 1 + k], sets[i]),
+                            PeriodChoice.WithStalls(metric.Metric, sets[i], sets[i + 1 + k]), longer[i][k]),
+                        metric.Metric, isCut[i + 1 + k], isCut[i]),
                     IsCostOfChange = !criteria.IsPrimary(metric.Metric.Name)
                         && PeriodChoice.IsCostOfChange(metric.Metric, sets[i], sets[i + 1 + k]),
                     IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),

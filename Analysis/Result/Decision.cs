@@ -119,6 +119,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// </summary>
     internal IReadOnlyList<(string Set, Harm Harm)> FailsMore { get; init; } = [];
 
+    /// <summary>The sets whose rollout the end of a run cut short. They beat no other.</summary>
+    internal IReadOnlyList<string> Unfinished { get; init; } = [];
+
     /// <summary>The leader in each deciding metric under each condition. Only reports need them.</summary>
     internal Lazy<MetricLead[]> Leads { get; init; } = new([]);
 

@@ -19,6 +19,9 @@ internal sealed class DecisionRule
     /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
     private readonly HashSet<string> disqualified;
 
+    /// <inheritdoc cref="Decision.Unfinished"/>
+    private readonly string[] unfinished;
+
     /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
     private readonly string[] sets;
 
@@ -40,11 +43,15 @@ internal sealed class DecisionRule
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => other != set && !IsUntested(other))]))];
-        foreach (string set in sets.Where(set => !disqualified.Contains(set)))
+        unfinished = [.. competing.Intersect(worlds.SelectMany(there => there.Judged.Groups
+            .Where(set => CutRollouts.AreIn(set, there.Judged.Criteria)).Select(set => set.Name)))];
+        foreach (string set in sets.Except(disqualified).Except(unfinished))
         {
             foreach (string other in sets)
             {
                 Contrast[] aims = Aims(set, other);
+                // A withheld verdict may hide a trade-off.
+                if (unfinished.Contains(other) && aims.Any(aim => aim.Verdict is Claim.Incomplete)) continue;
                 if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect)
                     && !FailsMore(set, other) && !SettlesLater(set, other))
                     beats.Add((set, other));
@@ -98,6 +105,7 @@ internal sealed class DecisionRule
             Gains = [.. aims.Where(aim => aim.IsGain)],
             Costs = [.. aims.Where(aim => aim.IsCost)],
             Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
+            Unfinished = unfinished,
             Unmeasured = [.. Unmeasured()],
             FailsMore =
             [
@@ -143,7 +151,7 @@ internal sealed class DecisionRule
                 : DecisionOutcome.NoneEligible;
         }
 
-        if (Unmeasured().Any()) return DecisionOutcome.Inconclusive;
+        if (Unmeasured().Any() || front.Intersect(unfinished).Any()) return DecisionOutcome.Inconclusive;
         if (front.Length == 1) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;

@@ -144,6 +144,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>Whether some of those nodes could still have diverged.</summary>
     internal bool Censors { get; init; }
 
+    /// <summary>The <c>duration</c> that avoids the problem, in seconds; null if it suggests none.</summary>
+    internal double? NeededSeconds { get => Kind is ProblemKind.NodesDueBack ? Value : field; init; }
+
     /// <summary>The expectation that is not met; null for other problems.</summary>
     internal BoundResult? Bound { get; init; }
 

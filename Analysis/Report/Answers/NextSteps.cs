@@ -15,7 +15,7 @@ internal static class NextSteps
             result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
-        if ((ShortRuns.Duration(result) ?? CurveProblems.Duration(result)) is { } duration)
+        if (NeededDuration.PrecedesSeeds(result) && NeededDuration.Of(result) is { } duration)
         {
             yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
         }

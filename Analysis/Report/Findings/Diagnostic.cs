@@ -34,6 +34,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>
     public bool IsByGate { get; init; }
 
+    /// <inheritdoc cref="NeededDuration.Of"/>
+    public string? Duration { get; init; }
+
     /// <summary>Whether the evidence's value is a lower bound.</summary>
     public bool IsLowerBound { get; init; }
 

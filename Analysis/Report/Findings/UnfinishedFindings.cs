@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -8,18 +7,24 @@ namespace FlowSim.Analysis.Report;
 internal static class UnfinishedFindings
 {
     public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+        Of(result, new Lazy<string?>(() => NeededDuration.Of(result)));
+
+    private static IEnumerable<Occurrence> Of(ScenarioResult result, Lazy<string?> duration) =>
         from problem in result.Problems
         where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
             or ProblemKind.ActionTooLate
         let one = ProblemFindings.Of(problem)
+        let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select one with
         {
             Evidence = one.Evidence with { Cause = NameOf(problem.Kind), Count = problem.Nodes },
             IsLowerBound = problem.Censors,
+            Duration = duration.Value,
             Detail = problem.Kind switch
             {
                 ProblemKind.EpochsUsedUp => "the epochs were used up before the duration; write longer epochs",
-                ProblemKind.FaultNotReached => Prose.Say($"a fault never began: {one.Detail}"),
+                ProblemKind.FaultNotReached => Prose.Say($"a fault never began: {one.Detail}{advice}"),
+                ProblemKind.ActionTooLate => Prose.Say($"{one.Detail}{advice}"),
                 _ => one.Detail,
             },
         };
@@ -27,16 +32,8 @@ internal static class UnfinishedFindings
     public static Prose Say(FindingText text) => Prose.Join(" ", text.All.GroupBy(LeadOf)
         .Select(same => text.Of(same).InRuns(same.Key, Advice([.. same]))));
 
-    /// <summary>The key and value of a duration, in quotes.</summary>
-    public static string Duration(double seconds) =>
-        Invariant($"'duration: {{ time: {Math.Ceiling(seconds / 60)}m }}'");
-
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
     public static bool Censors(ScenarioResult result) => result.Problems.Any(problem => problem.Censors);
-
-    /// <summary>The duration that observes all nodes that were due back.</summary>
-    public static string Duration(ScenarioResult result) =>
-        Duration(ProblemFindings.Where(result, ProblemKind.NodesDueBack).Max(problem => problem.Value!.Value));
 
     public static string LeadOf(Occurrence one)
     {
@@ -46,7 +43,7 @@ internal static class UnfinishedFindings
 
     public static string? Advice(Occurrence[] all) => !Is(all[0], ProblemKind.NodesDueBack) ? null
         : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
-            + $"write {Duration(all.Max(one => one.Evidence.Value ?? 0))} to observe their return";
+            + $"write {all[0].Duration} to observe their return";
 
     private static bool Is(Occurrence one, ProblemKind kind) => one.Evidence.Cause == NameOf(kind);
 }

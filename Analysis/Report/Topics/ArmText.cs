@@ -220,7 +220,7 @@ internal sealed class ArmText(ScenarioResult result)
         var decision when IsCensored(decision) && CompressionText.Hidden(result, MainMetric(result)) is not null =>
             "More seeds cannot rank the sets. Use 'time-compression: 1'.",
         var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
-            $"More seeds cannot rank the sets. Write {UnfinishedFindings.Duration(result)}.",
+            $"More seeds cannot rank the sets. Write {NeededDuration.Of(result)}.",
         var decision when decision.Open.Any(one => InconclusiveText.WithoutCases(one) is not null) =>
             "Give every set such starts, or name another metric under 'decides'.",
         var decision when decision.Open.Any(IsCensoredByHalts) =>

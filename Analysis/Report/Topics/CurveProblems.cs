@@ -44,15 +44,14 @@ internal sealed class CurveProblems
     private IEnumerable<(string Set, FactorLevel Level)> Milder =>
         onsets.SelectMany(onset => onset.Line.Points.Take(onset.Index));
 
-    /// <summary>The key with which the runs would show the first problem; null if they are long enough.</summary>
-    public static string? Duration(ScenarioResult result)
+    /// <summary>The length with which the runs would show the first problem; null if they are long enough.</summary>
+    public static double? NeededSeconds(ScenarioResult result)
     {
         if (result is not { Curve: not null, Arms: [] }) return null;
         CurveProblems problems = new(result, CurveLine.All(result));
-        double? needed = problems.Milder.SelectMany(point => problems.Unjudged(point.Set))
+        return problems.Milder.SelectMany(point => problems.Unjudged(point.Set))
             .SelectMany(run => new[] { 2 * run.Periods?.End.TotalSeconds, AmpleViews * run[ViewTimes.Mean.Name] })
             .Max();
-        return needed is { } seconds ? UnfinishedFindings.Duration(seconds) : null;
     }
 
     /// <summary>Whether the text names a problem of this very set.</summary>

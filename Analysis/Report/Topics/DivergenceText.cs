@@ -151,12 +151,10 @@ public static class DivergenceText
     /// <summary>Notes on risks that the runs did not observe.</summary>
     internal static IEnumerable<string> Gaps(DivergenceResult result)
     {
-        DivergenceWindow window = result.Window;
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. "
-                + (window.LastHeight is null ? $"Set the duration to {Seconds(window.Until)} s" : "Raise the duration")
-                + ", or shorten divergence-window.";
+                + "Raise the duration, or shorten divergence-window.";
         }
 
         if (LacksLateRestores(result))

@@ -18,6 +18,8 @@ internal static class InconclusiveText
         if (decision.Outcome is DecisionOutcome.NoneEligible) return $"{NoneEligible(result, decision)}.";
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
             return $"Inconclusive: {partial} lacks some of the runs that other sets have.";
+        if (decision.Unfinished.Intersect(decision.At(SetPlace.Unbeaten)).ToArray() is [_, ..] cut)
+            return $"Inconclusive: runs of {OverrideText.Named(cut)} ended before the rollout did, so no set wins.";
         if (ShortRuns.Obstacle(result) is { } tooShort) return $"Inconclusive: {tooShort}.";
         if (decision.Unmeasured is [var unmeasured, ..])
             return $"Inconclusive: {DecisionText.NotMeasured(unmeasured)}.";

@@ -155,7 +155,7 @@ internal sealed class ReadoutTies(ScenarioResult result, MetricLead[] leads, Rea
             + "only a bug could make an execution node diverge.");
 
     /// <summary>Another sentence names the sets whose runs end too early.</summary>
-    private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Duration(result) is not null
+    private bool LacksPeriod(Contrast tie) => tie.Verdict is Claim.Incomplete && ShortRuns.Of(result) is not []
         && ((string[])[tie.Set, tie.Reference])
             .Any(set => SamplePeriods.Of(result, set, tie.Condition)?.TooShortRuns > 0);
 

@@ -24,21 +24,21 @@ internal static class ShortRuns
 
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
     public static string? Sentence(ScenarioResult result) => Of(result) is [_, ..] samples && Obstacle(result) is null
+        && samples.Any(one => !IsCutLeader(result.Decision, one.Set))
         ? $"{Digits.Capitalized(Clause(result, samples))}."
         : null;
 
-    /// <summary>The key that gives the runs enough time; null if they have it.</summary>
-    public static string? Duration(ScenarioResult result) => Of(result).Max(one => one.NeededSeconds) is { } seconds
-        ? UnfinishedFindings.Duration(seconds * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1))
-        : null;
-
-    private static SamplePeriods[] Of(ScenarioResult result)
+    /// <summary>The samples with runs that lack a period on which the answer rests.</summary>
+    public static SamplePeriods[] Of(ScenarioResult result)
     {
         bool needsAfter = NeedsAfter(result);
         bool needsDuring = Judged(result).Any(one => PeriodMetrics.Find(one) is { Period: Period.During });
         return [.. SamplePeriods.All(result)
             .Where(one => one.TooShortRuns > 0 && (needsAfter || (needsDuring && one.HasUnfinishedRollout)))];
     }
+
+    private static bool IsCutLeader(Decision? decision, string set) =>
+        decision is not null && decision.Unfinished.Contains(set) && decision.PlaceOf(set).Place is SetPlace.Unbeaten;
 
     private static IEnumerable<string> Judged(ScenarioResult result) =>
         result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.Has);

@@ -260,6 +260,9 @@ public sealed record Scenario
     /// its conditions and challenges.</summary>
     internal (DivergenceWindow Own, DivergenceWindow Joint)? StoredWindows { get; init; }
 
+    /// <summary>The window from which a script without a <c>duration</c> has its length; otherwise null.</summary>
+    internal DivergenceWindow? ScriptWindow { get; init; }
+
     /// <summary>Whether any set overrides a node count.</summary>
     internal bool IsResized { get; init; }
 

@@ -85,6 +85,9 @@ public sealed record WrittenScenario(
     /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.ScriptWindow"/>
+    internal DivergenceWindow? ScriptWindow { get; init; }
+
     public WrittenMap? Map { get; init; }
 
     public WrittenGrid? Grid { get; init; }
@@ -120,9 +123,9 @@ public static class ScenarioFormat
 
     private static readonly Field<RunLength> Length = new("duration", Applies.Always, LengthFormat.Shape,
         "The length of each run: a section, or in short 2m, 300 views or 2 epochs. Optional with an "
-        + "'upgrade-study'.", true)
+        + "'upgrade' or 'upgrade-study', whose runs then last until its planned steps have been observed.", true)
     {
-        Unless = StudyFormat.Key,
+        Unless = [StudyFormat.Key.Key, "upgrade", "sets.upgrade", "grid"],
         Example = "{ epochs: 1 }",
     };
 

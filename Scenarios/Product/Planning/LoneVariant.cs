@@ -16,7 +16,7 @@ internal static class LoneVariant
     /// <param name="keepsExpectations">Whether a variant gets the expectations of the base case too.</param>
     public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
-        YamlMapping written = scenario.Expansion ?? LoneScenario.Of(file, scenario);
+        YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Of(file, scenario), scenario);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
         YamlMapping[] layers = [.. below.Select(one => one.World), written, .. above.Select(one => one.World)];
         foreach (Field field in WorldFormat.Assumable.Append(OverrideLayer.Upgrade))

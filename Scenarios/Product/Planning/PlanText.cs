@@ -106,6 +106,7 @@ public static class PlanText
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
         WriteWorld(to, scenario);
+        if (ScriptLength.Line(runs) is { } length) to.Write(Line($"  {length}"));
         foreach (string warning in PlanNotes.Warnings(scenario)) to.Write(Line($"  {warning}"));
         foreach (string note in PlanNotes.Of(runs)) to.Write(Line($"  note: {note}"));
         if (scenario.Map is { Text: var map })

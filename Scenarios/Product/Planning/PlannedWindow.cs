@@ -38,14 +38,42 @@ internal static class PlannedWindow
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
         if (runs[0].Scenario.StoredWindows is var (own, joint))
             return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? own : joint;
+        if (runs.Select(run => run.Scenario.ScriptWindow).MaxBy(one => one?.Until) is { } derived) return derived;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
         long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
         SimDuration settling = runs.Any(run => run.Spec.MayChangeSpeed) ? ImpactPeriods.Settling : SimDuration.Zero;
-        long last = (steps.Max(step => step.Until) + settling).Nanoseconds / Step.Nanoseconds + 1;
-        return new DivergenceWindow(
-            SimTime.Zero + Step.Times(from), SimTime.Zero + Step.Times(last) + DivergenceWindow.FollowUp);
+        return new DivergenceWindow(SimTime.Zero + Step.Times(from), After(steps.Max(step => step.Until) + settling));
+    }
+
+    /// <summary>The end of a window whose last step is over at a time.</summary>
+    public static SimTime After(SimTime last) =>
+        SimTime.Zero + Step.Times(last.Nanoseconds / Step.Nanoseconds + 1) + DivergenceWindow.FollowUp;
+
+    /// <summary>When a run's rollouts end, with their waits for a height, each other, and nodes that load their state.
+    /// </summary>
+    public static SimTime EndOfRollouts(PlannedRun run)
+    {
+        SimTime last = SimTime.Zero, previous = SimTime.Zero;
+        foreach (Rollout rollout in run.Spec.Upgrade?.Rollouts ?? [])
+        {
+            SimTime from = SimTime.Max(rollout.From, LateTimeOf(rollout.NotBefore?.Value ?? 0, run));
+            if (rollout.AwaitsPrevious) from = SimTime.Max(from, previous);
+            SimTime end = from + LengthOf(rollout, run.Spec) + LoadTime(run.Spec).Times(LoadsInTurn(rollout, run.Spec));
+            last = SimTime.Max(last, end);
+            previous = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
+        }
+
+        return last;
+    }
+
+    /// <summary>The longest that a scripted recovery is planned to take; zero without one.</summary>
+    public static SimDuration RecoveryTime(RunSpec spec)
+    {
+        if (spec.Upgrade is not { Recoveries: [_, ..] recoveries, Operators: var operators }) return SimDuration.Zero;
+        return Slow(operators.SwapDelay) + Slow(operators.Downtime) + Slow(spec.Processing.LoadState) + recoveries.Max(
+            one => one.For + Slow(one.Diagnosis) + one.Steps.Select(step => step.After).DefaultIfEmpty().Max());
     }
 
     /// <summary>The period from the first to the last planned image change; null if there is none.</summary>
@@ -86,7 +114,7 @@ internal static class PlannedWindow
     private static IEnumerable<Window> StepsOf(PlannedRun run)
     {
         UpgradeSpec upgrade = run.Spec.Upgrade!;
-        SimDuration load = run.Spec.Pipeline is null ? SimDuration.Zero : run.Spec.LoadTimes.Max(Slow);
+        SimDuration load = LoadTime(run.Spec);
         SimDuration detour = upgrade.Strategy.InitialRange is null ? SimDuration.Zero
             : (Slow(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(NinetyNinth) + load).Times(2);
         return StepsOf(run, load).Select(step => new Window(step.From, step.Until + detour));
@@ -204,6 +232,17 @@ internal static class PlannedWindow
         }
 
         return longest;
+    }
+
+    private static SimDuration LoadTime(RunSpec spec) =>
+        spec.Pipeline is null ? SimDuration.Zero : spec.LoadTimes.Max(Slow);
+
+    /// <summary>The most execution nodes of a rollout that load their state one after another.</summary>
+    private static int LoadsInTurn(Rollout rollout, RunSpec spec)
+    {
+        int executors = rollout.Nodes.Members.ToArray().Count(node => spec.Nodes[node].Role == Role.Execution);
+        if (!rollout.WaitsForCatchUp) return int.Min(executors, 1);
+        return rollout.MaxOfflinePerMillion is null ? int.Min(executors, rollout.Waves.Count) : executors;
     }
 
     private static SimTime LateTimeOf(ulong view, PlannedRun run) => LateTimeOf(PlannedLength.TimeOf(view, run.Set));

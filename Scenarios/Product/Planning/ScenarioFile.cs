@@ -124,11 +124,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             };
             List<Scenario> variants = [];
             var idle = search.Add(variants);
-            string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
-                .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
+            string?[] usual = ScriptLength.Worlds(text), wanted = [.. usual, .. worlds[text.NameAt.Text]];
+            WrittenScenario timed =
+                ScriptLength.Applied(extended, null, (trial, world) => Resolved(trial, format, files, world));
             foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder)))
             {
-                Scenario resolved = Resolved(extended, format, files, world);
+                Scenario resolved = Resolved(usual.Contains(world) ? timed : extended, format, files, world);
                 variants.Add(SeedScreening.Of(resolved,
                     screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause, seeds, choice.More) with
                 {
@@ -184,6 +185,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     internal static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
+        text = ScriptLength.Applied(text, otherwise, (trial, variant) => Resolve(trial, format, files, variant));
         if (text.ProfileWithFlags is not { } profile)
         {
             profile = ProfileName.IsPath(text.Profile.Text) || files.IsPacked(text.Profile.Text)
@@ -295,6 +297,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Map = text.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
             DivergenceWindow = text.DivergenceWindow,
+            ScriptWindow = text.ScriptWindow,
             Seeds = text.Seeds,
             HasBareSeed = text.HasBareSeed,
             Length = text.Length,
@@ -307,6 +310,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Criteria = text.Criteria with
             {
                 Committees = committees,
+                IsScripted = text.Expanded is null,
                 Timings = sets.DistinctBy(set => set.Name).ToDictionary(
                     set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },

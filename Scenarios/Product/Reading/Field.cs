@@ -27,8 +27,8 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>An example value; null if only the user can know one.</summary>
     public string? Example { get; init; }
 
-    /// <summary>Another key whose presence makes this required key optional.</summary>
-    internal Field? Unless { get; init; }
+    /// <summary>The paths of other keys, each of which makes this required key optional.</summary>
+    internal IReadOnlyList<string> Unless { get; init; } = [];
 
     /// <summary>
     /// Names that other YAML sections use for the same setting. They are rejected here, and the error suggests this
@@ -92,7 +92,8 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>Whether a section has this key, with a value that does not mean "not set".</summary>
     internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
-    internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
+    internal bool IsWaivedIn(YamlMapping section) =>
+        Unless.Any(path => section.Find(path) is not null || KeyPath.Values(section, path).Any());
 
     internal virtual bool CanPreventEstimate => false;
 

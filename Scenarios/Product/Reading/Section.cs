@@ -42,8 +42,8 @@ public sealed class Section<T>(
             JsonObject schema = field.Shape.Schema(isPartial);
             schema["description"] = field.Description;
             properties[field.Key] = schema;
-            if (field is { IsRequired: true, Unless: null }) required.Add((JsonNode)field.Key);
-            if (field is { IsRequired: true, Unless: { } other }) either.Add((JsonNode)AnyOf(field, other));
+            if (field is { IsRequired: true, Unless: [] }) required.Add((JsonNode)field.Key);
+            if (field is { IsRequired: true, Unless: [_, ..] }) either.Add((JsonNode)AnyOf(field));
         }
 
         JsonObject whole = new()
@@ -301,10 +301,19 @@ public sealed class Section<T>(
         return false;
     }
 
-    private static JsonObject AnyOf(params Field[] needed) => new()
+    private static JsonObject AnyOf(Field needed) => new()
     {
-        ["anyOf"] = new JsonArray([.. needed.Select(one => new JsonObject { ["required"] = new JsonArray(one.Key) })]),
+        ["anyOf"] = new JsonArray([.. needed.Unless.Prepend(needed.Key).Select(path => Requiring(path.Split('.')))]),
     };
+
+    /// <param name="path">A key, and any keys that an entry of its list must have.</param>
+    private static JsonObject Requiring(string[] path)
+    {
+        JsonObject schema = new() { ["required"] = new JsonArray(path[0]) };
+        if (path.Length > 1)
+            schema["properties"] = new JsonObject { [path[0]] = new JsonObject { ["items"] = Requiring(path[1..]) } };
+        return schema;
+    }
 
     private JsonArray Choices(bool orNone)
     {

@@ -32,9 +32,13 @@ internal static class LiveChangeSearch
 
     private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) => runs
         .SelectMany(one => LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1),
-            (one, change) => (one.Run.Key, Detail: LiveChangeRules.TooLate(change)))
-        .GroupBy(one => one.Detail, one => one.Key)
-        .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key));
+            (one, change) => (one.Run.Key, Change: change))
+        .GroupBy(one => (Text: LiveChangeRules.TooLate(one.Change), End: LiveChangeRules.NeededEnd(one.Change)),
+            one => one.Key)
+        .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key.Text) with
+        {
+            NeededSeconds = same.Key.End.TotalSeconds,
+        });
 
     private static ResultProblem Problem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>
         new(kind, affected.Length, runs) { Example = affected[0], Affected = affected, Detail = detail };

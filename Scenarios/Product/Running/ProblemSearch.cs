@@ -77,10 +77,11 @@ internal static class ProblemSearch
         foreach (WrittenFault fault in records.Runs.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
-            string detail = $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their "
-                + $"end; {FaultRules.Advice(fault)}";
+            string detail =
+                $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
             found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.Met.Faults.Any(IsIt),
-                (run, record) => CutShort.Missed(run, record).Any(IsIt)).Select(one => one with { Detail = detail }));
+                    (run, record) => CutShort.Missed(run, record).Any(IsIt))
+                .Select(one => one with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 
             bool IsIt(WrittenFault other) => other.At == fault.At;
         }

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -98,31 +97,31 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
         {
             Example = same.First(),
             Affected = [.. same],
-            Detail = same.Key,
+            Detail = same.Key.Text,
+            NeededSeconds = same.Key.Needed,
         };
 
-    private IEnumerable<string> UnsealedActions(PlannedRun run, RunRecord record)
+    private IEnumerable<(string Text, double? Needed)> UnsealedActions(PlannedRun run, RunRecord record)
     {
         if (record.Measurement.Health?.UnsealedActions is not [_, ..] times) yield break;
         int[] lines = [.. (run.Met.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
             .Select(act => act.Written.At.Line).Distinct()];
         string which = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
-        yield return $"governance's transaction{which}, sent at {PlannedLength.Format(times.Max())}, was not yet "
-            + $"sealed; write {UnfinishedFindings.Duration(Written(times.Max() + Minute).TotalSeconds)}, or send it "
-            + "earlier";
+        yield return ($"governance's transaction{which}, sent at {PlannedLength.Format(times.Max())}, was not yet "
+            + "sealed", Written(times.Max() + Minute).TotalSeconds);
     }
 
     /// <summary>The faults that begin after a study's window has closed.</summary>
-    private IEnumerable<string> UncountedFaults(PlannedRun run, RunRecord record)
+    private IEnumerable<(string Text, double? Needed)> UncountedFaults(PlannedRun run, RunRecord record)
     {
         if (Scenario.Arms.Count == 0) yield break;
         WrittenFault[] late =
             [.. run.Met.Faults.Where(fault => fault.During.From > Window.Until && CutShort.Met(fault, record))];
         if (late.Length == 0) yield break;
         SimTime last = late.Max(fault => fault.During.From);
-        yield return $"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
+        yield return ($"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
             + $"fault, or 'divergence-window: {StudyText.Of(Real(Window.From - SimTime.Zero))}.."
-            + $"{StudyText.Of(Written(last + SimDuration.FromSeconds(1)))}'";
+            + $"{StudyText.Of(Written(last + SimDuration.FromSeconds(1)))}'", null);
     }
 
     /// <summary>A simulated time as the scenario would write it, rounded up to minutes.</summary>

@@ -30,6 +30,7 @@ public sealed partial class TunedScenario
         // The default warm-up depends on all sets' epochs and faults, which would differ from one stage to the next.
         if (scenario.Tune!.Ranges.Any(range => range.Input.Setting is null))
             written = written.With("warmup-views", scenario.WarmupViews);
+        written = ScriptLength.WrittenOut(written, scenario);
         home = ScenarioFormat.Section.Read(written).Sets[0];
         parameters = [.. scenario.Tune!.Ranges.Select(range =>
             (range, range.With(range.ValueIn(scenario.Sets[0]))))];

@@ -55,14 +55,15 @@ internal static class FaultRules
         return run.Met.Faults.Where(fault => fault.During.From >= run.End)
             .Select(fault => new Note($"late {fault.Name}",
                 $"the {fault.Name} begins at {PlannedLength.Format(fault.During.From)}, but the run is planned to end "
-                + $"at {PlannedLength.Format(run.End)}; {Advice(fault)}, or an earlier fault"));
+                + $"at {PlannedLength.Format(run.End)}; write 'duration: {{ time: "
+                + $"{PlannedLength.Format(NeededEnd(fault))} }}' or longer, or an earlier fault"));
     }
 
-    /// <summary>Suggests a duration that covers a fault regardless of view times.</summary>
-    public static string Advice(WrittenFault fault)
+    /// <summary>The end of a run that covers a fault regardless of view times.</summary>
+    public static SimTime NeededEnd(WrittenFault fault)
     {
         SimTime last = fault.During.Until == SimTime.Never ? fault.During.From : fault.During.Until;
-        return $"write 'duration: {{ time: {PlannedLength.Format(SimTime.Min(last, Latest) + Room)} }}' or longer";
+        return SimTime.Min(last, Latest) + Room;
     }
 
     /// <summary>Warns if a fixed-length fault is compared across runs of different lengths.</summary>

@@ -29,7 +29,10 @@ internal static class LiveChangeRules
 
     /// <summary>Warns of changes that some nodes get only after the run's planned end.</summary>
     public static IEnumerable<Note> Late(PlannedRun run) => EndingAfter(run, run.End)
-        .Select(change => new Note($"late {change.Name}", TooLate(change)));
+        .Select(change => new Note($"late {change.Name}", $"{TooLate(change)}; write an earlier time, or "
+            + $"'duration: {{ time: {PlannedLength.Format(NeededEnd(change))} }}' or longer"));
+
+    public static SimTime NeededEnd(WrittenLiveChange change) => change.At + change.Over + Room;
 
     /// <summary>The changes that have not reached all their nodes before a time.</summary>
     public static IEnumerable<WrittenLiveChange> EndingAfter(PlannedRun run, SimTime end) =>
@@ -39,8 +42,7 @@ internal static class LiveChangeRules
     {
         SimTime last = change.At + change.Over;
         return $"the {change.Name} {(last > change.At ? "lasts until" : "is planned for")} "
-            + $"{PlannedLength.Format(last)}, when the run is over; write an earlier time, or "
-            + $"'duration: {{ time: {PlannedLength.Format(last + Room)} }}' or longer";
+            + $"{PlannedLength.Format(last)}, when the run is over";
     }
 
     /// <summary>Warns if a change adds a timing conflict on a node that gets all changes.</summary>

@@ -1,0 +1,44 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The one duration that an answer suggests, whatever its runs were too short for.</summary>
+internal static class NeededDuration
+{
+    /// <summary>The key and its value, in quotes; null if the runs are long enough.</summary>
+    public static string? Of(ScenarioResult result) => Seconds(result) is { } seconds ? Key(seconds) : null;
+
+    public static string Key(double seconds) =>
+        FormattableString.Invariant($"'duration: {{ time: {Math.Ceiling(seconds / 60)}m }}'");
+
+    /// <summary>In the time of the scenario file, which is real in a study and simulated in a script.</summary>
+    public static double? Seconds(ScenarioResult result)
+    {
+        double? planned = WindowEnd(result);
+        // A run can only guess how long its rollout would have taken, whereas the plan knows.
+        double? periods = ShortRuns.Of(result).Concat(Unfinished(result))
+            .Where(one => planned is null || !one.HasUnfinishedRollout).Max(one => one.NeededSeconds);
+        double?[] needs =
+        [
+            planned, periods * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1),
+            result.Problems.Max(problem => problem.NeededSeconds), CurveProblems.NeededSeconds(result),
+        ];
+        return needs.Max();
+    }
+
+    /// <summary>Whether the results need longer runs before they need more seeds.</summary>
+    public static bool PrecedesSeeds(ScenarioResult result) => WindowEnd(result) is not null
+        || ShortRuns.Of(result).Concat(Unfinished(result)).Any() || CurveProblems.NeededSeconds(result) is not null;
+
+    /// <summary>The end of the divergence window, if runs ended before it.</summary>
+    private static double? WindowEnd(ScenarioResult result)
+    {
+        if (result.Divergence is not { Window: { LastHeight: null, Until: var end } } divergence) return null;
+        if (divergence.Arms.All(arm => arm.EndedEarlyAt is null)) return null;
+        return end.TotalSeconds / (result.Arms is [] ? divergence.Compression?.Factor ?? 1 : 1);
+    }
+
+    private static IEnumerable<SamplePeriods> Unfinished(ScenarioResult result) =>
+        result.Decision is not { Unfinished: [_, ..] sets } ? []
+            : SamplePeriods.All(result).Where(one => one.HasUnfinishedRollout && sets.Contains(one.Set));
+}

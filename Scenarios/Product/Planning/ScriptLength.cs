@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The length that a scripted upgrade needs: one for all its sets, conditions and seeds.</summary>
+internal static class ScriptLength
+{
+    /// <summary>Draws the nodes for planning, so that the scenario's seeds cannot change a run's length.</summary>
+    private const ulong ReferenceSeed = 1;
+
+    /// <summary>Planning needs a length that holds all steps, and a longer one takes more epochs.</summary>
+    private static readonly long[] TrialHours = [2, 48, 30 * 24, 366 * 24];
+
+    /// <summary>Gives a script without a <c>duration</c> its default. Any other scenario is unchanged.</summary>
+    /// <param name="variant">A model variant that must fit too; null for none.</param>
+    /// <param name="resolve">Plans the scenario under a condition or variant.</param>
+    public static WrittenScenario Applied(
+        WrittenScenario text, string? variant, Func<WrittenScenario, string?, Scenario> resolve)
+    {
+        if (text is not { Study: null, Length: (null, null, null) }) return text;
+        PlannedRun[] runs = InTrial(text, trial =>
+        [
+            .. from world in Worlds(text).Union([variant])
+               let scenario = resolve(trial, world)
+               from run in Plan.OnePerSet(scenario with { DivergenceWindow = null })
+               select run,
+        ]);
+        DivergenceWindow window = PlannedWindow.Of(runs);
+        SimTime end = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()))
+            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec));
+        end = SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end);
+        end = SimTime.FromSeconds((long)Math.Ceiling(end.TotalSeconds));
+        return text with { Length = new(null, null, end - SimTime.Zero), ScriptWindow = window with { Until = end } };
+    }
+
+    /// <summary>The base case, as null, and the variants that always run beside it.</summary>
+    public static string?[] Worlds(WrittenScenario text) =>
+        [null, .. text.Conditions.Select(world => world.Name.Text), .. text.Challenge.Select(world => world.Text)];
+
+    /// <summary>A scenario's keys with its default length, for commands that change its sets.</summary>
+    public static YamlMapping WrittenOut(YamlMapping keys, Scenario scenario) =>
+        scenario.ScriptWindow is null ? keys : keys.With("duration", Yaml.Mapping(("time", scenario.Length.Time)));
+
+    /// <summary>The plan's line on a default length, or on a written one that is too short; otherwise null.</summary>
+    /// <remarks>It is no note of <see cref="PlanRules"/>, as an answer judges the length by its runs.</remarks>
+    public static string? Line(IReadOnlyList<PlannedRun> runs)
+    {
+        PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
+        Scenario scenario = sets[0].Scenario;
+        if (scenario.ScriptWindow is { Until: var derived })
+            return $"duration: {PlannedLength.Format(derived)}, from the planned steps";
+        if (scenario.Expansion is not null || sets.All(run => run.Spec.Upgrade is null)) return null;
+        SimTime end = sets.Min(run => run.End);
+        SimTime needed = SimTime.Max(PlannedWindow.Of(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
+        if (end >= needed) return null;
+        return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
+            + $"upgrade; remove 'duration', or write {NeededDuration.Key(needed.TotalSeconds)}";
+    }
+
+    /// <summary>Plans with the first trial length that is valid.</summary>
+    private static PlannedRun[] InTrial(WrittenScenario text, Func<WrittenScenario, PlannedRun[]> plan)
+    {
+        ScenarioException? last = null;
+        foreach (long hours in TrialHours)
+        {
+            try
+            {
+                RunLength length = new(null, null, SimDuration.FromSeconds(hours * 3_600));
+                return plan(text with { Length = length, Seeds = [ReferenceSeed] });
+            }
+            catch (ScenarioException wrong) when (wrong.Message != last?.Message)
+            {
+                // An error that repeats has nothing to do with the length.
+                last = wrong;
+            }
+        }
+
+        throw last!;
+    }
+
+    /// <summary>The times of what a run must also reach, although it moves no window of a written duration.</summary>
+    private static IEnumerable<SimTime> OtherEvents(PlannedRun run)
+    {
+        RunSpec spec = run.Spec;
+        return
+        [
+            PlannedWindow.EndOfRollouts(run),
+            .. run.Met.Faults.Select(fault => fault.During)
+                .Concat(spec.Pipeline?.Workload.Steps.Select(step => step.During) ?? [])
+                .Select(period => period.Until == SimTime.Never ? period.From : period.Until),
+            .. spec.LiveChanges.Select(change => change.At + change.Over),
+            .. spec.Protocol?.Governance.Select(act => act.At) ?? [],
+            .. spec.Upgrade?.Releases.Select(release => release.At) ?? [],
+        ];
+    }
+}
