@@ -19,7 +19,7 @@ internal static class UnfinishedFindings
         {
             Evidence = one.Evidence with { Cause = NameOf(problem.Kind), Count = problem.Nodes },
             IsLowerBound = problem.Censors,
-            Duration = duration.Value,
+            Duration = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
                 ProblemKind.EpochsUsedUp => "the epochs were used up before the duration; write longer epochs",

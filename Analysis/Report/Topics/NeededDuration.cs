@@ -21,9 +21,10 @@ internal static class NeededDuration
         double?[] needs =
         [
             planned, periods * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1),
-            result.Problems.Max(problem => problem.NeededSeconds), CurveProblems.NeededSeconds(result),
+            result.Problems.Max(problem => problem.NeededSeconds),
         ];
-        return needs.Max();
+        // A curve's need follows from the findings, which may quote this duration.
+        return needs.Max() ?? CurveProblems.NeededSeconds(result);
     }
 
     /// <summary>Whether the results need longer runs before they need more seeds.</summary>

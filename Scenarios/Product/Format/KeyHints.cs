@@ -36,6 +36,7 @@ internal static class KeyHints
         if (key is "offline" or "offline-share" or "offline-nodes")
             return "vary 'faults.crash.share' or 'faults.crash.count'";
         if (InputList.WhyShared(key) is { } reason) return reason;
+        if (Enclosing(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any()) return InList(key, list);
         if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
             return $"as for '{outer.Path}', {whole}";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
@@ -50,6 +51,21 @@ internal static class KeyHints
             .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
         if (meant.Length > 0) return DidYouMean([.. meant.Where(one => one.IsCopy == meant[0].IsCopy), .. longer]);
         return key.Length < 200 && key.Contains('.') ? OfPath(key.Split('.')) : null;
+    }
+
+    /// <summary>Suggests the keys that a list's entry has in the place of a path's last word, or below it.</summary>
+    private static string InList(string path, InputPath list)
+    {
+        int dot = path.LastIndexOf('.') + 1;
+        (string entry, string last) = (path[..dot], path[dot..]);
+        string[] tails = [.. list.EntryKeys.Select(key => key.Path.Split('.'))
+            .SelectMany(words => (string[])[words[^1], $"{words[^2]}.{words[^1]}"]).Distinct()
+            .Where(tail => !tail.Contains('.') || tail.EndsWith($".{last}", StringComparison.Ordinal))
+            .Where(tail => EntryPaths.Called(entry + tail) is not null)];
+        if ((Array.Find(tails, tail => tail.Contains('.')) ?? Nearest.Closest(last, tails)) is { } meant)
+            return $"did you mean '{entry}{meant}'?";
+        return $"after '{list.Path}' come an entry's name, kind or number, and then one of its keys: "
+            + string.Join(", ", list.Field.Shape.EntryForm!.Fields.Select(field => field.Key));
     }
 
     /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>

@@ -35,7 +35,8 @@ public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnly
                 ? kind.Make(at)
                 : throw at.Error(
                     $"'{kind.Field.Key}' lacks the key '{needs.Field.Key}', which selects {needs.Says}", kind.Field);
-        }, keys);
+        }, keys)
+        { Beside = key => common.Concat(kinds.First(kind => kind.Field == key).Own) };
     }
 }
 

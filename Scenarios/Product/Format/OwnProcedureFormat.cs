@@ -81,7 +81,8 @@ internal static class OwnProcedureFormat
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
     {
         YamlMapping keys => keys.Find(Word) is YamlMapping or YamlScalar { SaysNothing: false, Text: not Field.None }
-            || keys.Entries.Any(entry => MayBeIn(entry.Value)),
+            || keys.Entries.Any(entry => MayBeIn(entry.Value)
+                || EntryPaths.Called(entry.Key.Text)?.Steps.Any(step => step.Field == InRollout) is true),
         YamlList list => list.Items.Any(MayBeIn),
         _ => false,
     };

@@ -45,6 +45,9 @@ public sealed record ParameterSet(
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
     internal Troubles? Troubles { get; init; }
 
+    /// <inheritdoc cref="ListEdits.InSections"/>
+    internal YamlMapping? EditedLists { get; init; }
+
     /// <summary>The set's own keys; null if a caller made the set.</summary>
     internal WrittenSet? Written { get; init; }
 

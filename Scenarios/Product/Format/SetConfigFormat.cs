@@ -101,7 +101,7 @@ internal static class SetConfigFormat
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
             Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (one, _) => [one])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
-    { OnlyInSets = "it is a list; write one of 'sets' for each value" };
+    { OnlyInSets = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
 
     private static string[] Keys => [.. Settings.Select(one => one.Field.Key)];
 

@@ -135,7 +135,8 @@ internal static class StudyConflicts
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
             foreach (YamlNode other in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
-                Refuse(other, key => key is "nodes" or "epoch" or "protocol" or "upgrade",
+                Refuse(other is YamlMapping keys ? WithEditedLists(keys) : other,
+                    key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
         }
@@ -144,6 +145,7 @@ internal static class StudyConflicts
     /// <summary>Rejects the keys that a condition of a study cannot have.</summary>
     public static void RefuseInCondition(YamlMapping condition)
     {
+        condition = WithEditedLists(condition);
         Refuse(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
             + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
         Refuse(condition, key => key is "upgrade",
@@ -221,8 +223,13 @@ internal static class StudyConflicts
     private static bool IsEmptyDerivedList(YamlEntry entry) =>
         entry.Value is YamlList { Items.Count: 0 } && DerivedProtocol.Contains(entry.Key.Text);
 
+    /// <summary>A layer as if it wrote the lists whose entries it changes.</summary>
+    private static YamlMapping WithEditedLists(YamlMapping layer) =>
+        ListEdits.In(layer).Aggregate(layer, (all, edit) => edit.Key.List.Put(all, edit.Value));
+
     private static void RefuseInSet(YamlMapping set)
     {
+        set = WithEditedLists(set);
         Refuse(set, Derived.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
         Refuse(set, key => key is "epoch", OneSchedule);

@@ -34,7 +34,7 @@ internal static class LoneVariant
         if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Keys)));
-        if (scenario.World is not null) written = WithTroubles(written, scenario);
+        if (scenario.World is not null) written = WithLists(written, scenario);
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
@@ -61,11 +61,25 @@ internal static class LoneVariant
         return written.With(key, Overrides.Merged(all.Select(Flags.Expand)).With("flags", Flags.Remaining(all)));
     }
 
-    /// <summary>Writes out the faults, Byzantine nodes and outages of the scenario, and of sets that have their own.
+    /// <summary>Writes out the scenario's faults, Byzantine nodes and outages, and the lists that paths change.
     /// </summary>
-    private static YamlMapping WithTroubles(YamlMapping written, Scenario scenario) => scenario.Troubles!.Into(written)
-        .With("sets", Entries(written.Find("sets")).Select((set, i) =>
-            scenario.Sets.ElementAtOrDefault(i)?.Troubles?.IntoSet(set) ?? set));
+    private static YamlMapping WithLists(YamlMapping written, Scenario scenario)
+    {
+        written = scenario.Troubles!.Into(written);
+        if (scenario.Sets[0].Swept is [] && !Entries(written.Find("sets")).Any())
+            return WithEdited(written, scenario.Sets[0], scenario);
+        return written.With("sets", Entries(written.Find("sets")).Zip(scenario.Sets,
+            (keys, set) => WithEdited(set.Troubles?.IntoSet(keys) ?? keys, set, scenario)));
+    }
+
+    private static YamlMapping WithEdited(YamlMapping keys, ParameterSet set, Scenario scenario)
+    {
+        keys = keys with { Entries = [.. keys.Entries.Except(OverrideLayer.EntryEdits(keys).Entries)] };
+        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
+        if (new ListEdits(set.Written, [.. below, .. above]).Change(SetConfigFormat.InSet))
+            keys = keys.With(SetConfigFormat.Name, Yaml.List(set.LiveChanges.Select(change => change.Source)));
+        return keys.With(Overrides.Merged(keys, set.EditedLists!));
+    }
 
     /// <summary>Appends entries to a scenario's list, and to those with which its sets replace it.</summary>
     private static YamlMapping Extended(YamlMapping keys, YamlEntry added)

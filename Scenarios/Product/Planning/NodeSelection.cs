@@ -42,12 +42,12 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         try
         {
             Pick pick = new NodeSelection(scenario.Nodes, scenario.Network.Regions, null)
-                .Ranked(choice, "", node => !isByzantine || IsMember(node));
+                .Ranked(choice with { Group = null }, "", node => !isByzantine || IsMember(node));
             return new NodeShare(pick.Count, pick.Ranked.Count);
         }
         catch (ScenarioException)
         {
-            // The selector is another set's, or names a twin. The plan has checked it where it applies.
+            // The selector is another set's, or names a twin or group. The plan has checked it where it applies.
             return null;
         }
     }

@@ -40,6 +40,7 @@ internal sealed class SetResolver
 
     public IReadOnlyList<ParameterSet> All(ScenarioGrid? grid)
     {
+        if (grid is not null) RefuseEditsOfGrid();
         bool differ = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
             || (Troubles.AreIn(set.Surroundings) && TwinRegions(set).Length > 0));
         ParameterSet[] sets =
@@ -78,6 +79,16 @@ internal sealed class SetResolver
         return populations[key] = new SetPopulation(nodes, network.Over(used), set.Counts, matrix.Places);
     }
 
+    private void RefuseEditsOfGrid()
+    {
+        foreach ((EntryKey key, YamlNode value) in
+            world.Variants.Select(one => one.World).Append(Written[0].Surroundings).SelectMany(ListEdits.In))
+        {
+            if (key.Root == OverrideLayer.Upgrade || key.Root == WorldFormat.Protocol)
+                throw value.At.Error($"each cell of a grid has its own '{key.Root.Key}'; write the value there");
+        }
+    }
+
     private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(WorldFormat.Network.Key);
 
     private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
@@ -92,15 +103,17 @@ internal sealed class SetResolver
         return networks[key] = (network, Population.MatrixOf(network, files));
     }
 
-    private ParameterSet Of(WrittenSet set)
+    private ParameterSet Of(WrittenSet written)
     {
+        YamlMapping lists = new ListEdits(written, world.Variants).InSections(world.Inherited);
+        WrittenSet set = lists.Entries is [] ? written : written.Overridden(lists);
         EpochPlan epoch = world.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
         {
             State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
         };
         Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
         WrittenLiveChange[] live =
-            [.. world.Variants.Aggregate(set.LiveChangesIn(text), (lower, other) => other.Over(lower))];
+            [.. world.Variants.Aggregate(set.LiveChangesIn(text, world.Variants), (lower, one) => one.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
         PlanRules.Refuse((text, made));
@@ -112,7 +125,8 @@ internal sealed class SetResolver
             Pipeline = set.Pipeline is null ? null
                 : world.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
             Troubles = Troubles.AreIn(set.Surroundings) ? Troubles.Of(text, profile, set, world.Variants) : null,
-            Written = set,
+            Written = written,
+            EditedLists = lists,
             Inherited = world.Inherited,
         };
     }

@@ -61,8 +61,12 @@ internal static class SetValues
     /// that is no fixed value.</summary>
     private static string? ValueAt(YamlMapping keys, string path)
     {
-        if (OverrideLayer.EntryField(path) is not null)
-            return InputList.Called(path)!.ValueIn(keys) is { } entry ? FlowText.Inner(entry) : Field.None;
+        if (OverrideLayer.EntryField(path) is not null && InputList.Called(path) is { Entry: { } key } input)
+        {
+            if (input.ValueIn(keys) is { } entry) return FlowText.Inner(entry);
+            return key.IsOfTrouble || key.EntryIn(keys) is null ? Field.None : null;
+        }
+
         string[] steps = path.Split('.');
         if (steps[0] is "faults" or "liars" or "outages" && keys.Find(steps[0]) is not { SaysNothing: false })
             return Field.None;

@@ -59,24 +59,23 @@ internal static class SimulatedLevels
     /// <summary>Null unless the level is a share that selects some nodes.</summary>
     private static FactorLevel? AsNodes(Scenario scenario, ParameterSet? set, FactorLevel level)
     {
-        if (!IsOfKey(level, "share") || set?.Troubles is not { } troubles) return null;
+        if (!IsOfKey(level, "share") || set is null) return null;
         EntryKey? key = InputList.Called(level.Factor)!.Entry;
-        WrittenChoice? choice = key is null ? troubles.Outages?.Of : ChoiceOf(key, troubles, level);
+        WrittenChoice? choice = key is null ? set.Troubles?.Outages?.Of : ChoiceOf(key, scenario, set);
         if (choice is null) return null;
-        bool isByzantine = key?.List == OverrideLayer.Liars && key.Chain[0] == key.Kind;
+        bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(choice, scenario.In(set), isByzantine) is not { } nodes) return null;
         return level with { Text = nodes.Percent, Value = nodes.Value, Nodes = nodes };
     }
 
-    /// <summary>The swept selector. Entries that select nobody have left the list, so it may have moved up.</summary>
-    private static WrittenChoice? ChoiceOf(EntryKey key, Troubles troubles, FactorLevel level)
+    /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>
+    private static WrittenChoice? ChoiceOf(EntryKey key, Scenario scenario, ParameterSet set)
     {
-        IEnumerable<YamlMapping> entries = troubles.Keys.Find(key.List.Key)?.Each.OfType<YamlMapping>() ?? [];
-        return entries.Where(entry => entry.Find(key.Kind.Key) is not null).Take(key.Number ?? 1)
-            .Select(Selector).OfType<YamlMapping>().Select(ChoiceFormat.Section.Read)
-            .LastOrDefault(choice => choice.SharePerMillion == Math.Round(1e6 * level.Value ?? 0));
-
-        YamlNode? Selector(YamlNode? entry) =>
-            key.Chain.SkipLast(1).Aggregate(entry, (node, field) => (node as YamlMapping)?.Find(field.Key));
+        Place? at = set.Written?.Surroundings.Find(key.Path)?.At;
+        WrittenChoice[] swept =
+            [.. Selectors.In(scenario.In(set)).Where(one => one.At == at).DistinctBy(one => one.Content)];
+        if (!key.IsSize || swept is not [var choice]) return null;
+        // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
+        return key.IsOfTrouble || (choice.Role is not null && key.Root != WorldFormat.Protocol) ? choice : null;
     }
 }

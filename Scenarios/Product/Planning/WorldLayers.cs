@@ -20,7 +20,8 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
         .Select(one => Yaml.Mapping((WorldFormat.Processing.Key, one.Layer))).Prepend(profile.World)
         .Append(new Values(scenario.Source ?? Yaml.Mapping()).Only(
             [OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]))
-        .Concat(own).Select(Overrides.AsSet));
+        .Concat(own).Select(Overrides.AsSet))
+        .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
     public Place PlaceOf(Field field) =>

@@ -32,6 +32,12 @@ public sealed class Section<T>(
     /// <summary>Whether a complete section may have none of the mutually exclusive keys.</summary>
     internal bool IsChoiceOptional { get; init; }
 
+    /// <summary>The keys that may accompany one of the mutually exclusive keys; null for all others.</summary>
+    internal Func<Field, IEnumerable<Field>>? Beside { get; init; }
+
+    internal override IEnumerable<(Field Kind, IEnumerable<Field> Beside)> Kinds =>
+        exactlyOne.Select(kind => (kind, Beside?.Invoke(kind) ?? fields.Except(exactlyOne)));
+
     public override JsonObject Schema(bool isPartial)
     {
         JsonObject properties = [];

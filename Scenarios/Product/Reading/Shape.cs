@@ -22,6 +22,19 @@ public abstract class Shape
     internal virtual IEnumerable<Shape> Forms =>
         Fields.Count > 0 || Inner.Count == 0 ? [this] : Inner.SelectMany(shape => shape.Forms);
 
+    /// <summary>The list that a node may be; null for none.</summary>
+    internal virtual Shape? ListForm =>
+        Fields.Count > 0 ? null : Inner.Select(shape => shape.ListForm).FirstOrDefault(list => list is not null);
+
+    /// <summary>The section of that list's entries; null without a list, or if it has plain values.</summary>
+    internal Shape? EntryForm => ListForm?.Inner[0].Forms.FirstOrDefault(form => form.Fields.Count > 0);
+
+    /// <summary>A section's mutually exclusive keys, each with the other keys that may accompany it.</summary>
+    internal virtual IEnumerable<(Field Kind, IEnumerable<Field> Beside)> Kinds => [];
+
+    /// <summary>A list's items, however it is written; empty if the node is no such list.</summary>
+    internal virtual IReadOnlyList<YamlNode> ItemsOf(YamlNode node) => [];
+
     /// <summary>Whether an empty value or list reads as an omitted key.</summary>
     public virtual bool TakesNothing => false;
 
@@ -181,7 +194,12 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
 
     internal override IEnumerable<Shape> Forms => [];
 
+    internal override Shape ListForm => this;
+
     public override bool TakesNothing => least == 0;
+
+    internal override IReadOnlyList<YamlNode> ItemsOf(YamlNode node) =>
+        (node as YamlList)?.Items ?? (Takes(node) ? Items(node) : []);
 
     public override JsonObject Schema(bool isPartial)
     {
@@ -274,6 +292,8 @@ public sealed class TableShape<T>(string expected, Shape<T> value, ScalarShape<s
     public override IReadOnlyList<Shape> Inner => [value];
 
     internal override IEnumerable<Shape> Forms => [];
+
+    internal override Shape? ListForm => null;
 
     public override JsonObject Schema(bool isPartial)
     {

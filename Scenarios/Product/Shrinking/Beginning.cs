@@ -30,6 +30,7 @@ public static class Beginning
         YamlMapping source = arm is null ? LoneScenario.Of(file, scenario) : written;
         WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
             .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
+        set = set.Overridden(run.Set.EditedLists!);
         foreach (string key in OfReports) written = written.With(key, null);
         // The reductions look for these under the scenario.
         written = run.Set.Troubles?.Into(written) ?? written;

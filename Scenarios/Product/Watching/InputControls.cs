@@ -65,7 +65,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     /// <summary>Adds the values of the first few faults and Byzantine behaviours of each kind under their paths.
     /// </summary>
-    private static YamlMapping WithEntries(YamlMapping keys) => EntryKey.All
+    private static YamlMapping WithEntries(YamlMapping keys) => EntryPaths.OfTroubles
         .SelectMany(key => key.EachIn(keys).Take(MostEntries))
         .Where(key => keys.Find(Study) is not null || !ParameterControls.Covers(key.EntryIn(keys)!))
         .Aggregate(keys, (all, key) => all.With(key.Path, key.ValueIn(keys)));
@@ -74,7 +74,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         bool isSwept = InputList.Called(control.Id) is { } input
             ? swept.Any(factor => factor.Contains(input) || input.Contains(factor) || factor.Overlaps(input))
-            : swept.Any(factor => factor.Entry?.Kind.Key is "crash");
+            : swept.Any(factor => factor.Entry?.Kind?.Key is "crash");
         return isSwept ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." } : control;
     }
 
@@ -86,7 +86,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         {
             Label = $"{input.Label}, in all sets",
             Write = input.Entry is not { } entry ? control.Write
-                : (keys, value) => entry.Put(keys, Yaml.Word(value), "the scenario"),
+                : (keys, value) => entry.Put(keys, Yaml.Word(value), entry.PlacesIn(keys, keys.At, "the scenario")),
         });
     }
 
@@ -189,8 +189,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
         // Names and counts must fit the network or the epoch, which no control can change.
         bool IsBound(string value) => value is not [>= '0' and <= '9', ..]
-            || ((input.Field is Field<long> || input.Entry?.Chain[^1].Key is "count") && !input.IsRule
-                && value.All(char.IsAsciiDigit));
+            || ((input.Field is Field<long> || input.Entry is { IsSize: true } or { IsOfTrouble: false })
+                && !input.IsRule && value.All(char.IsAsciiDigit));
     }
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>

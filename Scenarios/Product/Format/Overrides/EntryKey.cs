@@ -1,123 +1,175 @@
 using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A key of one entry of <c>faults</c> or <c>liars</c>. <c>faults.crash.share</c> is that of the only crash,
-/// and <c>faults.crash.2.share</c> that of the second.</summary>
-/// <param name="Kind">The key that gives the entry its kind.</param>
-/// <param name="Chain">The keys from the entry down to the value.</param>
-/// <param name="Number">Its position among the entries of its kind, from 1; null if it must be the only one.</param>
-internal sealed record EntryKey(Field List, Field Kind, Field[] Chain, int? Number = null)
+/// <summary>A key on the way to a value.</summary>
+/// <param name="Entry">The entry in which the path continues, if the key holds a list; otherwise null.</param>
+internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
+{
+    public bool IsSelector =>
+        (Entry is null ? Field.Shape : Field.Shape.EntryForm!).Forms.Contains(ChoiceFormat.Section);
+
+    public IReadOnlyList<YamlNode> ItemsIn(YamlMapping? keys) =>
+        keys?.Find(Field.Key) is { } list ? Field.Shape.ListForm!.ItemsOf(list) : [];
+}
+
+/// <summary>A key inside a list's entry, such as <c>faults.crash.2.share</c> or <c>upgrade.images.v2.bugs.chance</c>.
+/// </summary>
+/// <param name="steps">From a top-level input down to the value.</param>
+internal sealed class EntryKey(EntryStep[] steps)
 {
     private const string Count = "count", Share = "share";
 
-    public static IReadOnlyList<EntryKey> All => field ??=
-    [
-        .. FaultFormat.Kinds.SelectMany(kind =>
-            Of(OverrideLayer.Faults, kind.Field, [FaultFormat.During, .. kind.Own])),
-        .. LiarFormat.Kinds.SelectMany(kind => Of(OverrideLayer.Liars, kind.Field, kind.Own)),
-    ];
+    /// <summary>The keys under which an entry says what happens to a network, and not what its operators choose.
+    /// </summary>
+    private static readonly string[] Happenings =
+        ["faults", "liars", "workload", "bugs", "behaviours", "mistakes", "initial", "processing", "never", "wrong"];
 
-    public string Path => string.Join('.', ((string?[])
-        [List.Key, Kind.Key, Number?.ToString(CultureInfo.InvariantCulture), .. Steps]).OfType<string>());
+    public EntryStep[] Steps => steps;
+
+    public Field Root => steps[0].Field;
+
+    public Field Leaf => steps[^1].Field;
+
+    /// <summary>The outermost list.</summary>
+    public InputPath List => field ??= new([.. steps[..(Outermost + 1)].Select(step => step.Field)]);
+
+    /// <summary>The kind of that list's entry; null if the path does not tell.</summary>
+    public Field? Kind => steps[Outermost].Entry!.Kind ?? steps[Outermost].Field.Shape.EntryForm!.Kinds
+        .Select(one => one.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
+
+    public bool IsOfTrouble => Troubles.Lists.Contains(Root);
+
+    public bool IsOfEnvironment => IsSize || steps.Any(step => Happenings.Contains(step.Field.Key));
+
+    /// <summary>Whether it is the count or share of a node selector.</summary>
+    public bool IsSize => Leaf.Key is Count or Share && steps[^2].IsSelector;
+
+    public string Path => field ??= string.Join('.', WordsFrom(0));
 
     /// <summary>Unlike the scenario's own entry, an override may select no node.</summary>
-    public Shape Shape => Chain[^1].Key is Count ? Scalars.Whole(0, 10_000) : Chain[^1].Shape;
+    public Shape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
 
-    public string Label => (Kind.Key, Steps) switch
-    {
-        ("crash", [Share]) => Analysis.Result.FactorLevel.OfflineShare,
-        ("crash", [Count]) => "Offline nodes",
-        ("slow-link", ["extra"]) => "Added link latency",
-        ("loss", []) => "Message loss",
-        ("packet-loss", []) => "Packet loss",
-        _ => Analysis.Report.Digits.Capitalized(string.Join(' ', [Kind.Key, .. Steps])),
-    } + (Number is null ? "" : FormattableString.Invariant($" of entry {Number}"));
+    public string Label => Analysis.Report.Digits.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
+        ? LabelOf(kind) + (number is "" ? "" : $" of entry {number}")
+        : string.Join('.', WordsFrom(Outermost)));
 
-    private string[] Steps => [.. Chain.SkipWhile(one => one == Kind).Select(one => one.Key)];
+    private int Outermost => Array.FindIndex(steps, step => step.Entry is not null);
 
-    /// <summary>The key whose path has an entry's number; null for any other name.</summary>
-    public static EntryKey? Numbered(string name)
-    {
-        string[] steps = name.Split('.');
-        int at = steps[0] is "faults" or "liars" ? 2 : 1;
-        if (!int.TryParse(steps.ElementAtOrDefault(at), NumberStyles.None, CultureInfo.InvariantCulture, out int number)
-            || number == 0) return null;
-        string plain = string.Join('.', steps.Where((_, i) => i != at));
-        EntryKey? key = All.FirstOrDefault(one => one.Path == (at == 2 ? plain : $"{one.List.Key}.{plain}"));
-        return key is null ? null : key with { Number = number };
-    }
+    /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
+    public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
+        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } own, { } theirs) || own.IsLike(theirs));
 
-    /// <summary>Whether a selector of an entry has a count or share of zero.</summary>
-    public static bool SelectsNobody(YamlNode entry) => entry is YamlMapping keys && keys.Entries
-        .Select(one => one.Value).OfType<YamlMapping>()
-        .Any(nodes => (nodes.Find(Count) ?? nodes.Find(Share)) is { } size && SweepFactors.NumberOf(size) == 0);
+    /// <summary>Whether they overlap if they are of the same entries.</summary>
+    public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
+        || (IsSize && other.IsSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
 
-    /// <summary>Whether a value of either key would replace that of the other.</summary>
-    public bool Overlaps(EntryKey other) => Kind == other.Kind && (Number ?? 1) == (other.Number ?? 1)
-        && Chain.Zip(other.Chain).All(pair =>
-            pair.First == pair.Second || pair is ({ Key: Count or Share }, { Key: Count or Share }));
-
-    /// <summary>This key of each entry of its kind, with a number only if there are several.</summary>
-    public IEnumerable<EntryKey> EachIn(YamlMapping keys) => Places(keys).Length is var count && count == 1 ? [this]
-        : Enumerable.Range(1, count).Select(number => this with { Number = number });
+    /// <summary>This key of each entry of its kind in a top-level list.</summary>
+    public IEnumerable<EntryKey> EachIn(YamlMapping keys) =>
+        steps[0].Entry!.OfKind(steps[0].ItemsIn(keys)).Select(index => Of(0, steps[0].ItemsIn(keys), index));
 
     /// <summary>The value in a layer's own list; null if that lacks the key, or a single such entry.</summary>
-    public YamlNode? ValueIn(YamlMapping keys) =>
-        Chain.Aggregate((YamlNode?)EntryIn(keys), (node, one) => (node as YamlMapping)?.Find(one.Key));
+    public YamlNode? ValueIn(YamlMapping keys) => steps[..^1].Aggregate((YamlMapping?)keys, Into)?.Find(Leaf.Key);
 
-    public YamlMapping? EntryIn(YamlMapping keys) => PlaceIn(keys) is { } place ? Entries(keys)[place] : null;
+    /// <summary>The outermost list's entry; null as for <see cref="ValueIn"/>.</summary>
+    public YamlMapping? EntryIn(YamlMapping keys) => steps[..(Outermost + 1)].Aggregate((YamlMapping?)keys, Into);
 
-    /// <summary>A layer with another value in its own list. A share replaces a count, and the reverse.</summary>
+    /// <summary>For each step, the index of its entry in a layer; null where the step has no list.</summary>
     /// <param name="owner">Whose list it is, for messages.</param>
-    /// <exception cref="ScenarioException">The list has no such entry, or several.</exception>
-    public YamlMapping Put(YamlMapping keys, YamlNode value, string owner)
+    /// <exception cref="ScenarioException">A list has no such entry, or several.</exception>
+    public int?[] PlacesIn(YamlMapping keys, Place at, string owner)
     {
-        int place = PlaceIn(keys) ?? throw value.At.Error(Missing(keys, owner));
-        string[] path = [.. Chain.Select(one => one.Key)];
-        YamlMapping entry = Entries(keys)[place].Put(value, path);
-        if (path is [var selector, Count or Share])
+        int?[] places = new int?[steps.Length];
+        YamlMapping? section = keys;
+        foreach ((int depth, EntryStep step) in steps.Index())
         {
-            var nodes = (YamlMapping)entry.Find(selector)!;
-            entry = entry.With(selector, nodes.With(path[1] is Count ? Share : Count, null) with { At = value.At });
+            if (step.Entry?.In(step.ItemsIn(section)) is { } found)
+                places[depth] = found is [var only] ? only : throw at.Error(Missing(depth, section, owner));
+            section = Into(section, step);
         }
 
-        return keys.With(List.Key, Entries(keys).Select((one, i) => i == place ? entry : one));
+        return places;
     }
 
-    private static IEnumerable<EntryKey> Of(Field list, Field kind, IEnumerable<Field> others) =>
-        others.Prepend(kind).SelectMany(key => Chains([key])).Select(chain => new EntryKey(list, kind, chain));
-
-    private static IEnumerable<Field[]> Chains(Field[] chain) => chain[^1].Shape.Forms.SelectMany(form => form.Fields)
-        .SelectMany(inner => Chains([.. chain, inner])).Prepend(chain);
-
-    private YamlMapping[] Entries(YamlMapping keys) => [.. keys.Find(List.Key)?.Each.OfType<YamlMapping>() ?? []];
-
-    private int[] Places(YamlMapping keys) =>
-        [.. Entries(keys).Index().Where(one => one.Item.Find(Kind.Key) is not null).Select(one => one.Index)];
-
-    private int? PlaceIn(YamlMapping keys)
+    /// <summary>A layer with another value in its own list. A share replaces a count, and the reverse.</summary>
+    public YamlMapping Put(YamlMapping keys, YamlNode value, int?[] places)
     {
-        int[] places = Places(keys);
-        if (Number is { } number) return number <= places.Length ? places[number - 1] : null;
-        return places is [var only] ? only : null;
+        return From(0, keys);
+
+        YamlMapping From(int depth, YamlMapping section)
+        {
+            string key = steps[depth].Field.Key;
+            if (depth == steps.Length - 1)
+                return !IsSize ? section.With(key, value)
+                    : section.With(key, value).With(key is Count ? Share : Count, null) with { At = value.At };
+            if (places[depth] is not { } place)
+                return section.With(key, From(depth + 1, section.Find(key) as YamlMapping ?? new(value.At, [])));
+            return section.With(key, new YamlList(section.Find(key)!.At, [.. steps[depth].ItemsIn(section)
+                .Select((item, index) => index == place ? From(depth + 1, (YamlMapping)item) : item)]));
+        }
     }
 
-    private string Missing(YamlMapping keys, string owner)
+    private static YamlMapping? Into(YamlMapping? keys, EntryStep step)
     {
-        int[] places = Places(keys);
-        string start = $"'{Path}' changes an entry of '{List.Key}', and {owner} has";
-        if (places is []) return $"{start} no '{Kind.Key}' there; add one, as in '{List.Key}: [ {{ {Example} }} ]'";
-        IEnumerable<string> choices = EachIn(keys).Zip(places, (key, place) => FormattableString.Invariant(
-            $"'{(places is [_] ? key with { Number = null } : key).Path}' for line {Entries(keys)[place].At.Line}"));
-        return FormattableString.Invariant($"{start} {places.Length} with '{Kind.Key}'; write ")
-            + string.Join(" or ", choices.Take(3));
+        if (step.Entry is not { } address) return keys?.Find(step.Field.Key) as YamlMapping;
+        IReadOnlyList<YamlNode> items = step.ItemsIn(keys);
+        return address.In(items) is [var only] ? (YamlMapping)items[only] : null;
     }
 
-    private string Example => $"{Kind.Key}: " + Kind.Key switch
+    /// <remarks>A kind's key is written once, although it both picks the entry and leads into it.</remarks>
+    private IEnumerable<string> WordsFrom(int first)
     {
-        "slow-link" => "{ extra: 50ms }",
-        "loss" or "packet-loss" => "1%",
-        _ => Kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…",
-    } + (List == OverrideLayer.Faults ? ", during: 0s.." : "");
+        for (int depth = first; depth < steps.Length; depth++)
+        {
+            (Field key, EntryAddress? entry) = steps[depth];
+            EntryAddress? above = depth > 0 ? steps[depth - 1].Entry : null;
+            if (above?.Kind != key) yield return key.Key;
+            // The number of a partition's side would read as that of the partition.
+            else if (above.Text is "" && entry is { Text: not "" }) yield return "1";
+            if (entry?.Kind is { } kind) yield return kind.Key;
+            if (entry is { Text: not "" }) yield return entry.Text;
+        }
+    }
+
+    private string LabelOf(Field kind) => string.Join(' ', WordsFrom(1).Prepend(kind.Key)) switch
+    {
+        "crash share" => Analysis.Result.FactorLevel.OfflineShare,
+        "crash count" => "Offline nodes",
+        "slow-link extra" => "Added link latency",
+        "loss" => "Message loss",
+        "packet-loss" => "Packet loss",
+        var words => words,
+    };
+
+    private EntryKey Of(int depth, IReadOnlyList<YamlNode> items, int index) =>
+        new([.. steps.Select((step, i) => i == depth ? step with { Entry = step.Entry!.Of(items, index) } : step)]);
+
+    private string Missing(int depth, YamlMapping? section, string owner)
+    {
+        (string list, EntryAddress address) = (steps[depth].Field.Key, steps[depth].Entry!);
+        IReadOnlyList<YamlNode> items = steps[depth].ItemsIn(section);
+        int[] found = address.In(items), offered = found is [] ? address.OfKind(items) : found;
+        string start = $"'{Path}' changes an entry of '{list}', and {owner} has";
+        if (offered is [])
+            return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{Example(depth)}";
+        string has = address.Kind is not null ? Invariant($"{offered.Length} with '{address.Kind.Key}'")
+            : found is [] ? $"no entry '{address.Text}' there"
+            : Invariant($"{found.Length} that match");
+        return $"{start} {has}; write " + string.Join(" or ", offered.Take(3)
+            .Select(index => Invariant($"'{Of(depth, items, index).Path}' for line {items[index].At.Line}")));
+    }
+
+    private string Example(int depth)
+    {
+        if (!IsOfTrouble || steps[depth].Entry!.Kind is not { } kind) return "";
+        string value = kind.Key switch
+        {
+            "slow-link" => "{ extra: 50ms }",
+            "loss" or "packet-loss" => "1%",
+            _ => kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…",
+        };
+        string period = Root == OverrideLayer.Faults ? ", during: 0s.." : "";
+        return $", as in '{Root.Key}: [ {{ {kind.Key}: {value}{period} }} ]'";
+    }
 }

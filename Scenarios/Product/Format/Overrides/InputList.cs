@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -17,9 +18,12 @@ internal static class InputList
         ("nodes.weight", "it is the same for every node, and so moves no quorum"),
     ];
 
+    /// <summary>The parsed paths of entries, as planning asks for each many times.</summary>
+    private static readonly ConcurrentDictionary<string, InputPath> Parsed = new();
+
     /// <summary>Every input with a fixed path, each section before its keys.</summary>
     public static IReadOnlyList<InputPath> All => field ??=
-        [.. OverrideLayer.Inputs.SelectMany(root => From([root])), .. EntryKey.All.Select(InputPath.Of)];
+        [.. OverrideLayer.Inputs.SelectMany(root => From([root])), .. EntryPaths.OfTroubles.Select(InputPath.Of)];
 
     /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
     public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(one => !one.IsScripted)];
@@ -47,11 +51,12 @@ internal static class InputList
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? Called(string name) => Declared.GetValueOrDefault(name) ?? RowCalled(name)
-        ?? (EntryKey.Numbered(name) is { } entry ? InputPath.Of(entry) : Endings.GetValueOrDefault(name));
+        ?? Endings.GetValueOrDefault(name) ?? EntryCalled(name);
 
     /// <summary>The name that a text means, whatever its case and punctuation; null for none.</summary>
     public static string? Spelt(string text) => Called(text) is not null ? text
-        : Nearest.Same(text, [.. Declared.Keys]) ?? Nearest.Same(text, [.. Endings.Keys]);
+        : Nearest.Same(text, [.. Declared.Keys]) ?? Nearest.Same(text, [.. Endings.Keys])
+            ?? EntryCalled(text.ToLowerInvariant())?.Path;
 
     /// <summary>The name of the input that a sweep, an axis or a search varies by single values.</summary>
     /// <exception cref="FormatException">There is no such input, or it cannot vary so.</exception>
@@ -79,6 +84,9 @@ internal static class InputList
     private static IEnumerable<InputPath> From(Field[] chain) => chain[^1].Shape.Forms
         .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
         .SelectMany(inner => From([.. chain, inner])).Prepend(new InputPath(chain));
+
+    private static InputPath? EntryCalled(string name) => Parsed.GetValueOrDefault(name)
+        ?? (EntryPaths.Called(name) is { } key ? Parsed.GetOrAdd(name, InputPath.Of(key)) : null);
 
     /// <summary>The row of a table whose keys the user chooses, such as a region's <c>extra-rtt</c>.</summary>
     private static InputPath? RowCalled(string name)

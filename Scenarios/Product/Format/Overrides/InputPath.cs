@@ -21,7 +21,7 @@ internal sealed class InputPath(Field[] chain)
         : IsParameter ? $"{WorldFormat.Parameters.Key}.{Path}"
         : Path;
 
-    /// <summary>The fault or Byzantine behaviour that it belongs to; null for other inputs.</summary>
+    /// <summary>The entry of a list that it belongs to; null for other inputs.</summary>
     public EntryKey? Entry { get; private init; }
 
     /// <summary>Its paths and declared short names, the usual one first.</summary>
@@ -46,18 +46,18 @@ internal sealed class InputPath(Field[] chain)
     public bool IsCopy =>
         IsScripted || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
 
-    /// <summary>Whether it belongs to the network, the faults, the Byzantine nodes or the outages.</summary>
+    /// <summary>Whether it belongs to the network, the outages, the faults, or any list's entry.</summary>
     public bool IsOfSurroundings => Entry is not null || OverrideLayer.Surroundings.Contains(Root);
 
     /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
-    public bool IsOfEnvironment => IsOfSurroundings || Root == WorldFormat.Processing
-        || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..];
+    public bool IsOfEnvironment => Entry?.IsOfEnvironment ?? (IsOfSurroundings || Root == WorldFormat.Processing
+        || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
     public static IReadOnlyList<string> DelayingFaults { get; } = ["slow-link", "slow-node", "loss", "packet-loss"];
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
-        || DelayingFaults.Contains(Entry?.Kind.Key);
+        || DelayingFaults.Contains(Entry?.Kind?.Key);
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
     public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
@@ -82,6 +82,11 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>The inputs inside this one that can be varied.</summary>
     public IEnumerable<InputPath> Parts =>
         InputList.All.Where(one => one.Path.Length > Path.Length && Contains(one) && one.Refusal is null);
+
+    /// <summary>The keys of entries inside this input that take single values.</summary>
+    public IEnumerable<EntryKey> EntryKeys => EntryPaths
+        .Inside(Entry?.Steps ?? [.. chain.Select(one => new EntryStep(one))])
+        .Where(key => key.Shape.Forms.Any(form => form.Fields.Count == 0));
 
     /// <summary>Whether the input is one of a set's consensus rules, which depend on each other.</summary>
     public bool IsRule => Root == RulesFormat.Key && RulesFormat.All.Fields().Contains(Field);
@@ -148,7 +153,7 @@ internal sealed class InputPath(Field[] chain)
     public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Walk(keys, _ => null).Node;
 
     /// <summary>The effective value: <c>none</c> if its section is off, and null without a declared default.</summary>
-    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, one => one.Default is not { } text ? Entry?.ValueIn(keys)
+    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, one => one.Default is not { } text ? EntryValueIn(keys)
         : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(one.Key, [], text))
         : Yaml.Word(text)) is (var node, true) ? node : Yaml.Word(Field.None);
 
@@ -174,6 +179,9 @@ internal sealed class InputPath(Field[] chain)
         return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
     }
 
+    private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
+        ?? (Entry is { IsOfTrouble: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);
+
     private string? WhyNoSingleValue()
     {
         if (Field.Rows is { } rows) return $"it is a table; name one of its rows, as in {Path}.{rows.Example}";
@@ -181,6 +189,8 @@ internal sealed class InputPath(Field[] chain)
         if ((Parts.FirstOrDefault(one => one.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
             ?? Parts.FirstOrDefault()) is { } part)
             return $"it is a section; name one of its keys, such as {part.Path}";
+        if ((EntryKeys.FirstOrDefault(key => key.IsSize) ?? EntryKeys.FirstOrDefault()) is { } inner)
+            return $"it is a list or section; name a key such as {inner.Path}, or write one of 'sets' for each value";
         return "it is a list or table; write one of 'sets' for each value";
     }
 

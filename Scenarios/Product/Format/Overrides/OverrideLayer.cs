@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Format;
 internal static class OverrideLayer
 {
     public static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
-        new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
+        new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged. "
+        + "A path such as upgrade.rollouts.2.from changes one entry.");
 
     public static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
         "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.")
@@ -55,11 +56,11 @@ internal static class OverrideLayer
     /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
     public static Field? EntryField(string key) => IsOfEntry(key) ? InputList.Called(key)?.Field : null;
 
-    /// <summary>A layer's changes to single faults and Byzantine behaviours.</summary>
+    /// <summary>A layer's changes to single entries of lists.</summary>
     public static YamlMapping EntryEdits(YamlMapping keys) =>
         keys with { Entries = [.. keys.Entries.Where(entry => IsOfEntry(entry.Key.Text) && !entry.Value.IsNull)] };
 
-    /// <summary>A layer's <see cref="Surroundings"/>, with its changes to their entries.</summary>
+    /// <summary>A layer's <see cref="Surroundings"/>, with its changes to the entries of any list.</summary>
     public static YamlMapping SurroundingsIn(YamlMapping keys) => keys with
     {
         Entries = [.. new Values(keys).Only(Surroundings).Entries.Where(entry =>
@@ -83,7 +84,7 @@ internal static class OverrideLayer
     public static YamlMapping OfVariant(YamlMapping written) => Nested(written, OtherWorldFormat.Section, isSet: false);
 
     private static bool IsOfEntry(string key) =>
-        key.StartsWith("faults.", StringComparison.Ordinal) || key.StartsWith("liars.", StringComparison.Ordinal);
+        key.Contains('.') && InputList.Called(key)?.Entry?.Path == key;
 
     private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
     {

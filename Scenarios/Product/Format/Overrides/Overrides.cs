@@ -75,11 +75,10 @@ internal static class Overrides
 
     /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
     private static IEnumerable<string> LostEdits(OtherWorld variant, WrittenSet set) =>
-        from edit in OverrideLayer.EntryEdits(variant.World).Entries
-        let key = InputList.Called(edit.Key.Text)!.Entry!
-        where set.Surroundings.Find(key.List.Key) is not null || OverrideLayer.EntryEdits(set.Surroundings)
-            .With(key.Path, null).Entries.Any(own => key.Overlaps(InputList.Called(own.Key.Text)!.Entry!))
-        select key.Path;
+        from edit in ListEdits.In(variant.World)
+        where edit.Key.List.WrittenIn(set.Sections) is not null
+            || ListEdits.In(set.Surroundings).Any(own => own.Key.Path != edit.Key.Path && own.Key.Overlaps(edit.Key))
+        select edit.Key.Path;
 
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>
     private static YamlMapping Shared(YamlMapping keys, YamlMapping set) =>

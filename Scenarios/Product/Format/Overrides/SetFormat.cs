@@ -51,9 +51,14 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
         ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study)).With(Counts).With("flags", RoleFlags)
         .With(SetConfigFormat.Name, SetConfig).With(Surroundings);
 
-    /// <summary>The set's live changes, or else the scenario's.</summary>
-    internal IReadOnlyList<WrittenLiveChange> LiveChangesIn(WrittenScenario scenario) =>
-        SetConfig is null ? scenario.LiveChanges : SetConfigFormat.InSet.Read(SetConfig);
+    /// <summary>The set's live changes, or else the scenario's, without those that variants add.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChangesIn(
+        WrittenScenario scenario, params IReadOnlyList<OtherWorld> variants)
+    {
+        ListEdits edits = new(this, variants);
+        if (SetConfig is null && !edits.Change(SetConfigFormat.InSet)) return scenario.LiveChanges;
+        return SetConfigFormat.InSet.Read(edits.Of(SetConfigFormat.InSet, scenario)!);
+    }
 
     /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
     internal WrittenSet With(YamlMapping sections) => this with

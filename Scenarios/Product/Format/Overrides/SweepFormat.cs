@@ -32,7 +32,7 @@ public static class SweepFormat
 
     internal static readonly Field<bool> EachSet = new("sweep-each-set", Applies.Always, Scalars.Truth,
         "If true, each of 'sets' runs at every combination of the 'sweep'. That is always so in an 'upgrade-study', "
-        + "and if the sweep varies the network, faults, Byzantine nodes or outages. Default false.");
+        + "and if the sweep varies the network, outages, or an entry of a list, such as a fault. Default false.");
 
     public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(

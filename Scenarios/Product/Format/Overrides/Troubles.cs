@@ -8,11 +8,11 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record Troubles(
     YamlMapping Keys, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars, WrittenOutage? Outages)
 {
-    private static readonly Field[] Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
+    public static readonly IReadOnlyList<Field> Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
 
     /// <summary>Whether a layer overrides any of them.</summary>
     public static bool AreIn(YamlMapping layer) => OverrideLayer.SurroundingsIn(layer).Entries
-        .Any(entry => entry.Key.Text != WorldFormat.Network.Key);
+        .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
 
     /// <param name="set">Null for the sets that override none.</param>
     /// <param name="variants">In ascending precedence.</param>
@@ -52,8 +52,7 @@ internal sealed record Troubles(
 
     /// <summary>The same for a set, which must also say what it lacks.</summary>
     public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
-        set with { Entries = [.. set.Entries.Except(OverrideLayer.EntryEdits(set).Entries)] },
-        (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
+        set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
 
     private static IEnumerable<YamlMapping> AllEntries(WrittenScenario text, Field list)
     {
@@ -68,30 +67,8 @@ internal sealed record Troubles(
 
     private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<OtherWorld> variants) =>
         Lists.Aggregate(Yaml.Mapping(), (all, list) => all.With(list.Key, variants.Aggregate(
-            Edited(text, set, variants, list), (lower, variant) => variant.Over(list.Key, lower))));
-
-    /// <summary>The list of the set or else of the scenario, with all changes to its entries.</summary>
-    private static IEnumerable<YamlMapping> Edited(
-        WrittenScenario text, WrittenSet? set, IReadOnlyList<OtherWorld> variants, Field list)
-    {
-        YamlMapping own = set?.Surroundings ?? Yaml.Mapping();
-        bool isReplaced = own.Find(list.Key) is not null;
-        YamlMapping written = isReplaced ? own : text.Source ?? Yaml.Mapping(), edited = written;
-        YamlMapping[] layers =
-        [
-            .. variants.Where(one => !one.OverridesSets && !isReplaced).Select(one => one.World), own,
-            .. variants.Where(one => one.OverridesSets).Select(one => one.World),
-        ];
-        foreach (YamlEntry edit in layers.SelectMany(layer => OverrideLayer.EntryEdits(layer).Entries))
-        {
-            if (InputList.Called(edit.Key.Text)!.Entry is { } key && key.List == list)
-                edited = key.Put(edited, edit.Value, isReplaced ? $"set '{set!.Series ?? set.Name}'" : "the scenario");
-        }
-
-        return Entries(edited, list).Zip(Entries(written, list))
-            .Where(pair => ReferenceEquals(pair.First, pair.Second) || !EntryKey.SelectsNobody(pair.First))
-            .Select(pair => pair.First);
-    }
+            new ListEdits(set, variants).Of(list, text)?.Each.OfType<YamlMapping>() ?? [],
+            (lower, variant) => variant.Over(list.Key, lower))));
 
     private static bool IsOff(YamlNode outages) => outages is YamlScalar word && Nearest.IsSame(word.Text, Field.None);
 
@@ -104,7 +81,7 @@ internal sealed record Troubles(
         {
             YamlNode? lower = merged is YamlScalar ? profile.OutageKeys : merged;
             merged = lower is null ? upper : field.Shape.Merge(lower, upper);
-            if (IsOff(merged) || EntryKey.SelectsNobody(merged)) merged = null;
+            if (IsOff(merged) || ListEdits.SelectsNobody((merged as YamlMapping)?.Find("of"))) merged = null;
         }
 
         return merged;

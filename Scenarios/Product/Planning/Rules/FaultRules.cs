@@ -110,6 +110,7 @@ internal static class UsualWarmup
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
         WrittenFault[] faults = [.. Troubles.AllFaults(text)];
         IEnumerable<WrittenLiveChange> changes = text.Sets.SelectMany(set => set.LiveChangesIn(text))
+            .Concat(text.Conditions.SelectMany(one => text.Sets.SelectMany(set => set.LiveChangesIn(text, one))))
             .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
         return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))

@@ -38,16 +38,15 @@ internal sealed class StudyWorld
         YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
         Pipeline = PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1,
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
-        var merged = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
-            Pipeline, set.Pipeline);
+        WrittenPipeline merged = PipelineOf(set, null);
         PipelineSpec = merged.Spec;
         HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
             .Any(one => OwnSwitchesFormat.ReaderOf(one) is Role.Collection or Role.Execution);
-        (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(Yaml.Mapping(), set, study);
+        (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(null, set, study);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
         [
             .. text.Conditions.Where(ChangesCosts)
-                .SelectMany(one => CostsIn(one.World, Overrides.Under(set, one), study)),
+                .SelectMany(one => CostsIn(one, Overrides.Under(set, one), study)),
             .. inBaseCase,
         ];
         LoadState = costs.Max(one => Long(one.Pipeline.LoadTime(one.Work)));
@@ -163,19 +162,29 @@ internal sealed class StudyWorld
 
     private static bool ChangesCosts(OtherWorld condition) =>
         condition.World.Find(WorldFormat.Processing.Key) is not null
-        || condition.World.Find(WorldFormat.Pipeline.Key) is not null;
+        || condition.World.Find(WorldFormat.Pipeline.Key) is not null
+        || new ListEdits(null, [condition]).Change(WorldFormat.Pipeline);
+
+    private WrittenPipeline PipelineOf(WrittenSet set, OtherWorld? condition)
+    {
+        string key = WorldFormat.Pipeline.Key;
+        YamlNode lower = Layers.Merged(
+            PipelineFormat.Section, text.At, profile.World.Find(key), Pipeline, condition?.World.Find(key));
+        YamlMapping lists =
+            new ListEdits(set, condition is null ? [] : [condition]).InSections(Yaml.Mapping((key, lower)));
+        return Layers.Read(PipelineFormat.Section, text.At, lower, set.Pipeline, lists.Find(key));
+    }
 
     /// <summary>The execution nodes' settings under a condition, with the processing times of either image.</summary>
-    private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
+    private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(OtherWorld? condition, WrittenSet set, WrittenStudy study)
     {
-        (string costs, string pipeline) = (WorldFormat.Processing.Key, WorldFormat.Pipeline.Key);
+        string costs = WorldFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
                 profile.World.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.World.Find(costs),
-                condition.Find(costs), set.Processing,
+                condition?.World.Find(costs), set.Processing,
             ]);
-        WrittenPipeline written = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(pipeline), Pipeline,
-            condition.Find(pipeline), set.Pipeline);
+        WrittenPipeline written = PipelineOf(set, condition);
         IEnumerable<PipelineSpec> specs = written.NodeSwitches.Select(entry => entry.Switches)
             .Append(study.Change.Costs.Switches ?? Yaml.Mapping())
             .Select(own => OwnSwitchesFormat.Over(written.Spec, own, Role.Execution)).Prepend(written.Spec);

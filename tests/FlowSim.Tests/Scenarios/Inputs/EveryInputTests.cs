@@ -33,13 +33,43 @@ public sealed class EveryInputTests
         ("outages.", "outages: { of: { role: consensus }, every: 5m, for: 9s }"),
         ("upgrade.", "protocol: {}, upgrade: { images: [{ name: old, version: 0.41.0 }, "
             + "{ name: new, version: 0.42.0 }] }"),
+        ("upgrade.releases.", "upgrade: { strategy: { name: hcu } }, protocol: { governance: [{ at: 1s, "
+            + "freeze-period: 2 }, { at: 9s, version-boundary: { height: 40, version: 0.42.0 } }] }"),
         ("upgrade.operators.restarts.", "upgrade: { operators: { restarts: { every: 9s } } }"),
         ("upgrade.operators.restores.", "upgrade: { operators: { restores: { every: 9s, backup-age: 5s } } }"),
     ];
 
+    /// <summary>An entry of each list, by the list's path. Each also gets the lists around it.</summary>
+    private static readonly Dictionary<string, string> Entries = new(StringComparer.Ordinal)
+    {
+        ["faults"] = $"partition: [{One}, rest], during: 1s..2s",
+        ["faults.1.partition"] = "",
+        ["liars"] = $"vote-withholder: {One}",
+        ["set-config"] = "at: 9s, values: { cruise-ctl-max-view-duration: 900ms }",
+        ["pipeline.workload.steps"] = "rate: 9, during: 25s..28s",
+        ["pipeline.behaviours"] = $"name: b, sensitivity: 0.1, of: {Executor}",
+        ["pipeline.node-switches"] = "of: { role: verification }, switches: { chunk-workers: 1 }",
+        ["protocol.members"] = $"of: {Executor}, joins: 0",
+        ["protocol.governance"] = "at: 1s, freeze-period: 10",
+        ["upgrade.images"] = "",
+        ["upgrade.images.1.behaviours"] = "name: b, sensitivity: 0.1",
+        ["upgrade.images.1.bugs"] = "name: b, chance: 0.1",
+        ["upgrade.images.1.messages"] = "kind: vote, sends: 2",
+        ["upgrade.initial"] = $"image: new, of: {Executor}",
+        ["upgrade.releases"] = "image: new, at: 1s",
+        ["upgrade.rollouts"] = "image: new, from: 20s",
+        ["upgrade.rollouts.1.waves"] = "canaries: 1",
+        ["upgrade.mistakes"] = $"act: swap, image: new, of: {Executor}, at: 9s",
+        ["upgrade.recovery"] = "when: no-seal, for: 9s, steps: [{ act: roll-back }]",
+        ["upgrade.recovery.1.steps"] = "",
+        ["upgrade.specified"] = "image: new, from-height: 20",
+    };
+
     private static readonly Lazy<JsonNode> Schema = new(() => ScenarioFormat.Section.Schema(isPartial: true));
 
     private static IEnumerable<string> Roots => ScenarioFormat.Section.Fields.Select(key => key.Key).Except(NoInputs);
+
+    private static IEnumerable<string> ListPaths => Entries.Keys;
 
     [Test]
     [Long]
@@ -66,13 +96,39 @@ public sealed class EveryInputTests
     {
         using (Assert.EnterMultipleScope())
         {
-            foreach (EntryKey key in EntryKey.All.Where(one => Exception(one.Path) is null))
+            foreach (EntryKey key in EntryPaths.OfTroubles.Where(one => Exception(one.Path) is null))
             {
                 YamlMapping entry = Entry(key);
-                string[] inside = [.. key.Chain.Select(one => one.Key)];
-                Compare(key.Path, key.Shape.Schema(isPartial: true), Base("").With(key.List.Key, Yaml.List(entry)),
-                    (keys, value) => keys.With(key.List.Key, Yaml.List(entry.Put(value, inside))));
+                string[] inside = [.. key.Steps.Skip(1).Select(one => one.Field.Key)];
+                Compare(key.Path, key.Shape.Schema(isPartial: true), Base("").With(key.Root.Key, Yaml.List(entry)),
+                    (keys, value) => keys.With(key.Root.Key, Yaml.List(entry.Put(value, inside))));
             }
+        }
+    }
+
+    [Test]
+    public void Every_list_with_keys_has_an_example_and_each_key_a_path()
+    {
+        Assert.That(Lists().Select(list => list.Path), Is.EquivalentTo(Entries.Keys));
+        Assert.That(Lists().SelectMany(KeysOf).Select(key => key.Path)
+            .Where(path => InputList.Called(path)?.Entry?.Path != path), Is.Empty);
+    }
+
+    [Test]
+    [Long]
+    public void So_does_each_key_of_an_entry_of_any_list([ValueSource(nameof(ListPaths))] string list)
+    {
+        YamlMapping usual = Entries.Where(one => one.Value is not "" && $"{list}.".StartsWith($"{one.Key}.",
+                StringComparison.Ordinal))
+            .Aggregate(Base($"{list}."), (all, one) => Put(all, one.Key, Yaml.List(Parsed(one.Value))));
+        Assert.That(Outcome(usual), Does.Not.StartWith("!"));
+        using (Assert.EnterMultipleScope())
+        {
+            foreach ((string path, JsonNode schema) in KeysOf(Lists().Single(one => one.Path == list))
+                .Where(key => Exception(key.Path) is null)
+                // An image repeats hundreds of keys.
+                .DistinctBy(key => string.Join('.', key.Path[list.Length..].Split('.').Take(Sizes.Of(3, full: 9)))))
+                Compare(path, schema, usual, (keys, value) => Put(keys, path, value), mayBeInvalid: true);
         }
     }
 
@@ -92,6 +148,34 @@ public sealed class EveryInputTests
             Assert.That(Outcome(usual, $"{layer}: [{{ name: a, {path}: {value} }}]"), Is.EqualTo(expected), layer);
     }
 
+    private static IEnumerable<(string Path, JsonNode Entry)> Lists() =>
+        Roots.SelectMany(root => ListsIn(root, Schema.Value["properties"]![root]!));
+
+    private static IEnumerable<(string, JsonNode)> ListsIn(string path, JsonNode schema) =>
+        from key in Below(path, schema)
+        from entry in Forms(key.Item2).Select(form => form["items"]).OfType<JsonNode>()
+        where Forms(entry).Any(form => form["properties"] is not null)
+        from list in ListsIn($"{key.Item1}.1", entry).Prepend((key.Item1, entry))
+        select list;
+
+    private static IEnumerable<(string Path, JsonNode Schema)> KeysOf((string Path, JsonNode Entry) list) =>
+        Below($"{list.Path}.1", list.Entry).Skip(1);
+
+    /// <summary>Writes a value plainly, at a path in which 1 stands for a list's first entry.</summary>
+    private static YamlMapping Put(YamlMapping keys, string path, YamlNode value)
+    {
+        return (YamlMapping)Into(keys, path.Split('.'));
+
+        YamlNode Into(YamlNode? node, string[] rest)
+        {
+            if (rest is []) return value;
+            if (rest[0] is "1") return Yaml.List([Into(node!.Each[0], rest[1..]), .. node.Each.Skip(1)]);
+            YamlMapping section = node as YamlMapping ?? Yaml.Mapping();
+            if (rest is ["share"]) section = section.With("count", null);
+            return section.With(rest[0], Into(section.Find(rest[0]), rest[1..]));
+        }
+    }
+
     private static string? Exception(string path) => InputList.WhyShared(path)
         ?? (InputList.Called(path) ?? InputList.Called(path.Split('.')[0]) switch
         {
@@ -101,8 +185,8 @@ public sealed class EveryInputTests
 
     /// <summary>Tries the first sample that changes the run. If the scenario accepts none, every layer must refuse the
     /// first.</summary>
-    private static void Compare(
-        string path, JsonNode schema, YamlMapping usual, Func<YamlMapping, YamlNode, YamlMapping> write)
+    private static void Compare(string path, JsonNode schema, YamlMapping usual,
+        Func<YamlMapping, YamlNode, YamlMapping> write, bool mayBeInvalid = false)
     {
         InputPath input = InputList.Called(path)!;
         string unchanged = Outcome(usual);
@@ -117,8 +201,8 @@ public sealed class EveryInputTests
 
         Assert.That(best, Is.Not.Null, $"no sample fits {path}");
         if (best is not var (value, expected)) return;
-        // A script's keys need many others, and only the nodes of a list have operators.
-        if (!input.IsScripted && !path.EndsWith(".operator", StringComparison.Ordinal))
+        // A script's keys and a group need others, and only the nodes of a list have operators.
+        if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group"))
             Assert.That(expected, Does.Not.StartWith("!"), path);
         string name = input.Names.Concat(input.Endings).Where(one => InputList.Called(one) == input)
             .MinBy(one => one.Length)!;
@@ -143,7 +227,7 @@ public sealed class EveryInputTests
         return Keys(AllRoles, "warmup-views: 2", FlowText.Of(needed));
     }
 
-    private static YamlMapping Entry(EntryKey key) => Parsed($"{key.Kind.Key}: " + key.Kind.Key switch
+    private static YamlMapping Entry(EntryKey key) => Parsed($"{key.Kind!.Key}: " + key.Kind.Key switch
     {
         "loss" or "packet-loss" => "1%",
         "slow-link" => "{ extra: 9ms }",
@@ -153,7 +237,7 @@ public sealed class EveryInputTests
         "clock-skew" => "1s, of: { role: consensus }",
         "selective-sender" => "{ role: consensus }, to: { role: consensus }",
         _ => "{ role: consensus }",
-    }).With("during", key.List == OverrideLayer.Faults ? "1s..2s" : null);
+    }).With("during", key.Root == OverrideLayer.Faults ? "1s..2s" : null);
 
     /// <summary>The hash of the last run's specification, or the error after a <c>!</c>.</summary>
     private static string Outcome(YamlMapping scenario, string more = "")

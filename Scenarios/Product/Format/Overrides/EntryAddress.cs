@@ -1,0 +1,55 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Picks an entry of any list: by name, kind or number, or by nothing if it is alone. A number after a name or
+/// kind counts the entries that have it.</summary>
+/// <param name="Kind">The key that gives the entry its kind, such as <c>crash</c>; null for any entry.</param>
+/// <param name="Text">A name, a number from 1, both with a dot between them, or nothing.</param>
+internal sealed record EntryAddress(Field? Kind, string Text = "")
+{
+    /// <summary>The keys whose value is an entry's name, or its kind.</summary>
+    private static readonly string[] NameKeys = ["name", "kind", "act", "when", "image"];
+
+    public static bool HasNames(Shape entry) => entry.Fields.Any(one => NameKeys.Contains(one.Key));
+
+    public static int? NumberOf(string? word) =>
+        int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
+
+    /// <summary>The indexes of the entries that match.</summary>
+    public int[] In(IReadOnlyList<YamlNode> items)
+    {
+        int[] all = OfKind(items);
+        if (Text is "") return all;
+        if (Named(Text) is [_, ..] named) return named;
+        int dot = Text.LastIndexOf('.');
+        if (NumberOf(Text[(dot + 1)..]) is not (> 0 and var number)) return [];
+        int[] counted = dot >= 0 ? Named(Text[..dot]) : Counted(items);
+        return [.. counted.Skip(number - 1).Take(1).Intersect(all)];
+
+        int[] Named(string name) => [.. all.Where(index =>
+            NamesOf(items[index]).Contains(name, StringComparer.OrdinalIgnoreCase))];
+    }
+
+    public int[] OfKind(IReadOnlyList<YamlNode> items) => [.. Enumerable.Range(0, items.Count)
+        .Where(index => items[index] is YamlMapping keys && (Kind is null || keys.Find(Kind.Key) is not null))];
+
+    /// <summary>The simplest address of one entry of this kind.</summary>
+    public EntryAddress Of(IReadOnlyList<YamlNode> items, int index)
+    {
+        string number = FormattableString.Invariant($"{Array.IndexOf(Counted(items), index) + 1}");
+        return NamesOf(items[index]).Prepend("").Select(text => this with { Text = text })
+            .FirstOrDefault(address => address.In(items) is [_], this with { Text = number });
+    }
+
+    /// <summary>Whether both mean one entry in every list in which both are valid.</summary>
+    public bool IsLike(EntryAddress other) => this is (null, "") || other is (null, "")
+        || (Kind == other.Kind && (Text is "" ? "1" : Text) == (other.Text is "" ? "1" : other.Text));
+
+    private int[] Counted(IReadOnlyList<YamlNode> items) =>
+        Kind is null ? [.. Enumerable.Range(0, items.Count)] : OfKind(items);
+
+    /// <summary>An entry's names, both as results spell them and as written.</summary>
+    private static IEnumerable<string> NamesOf(YamlNode entry) => NameKeys.Select(((YamlMapping)entry).Find)
+        .OfType<YamlScalar>().Where(Scalars.Name.Takes).SelectMany(one => (string[])[Scalars.Name.Read(one), one.Text]);
+}

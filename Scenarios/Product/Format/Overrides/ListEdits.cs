@@ -1,0 +1,131 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Applies the changes that a set and some model variants make to single entries of lists.</summary>
+/// <remarks>A layer that replaces a list discards the changes below it. Addresses refer to the list before any change.
+/// </remarks>
+/// <param name="set">Null for the sets that change nothing.</param>
+/// <param name="variants">In ascending precedence.</param>
+internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<OtherWorld> variants)
+{
+    private YamlMapping Own => field ??= set?.Sections ?? Yaml.Mapping();
+
+    private YamlMapping[] InOrder => field ??=
+    [
+        .. variants.Where(one => !one.OverridesSets).Select(one => one.World), Own,
+        .. variants.Where(one => one.OverridesSets).Select(one => one.World),
+    ];
+
+    /// <summary>A layer's changes, each with its value.</summary>
+    public static IEnumerable<(EntryKey Key, YamlNode Value)> In(YamlMapping layer) =>
+        OverrideLayer.EntryEdits(layer).Entries.Select(edit => (InputList.Called(edit.Key.Text)!.Entry!, edit.Value));
+
+    /// <summary>Whether a selector has a count or share of zero.</summary>
+    public static bool SelectsNobody(YamlNode? selector) => selector is YamlMapping keys
+        && (keys.Find("count") ?? keys.Find("share")) is { } size && SweepFactors.NumberOf(size) == 0;
+
+    public bool Change(Field root) => InOrder.SelectMany(In).Any(edit => edit.Key.Root == root);
+
+    /// <summary>A top-level list of the set or else of the scenario, with all changes; null if neither has it.
+    /// </summary>
+    public YamlNode? Of(Field list, WrittenScenario text) => Of(new InputPath([list]), text.Source ?? Yaml.Mapping());
+
+    /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
+    /// <param name="inherited">The keys of all layers but the set.</param>
+    public YamlMapping InSections(YamlMapping inherited) => InOrder.SelectMany(In).Select(edit => edit.Key.List)
+        .Where(list => list.Depth > 1).DistinctBy(list => list.Path)
+        .Aggregate(Yaml.Mapping(), (all, list) => list.Put(all, Of(list, inherited)));
+
+    private YamlNode? Of(InputPath list, YamlMapping inherited)
+    {
+        bool IsIn(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
+        (YamlMapping keys, string owner) =
+            IsIn(Own) ? (Own, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
+        Edit[] edits =
+        [
+            .. from layer in InOrder.Skip(Array.FindLastIndex(InOrder, IsIn))
+               from edit in In(layer)
+               where edit.Key.List.Path == list.Path
+               select new Edit(edit.Key, edit.Value, edit.Key.PlacesIn(keys, edit.Value.At, owner)),
+        ];
+        RefuseTwoPaths(edits);
+        YamlMapping edited = edits.Aggregate(list.Put(Yaml.Mapping(), list.WrittenIn(keys)), Applied);
+        return list.WrittenIn(WithoutEmpty(edited, edits));
+    }
+
+    /// <summary>Other checks compare paths without their lists, and would miss that one value replaces the other.
+    /// </summary>
+    private static void RefuseTwoPaths(Edit[] edits)
+    {
+        foreach ((int index, Edit edit) in edits.Index())
+        {
+            if (edits.Take(index).FirstOrDefault(edit.Hides) is { } other)
+                throw edit.Value.At.Error(
+                    $"'{other.Key.Path}' and '{edit.Key.Path}' set the same value; address it in one way");
+        }
+    }
+
+    /// <summary>A group's definition changes wherever the list repeats it, as a YAML alias does.</summary>
+    private static YamlMapping Applied(YamlMapping keys, Edit edit)
+    {
+        YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.Places);
+        if (edit.SectionsIn(keys)[^2] is not { Entries.Count: > 1 } before || !ChoiceFormat.Group.IsSetIn(before)
+            || edit.Key.Leaf == ChoiceFormat.Group) return edited;
+        YamlMapping after = edit.SectionsIn(edited)[^2]!;
+        return (YamlMapping)Rewritten(edited, node =>
+            ChoiceFormat.Group.IsSetIn(node) && FlowText.Of(node) == FlowText.Of(before) ? after : node)!;
+    }
+
+    /// <summary>Leaves out the entries that now select no node.</summary>
+    private static YamlMapping WithoutEmpty(YamlMapping keys, Edit[] edits)
+    {
+        HashSet<object?> empty = new(ReferenceEqualityComparer.Instance);
+        foreach (Edit edit in edits)
+        {
+            int selector = Array.FindLastIndex(edit.Key.Steps, step => step.IsSelector);
+            YamlMapping?[] sections = edit.SectionsIn(keys);
+            if (selector < 0 || !SelectsNobody(sections[selector])) continue;
+            if (ChoiceFormat.Group.IsSetIn(sections[selector]))
+                throw edit.Value.At.Error("a group needs at least one node; write a set without its steps instead");
+            empty.Add(sections[Array.FindLastIndex(edit.Places[..selector], place => place is not null)]);
+        }
+
+        return empty.Count == 0 ? keys : (YamlMapping)Rewritten(keys, node => empty.Contains(node) ? null : node)!;
+    }
+
+    /// <param name="change">Replaces a node; null removes it from its list.</param>
+    private static YamlNode? Rewritten(YamlNode node, Func<YamlNode, YamlNode?> change) => change(node) switch
+    {
+        YamlList list => list with { Items = [.. list.Items.Select(one => Rewritten(one, change)).OfType<YamlNode>()] },
+        YamlMapping keys => keys with
+        {
+            Entries = [.. keys.Entries.Select(entry => entry with { Value = Rewritten(entry.Value, change)! })],
+        },
+        var other => other,
+    };
+
+    /// <param name="Places">See <see cref="EntryKey.PlacesIn"/>.</param>
+    private sealed record Edit(EntryKey Key, YamlNode Value, int?[] Places)
+    {
+        /// <summary>Whether both set one value by other addresses, or one replaces a list that the other addresses.
+        /// </summary>
+        public bool Hides(Edit other) => Key.HasKeysOf(other.Key)
+            && Places.Zip(other.Places).All(pair => pair is not ({ } own, { } theirs) || own == theirs)
+            && (!Key.Overlaps(other.Key) || Places.OfType<int>().Count() != other.Places.OfType<int>().Count());
+
+        /// <summary>The section or entry to which each step leads.</summary>
+        public YamlMapping?[] SectionsIn(YamlMapping? keys)
+        {
+            var sections = new YamlMapping?[Places.Length];
+            for (int i = 0; i < sections.Length; i++)
+            {
+                EntryStep step = Key.Steps[i];
+                YamlNode? inner = Places[i] is { } place ? step.ItemsIn(keys)[place] : keys?.Find(step.Field.Key);
+                sections[i] = keys = inner as YamlMapping;
+            }
+
+            return sections;
+        }
+    }
+}

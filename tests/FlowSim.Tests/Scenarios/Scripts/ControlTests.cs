@@ -1,0 +1,41 @@
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Scenarios.Scripts;
+
+/// <summary>A study's control that does not upgrade, and the advice on its verifiers.</summary>
+public sealed class ControlTests
+{
+    private const string Sets = "sets: [{ name: control, never: 100% }, { name: upgraded }]";
+
+    [Test, Long]
+    public void A_control_restarts_no_node_and_is_the_reference_of_a_gate()
+    {
+        ScenarioResult result = Simulate.Yaml(Text(AllRoles, Sets, "seeds: 1..3",
+            "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% } }",
+            "expect: [{ metric: tx-seal-p90:during, max: 1%, than: control }, "
+                + "{ metric: tx-seal-p90:during, max: 900%, than: control }]")).Scenarios[0];
+        Assert.That(SamplePeriods.All(result).Select(one => one.Set), Is.EqualTo(["upgraded"]));
+        Assert.That(result.Problems.Where(one => one.Bound is not null).Select(one => one.Bound!.Entry),
+            Is.EqualTo([0]));
+    }
+
+    [Test]
+    public void Only_a_rolling_upgrade_has_one() => Assert.That(
+        () => Load(AllRoles, Sets, "upgrade-study: { strategies: [rolling, hcu] }"),
+        Throws.Exception.Message.Contains("'strategies: [rolling]'"));
+
+    [TestCase(""), Long]
+    [TestCase(", rollout: { over: 2h }")]
+    public void The_advice_on_stopping_verifiers_leads_to_no_divergence(string more)
+    {
+        string advice = Study("").Findings.Single(one => one.Code is "verifiers-stop").Message;
+        ScenarioResult advised =
+            Study(string.Concat(Regex.Matches(advice, " '([^']+)'").Select(match => $", {match.Groups[1]}")));
+        Assert.That(advised.Findings.Select(one => one.Code), Has.None.AnyOf("verifiers-stop", "halt"));
+        Assert.That(advised.Divergence!.Arms[0].Cases.Where(one => one.DivergedInWindow), Is.Empty);
+
+        ScenarioResult Study(string keys) =>
+            Simulate.Yaml(Text(AllRoles, $"upgrade-study: {{ strategies: [hcu]{more}{keys} }}")).Scenarios[0];
+    }
+}

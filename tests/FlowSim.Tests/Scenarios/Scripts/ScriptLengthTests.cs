@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+using static FlowSim.Tests.Scenarios.Scripts.SomeScript;
+
+namespace FlowSim.Tests.Scenarios.Scripts;
+
+/// <summary>The default duration of a script, and what follows from one that is too short.</summary>
+public sealed class ScriptLengthTests
+{
+    private static readonly string[] Orders =
+    [
+        Upgrade("rollouts: []"), "seeds: 1..8", "decides: [longest-finality-gap]",
+        $"sets: [{Order("late", "access", "consensus", "40s")}, {Order("early", "consensus", "access", "0s")}]",
+    ];
+
+    [Test]
+    public void The_default_is_the_end_of_the_window_for_all_sets_and_conditions()
+    {
+        string[] keys = [Upgrade(Rollback), "sweep: { rollouts.2.from: [1m, 3h] }",
+            "conditions: [{ name: c, upgrade.operators.downtime: 2m }]"];
+        Assert.That(UntimedRuns(keys).Select(run => run.End),
+            Has.All.EqualTo(PlannedWindow.Of(Runs([.. keys, "duration: 4h"])).Until));
+        AssertStandAlone(ScenarioFile.Of("s.yaml", Untimed(keys)));
+    }
+
+    [Test]
+    public void It_does_not_depend_on_the_seeds()
+    {
+        string script = Upgrade("rollouts: [{ image: v2, from: 9s, window: 1h, of: { count: 1 } }]");
+        Assert.That(Enumerable.Range(1, 6).Select(seed => UntimedRuns(script, $"seeds: [{seed}]"))
+            .SelectMany(runs => (SimTime[])[runs[0].End, PlannedWindow.Of(runs).Until]).Distinct(), Has.One.Items);
+    }
+
+    [TestCase("", "faults: [{ loss: 1%, during: 9m..10m }]")]
+    [TestCase("", "set-config: [{ at: 10m, values: { cruise-ctl-enabled: false } }]")]
+    [TestCase("", "divergence-window: 0s..11m")]
+    [TestCase(", { image: v1, from: 20s, window: 5m, after-previous: true }", "")]
+    [TestCase(", { image: v1, from: 20s, not-before-height: 800 }", "")]
+    public void It_covers_later_events_and_rollouts_that_wait(string rollout, string keys) => Assert.That(
+        UntimedRuns(Upgrade($"rollouts: [{{ image: v2, from: 9s, window: 5m }}{rollout}]"), keys)[0].End.TotalSeconds,
+        Is.InRange(650, 900));
+
+    [TestCase("40s", true)]
+    [TestCase("5m", false)]
+    public void The_plan_warns_of_a_short_one(string duration, bool warns) => Assert.That(
+        ScriptLength.Line(Runs(Upgrade(Rollback), $"duration: {duration}")) is not null, Is.EqualTo(warns));
+
+    [Test, Long]
+    public void An_unfinished_rollout_beats_no_other_and_gets_one_duration()
+    {
+        ScenarioResult cut = Simulate.Yaml(Text(Orders)).Scenarios[0];
+        Assert.That(cut.Decision!.Unfinished, Is.EqualTo(["late"]));
+        Assert.That(cut.Decision.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
+        Assert.That(cut.Decision.Ranking.SelectMany(set => set.Beats), Is.Empty);
+        Assert.That(cut.Decision.Open.Single().Verdict, Is.EqualTo(Claim.Incomplete));
+        Assert.That(NeededDuration.Seconds(cut), Is.EqualTo(UntimedRuns(Orders)[0].End.TotalSeconds));
+        Assert.That(Regex.Matches(StatementWriter.Markdown(ResultText.Of(cut)), @"time: \d+m")
+            .DistinctBy(match => match.Value), Has.One.Items);
+
+        ScenarioResult whole = Simulate.Yaml(Untimed([.. Orders, "seeds: 1..2"])).Scenarios[0];
+        Assert.That(whole.Decision!.Unfinished, Is.Empty);
+        Assert.That(NeededDuration.Seconds(whole), Is.Null);
+    }
+
+    private static string Order(string name, string first, string second, string soak) =>
+        $"{{ name: {name}, upgrade.rollouts: [{{ image: v2.1, from: 10s, "
+        + $"waves: [{{ role: {first}, soak: {soak} }}, {{ role: {second} }}] }}] }}";
+}
