@@ -16,9 +16,17 @@ public sealed class ControlTests
             "expect: [{ metric: tx-seal-p90:during, max: 1%, than: control }, "
                 + "{ metric: tx-seal-p90:during, max: 900%, than: control }]")).Scenarios[0];
         Assert.That(SamplePeriods.All(result).Select(one => one.Set), Is.EqualTo(["upgraded"]));
+        Assert.That(result.Findings.Select(one => one.Code), Has.None.AnyOf("not-activated", "plan-deviation"));
         Assert.That(result.Problems.Where(one => one.Bound is not null).Select(one => one.Bound!.Entry),
             Is.EqualTo([0]));
     }
+
+    [TestCase("rollout: { staged: 1m }, restarts: { every: 2m }")]
+    [TestCase("change: { bug: { chunks-affected: 5% } }, recovery: runbook")]
+    public void No_image_of_a_control_has_the_release(string keys) => Assert.That(
+        Runs(AllRoles, Sets, $"upgrade-study: {{ strategies: [rolling], {keys} }}")
+            .Select(run => run.Spec.Upgrade!.Images.Any(image => image.Behaviours.Count + image.Bugs.Count > 0)),
+        Is.EqualTo([false, true]));
 
     [Test]
     public void Only_a_rolling_upgrade_has_one() => Assert.That(

@@ -46,6 +46,20 @@ public sealed class GroupTests
         Assert.That(all.DistinctBy(one => string.Join(' ', Members(one[0].Nodes))).Count(), Is.GreaterThan(3));
     }
 
+    [Test, Long]
+    public void A_node_that_misses_the_height_and_returns_with_the_new_image_always_diverges()
+    {
+        ScenarioResult result = Simulate.Yaml(Untimed(AllRoles, "seeds: 1..3",
+            "pipeline: { switches: { ledger: service } }, protocol: { governance: [{ at: 1s, freeze-period: 2 }, "
+                + "{ at: 5s, version-boundary: { height: 40, version: 0.42.0 } }] }",
+            "upgrade: { images: [{ name: old, version: 0.41.0 }, { name: new, version: 0.42.0, behaviours: "
+                + "[{ name: b, sensitivity: 1 }] }], strategy: { name: hcu }, drain: { window: 10s }, "
+                + "releases: [{ image: new, at: 0s }], operators: { downtime: 5s, swap-delay: 5s }, "
+                + "mistakes: [{ act: stage, image: new, of: { group: absent }, at: 85s }] }",
+            "faults: [{ crash: { group: absent, role: execution, count: 1 }, during: 20s..90s }]")).Scenarios[0];
+        Assert.That(result.Divergence!.Arms[0].Cases.Count(one => one.DivergedInWindow), Is.EqualTo(3));
+    }
+
     [TestCase("role: execution, count: 1", true)]
     [TestCase("role: execution, count: 4", false)]
     [TestCase("group: a, role: execution, count: 1", false)]
