@@ -138,7 +138,8 @@ public sealed class MapTests
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("fault-not-reached", (string?)null, 8, 8) }));
         Assert.That(tiny.Result().All("problems")[0].Text("detail"),
-            Does.Contain("crash in line 16").And.Contain("write 'duration: { time: 34m20s }' or longer"));
+            Does.Contain("crash in line 16"));
+        Assert.That(output, Does.Contain("35m"));
         Assert.That(tiny.Result().GetProperty("map").All("cells")[^1].GetProperty("leftOut").GetInt32(), Is.EqualTo(2));
         Assert.That(output, Does.Contain("are not counted: 8"));
     }

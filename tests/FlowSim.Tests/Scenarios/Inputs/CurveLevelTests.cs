@@ -20,9 +20,9 @@ public sealed class CurveLevelTests
         Assert.That(brief.Answer,
             Does.Contain("too short to judge the epoch schedule at 800ms.").And.Not.Contain("No level"));
 
-        ScenarioResult longer = Run(Links, Sweep, CurveProblems.Duration(brief)!.Trim('\''));
+        ScenarioResult longer = Run(Links, Sweep, NeededDuration.Of(brief)!.Trim('\''));
         Assert.That(longer.Answer, Does.Contain("is added link latency 800ms (off-schedule)."));
-        Assert.That(CurveProblems.Duration(longer), Is.Null);
+        Assert.That(NeededDuration.Of(longer), Is.Null);
     }
 
     [Test]
