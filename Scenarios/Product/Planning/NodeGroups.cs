@@ -18,13 +18,14 @@ internal sealed record NodeGroup(string Name, Pick Pick, bool IsRandom)
 internal sealed class NodeGroups
 {
     private readonly Scenario scenario;
+    private readonly bool isOfOneSeed;
     private readonly List<NodeGroup> drawn = [];
     private readonly List<WrittenChoice> waiting;
     private readonly NodeSelection selection;
 
     private NodeGroups(Scenario scenario, Luck? luck)
     {
-        this.scenario = scenario;
+        (this.scenario, isOfOneSeed) = (scenario, luck is not null);
         selection = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = drawn };
         waiting = [.. Named(scenario).GroupBy(one => one.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
     }
@@ -74,7 +75,7 @@ internal sealed class NodeGroups
             "a group excludes itself, directly or through another; remove one name from 'except'");
         string name = next.Group!.Text;
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
-        HashSet<int> avoided = [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)];
+        HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
         bool isRandom = !pick.IsFixed || next.Except.Any(other => selection.GroupCalled(other) is { IsRandom: true });
         drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
         waiting.Remove(next);

@@ -60,7 +60,7 @@ public sealed class EveryInputTests
         ["upgrade.rollouts"] = "image: new, from: 20s",
         ["upgrade.rollouts.1.waves"] = "canaries: 1",
         ["upgrade.mistakes"] = $"act: swap, image: new, of: {Executor}, at: 9s",
-        ["upgrade.recovery"] = "when: no-seal, for: 9s, steps: [{ act: roll-back }]",
+        ["upgrade.recovery"] = "when: no-seal, for: 10s, steps: [{ act: roll-back }]",
         ["upgrade.recovery.1.steps"] = "",
         ["upgrade.specified"] = "image: new, from-height: 20",
     };
@@ -125,7 +125,8 @@ public sealed class EveryInputTests
         using (Assert.EnterMultipleScope())
         {
             foreach ((string path, JsonNode schema) in KeysOf(Lists().Single(one => one.Path == list))
-                .Where(key => Exception(key.Path) is null)
+                // Only a user's own program has procedures.
+                .Where(key => Exception(key.Path) is null && !key.Path.Contains(".procedure"))
                 // An image repeats hundreds of keys.
                 .DistinctBy(key => string.Join('.', key.Path[list.Length..].Split('.').Take(Sizes.Of(3, full: 9)))))
                 Compare(path, schema, usual, (keys, value) => Put(keys, path, value), mayBeInvalid: true);

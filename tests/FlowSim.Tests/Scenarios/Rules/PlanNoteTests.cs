@@ -165,6 +165,8 @@ public sealed class PlanNoteTests
         using StringWriter noted = new();
         foreach (string line in plan.ToString().Split('\n'))
         {
+            // These plans are deliberately short. ScriptLengthTests covers that note.
+            if (line.StartsWith("  note: the runs end at", StringComparison.Ordinal)) continue;
             if (line.StartsWith("  note: ", StringComparison.Ordinal)) noted.Write(line + "\n");
         }
 
