@@ -12,8 +12,7 @@ public sealed class ControlTests
     public void A_control_restarts_no_node_and_is_the_reference_of_a_gate()
     {
         ScenarioResult result = Simulate.Yaml(Text(AllRoles, Sets, "seeds: 1..3",
-            "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% }, "
-                + "rollout: { waves: 1, over: 1m } }",
+            "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% } }",
             "expect: [{ metric: tx-seal-p90:during, max: 1%, than: control }, "
                 + "{ metric: tx-seal-p90:during, max: 900%, than: control }]")).Scenarios[0];
         Assert.That(SamplePeriods.All(result).Select(one => one.Set), Is.EqualTo(["upgraded"]));
