@@ -113,7 +113,7 @@ public static partial class AnswerTable
     /// <summary>The first table of the study's statement.</summary>
     /// <param name="named">Metrics that the scenario names besides its primary metrics.</param>
     public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
-        ResultTables.Of(SetEvaluation.Of(judged, named))[0];
+        ResultBlocks.Details(SetEvaluation.Of(judged, named));
 }
 
 public static partial class RobustnessTable

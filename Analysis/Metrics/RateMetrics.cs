@@ -12,6 +12,9 @@ internal sealed record RatePerCase(
     /// <summary>The rate's heading in tables.</summary>
     public string Heading => HeadingOf(Noun, Role, Group);
 
+    /// <summary>What follows the noun in that heading.</summary>
+    public string Qualifier => Heading[$"per {Noun}".Length..];
+
     /// <summary>The heading of its cases in all-runs.csv.</summary>
     public string Cases => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
 

@@ -111,6 +111,19 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>Whether the verdict is inconclusive although the difference's interval excludes 0.</summary>
     internal bool IsOpenOffZero => Verdict is Claim.Undecided && Difference is { Low: > 0 } or { High: < 0 };
 
+    /// <summary>Whether there is no verdict yet, although the difference's whole interval is beyond the margin. A gain
+    /// that the mean contradicts is not likely.</summary>
+    internal bool IsLikely => Verdict is Claim.Undecided && Difference is { Censoring: Bound.None } change
+        && (change.Low > (Margin ?? 0) || change.High < -(Margin ?? 0)) && !(MedianGain > 0 && MeanGain < 0);
+
+    /// <summary>Whether there is no verdict yet, although that interval and the mean are within the margin.</summary>
+    internal bool IsSmall => Verdict is Claim.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
+        && Difference?.Low >= -Margin && Difference.High <= Margin;
+
+    /// <summary>The same difference, as neither better nor worse.</summary>
+    internal Contrast Undirected =>
+        this with { Verdict = IsSignificant ? Claim.Differs : Verdict, IsHigherBetter = null };
+
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
     internal double MedianGain => Sign * (Difference?.Value ?? 0);
 

@@ -29,8 +29,11 @@ public sealed record ScenarioResult
     internal ResultStatus SelectedStatus =>
         Problems.Where(problem => !problem.IsUnselected).Select(problem => problem.Status).DefaultIfEmpty().Max();
 
-    /// <summary>The conclusion that opens the reports, for people. Its wording may change.</summary>
+    /// <summary>The Answer as the reports print it, with one fact per line. Its wording may change.</summary>
     public string Answer { get; init; } = "";
+
+    /// <summary>Whether the Answer tells the story of the only run, which the result does not hold.</summary>
+    internal bool TellsStory { get; init; }
 
     /// <summary>Every sentence of the summary, with its topic and rank.</summary>
     [JsonInclude]

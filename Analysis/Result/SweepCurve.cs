@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
@@ -115,16 +114,13 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
         Contrast? Change(MetricEstimate one)
         {
             // A single line has no rivals, so it gives the change from its first level.
-            if (Levels is []) return Undirected(one.VersusBaseline);
+            if (Levels is []) return one.VersusBaseline?.Undirected;
             if (!rivals.TryGetValue(one.Set, out ScenarioResult? level)) return null;
             string metric = level.IsDisturbed ? one.Metric : PeriodMetrics.Plain(one.Metric);
             Contrast? change = level.Find(metric, one.Set, one.Condition)?.VersusBaseline;
             return change is null ? null : change with { Metric = one.Metric };
         }
     }
-
-    private static Contrast? Undirected(Contrast? change) => change is null ? null
-        : change with { Verdict = change.IsSignificant ? Claim.Differs : change.Verdict, IsHigherBetter = null };
 
     private static IEnumerable<FactorLevel> Given(IEnumerable<FactorLevel> levels) =>
         levels.Where(level => level.Kind is FactorKind.Environment or FactorKind.Size);

@@ -3,7 +3,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>An answer as every format prints it: all of these parts, in this order.</summary>
 /// <param name="Question">The scenario's name and question.</param>
 /// <param name="Errors">Why the answer must not be used.</param>
-/// <param name="Answer">Paragraphs, the main one first.</param>
+/// <param name="Answer">Its <see cref="AnswerLines"/>.</param>
 /// <param name="Results">Null without values.</param>
 /// <param name="Problems">Without any, it has only a caption that says so. Null if there are no runs either.</param>
 /// <param name="Next">Commands.</param>
@@ -19,7 +19,11 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
 /// <param name="Findings">A line for each finding in each set and condition, with its times and causes.</param>
 /// <param name="Notes">The tables' notes, the drawbacks, the methods and all inputs.</param>
 internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyList<SummaryTable> Tables,
-    IReadOnlyList<string> Findings, IReadOnlyList<string> Notes);
+    IReadOnlyList<string> Findings, IReadOnlyList<string> Notes)
+{
+    /// <summary>All blocks, with the interval of each change. They precede the tables.</summary>
+    public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
+}
 
 /// <summary>A row of Bounds, Assumptions or Next.</summary>
 internal sealed record LabelledLine(string Label, string Text);

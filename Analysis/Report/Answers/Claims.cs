@@ -8,13 +8,13 @@ internal enum ClaimPlace : byte
     /// <summary>The value that was asked for, if the conclusion is a verdict.</summary>
     Opening,
 
-    /// <summary>The start of the conclusion's paragraph.</summary>
+    /// <summary>A failure that precedes the conclusion.</summary>
     Alarm,
 
-    /// <summary>The conclusion's paragraph.</summary>
+    /// <summary>The conclusion, and what must not be parted from it.</summary>
     Conclusion,
 
-    /// <summary>A further paragraph of the Answer.</summary>
+    /// <summary>A further line of the Answer.</summary>
     Answer,
 
     Assumptions,
@@ -76,8 +76,8 @@ internal sealed record Claims(Topic Topic)
     /// <summary>Rows of Assumptions.</summary>
     public IEnumerable<(string Label, Prose? Text)> Caveats { init => All = Assuming(ClaimRank.Caveat, value); }
 
-    /// <summary>The drawbacks in short. The Answer has them unless all are inconclusive.</summary>
-    public (Prose? Text, ClaimPlace Place) Outline { init => All = With(ClaimRank.Outline, [value.Text], value.Place); }
+    /// <summary>What speaks against the leaders, in short.</summary>
+    public Prose? Outline { init => All = With(ClaimRank.Outline, [value]); }
 
     public IEnumerable<Prose?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
 

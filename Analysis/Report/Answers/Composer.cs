@@ -43,39 +43,50 @@ internal static class Composer
     public static AnswerParts PartsOf(Statement statement)
     {
         ScenarioResult source = statement.Source ?? ResultText.Frame([]), result = new ArmLabels(source).Labelled();
-        ILookup<ClaimPlace, AnswerClaim> claims = statement.Claims.ToLookup(claim => claim.Place);
-        string[] paragraphs =
-        [
-            Paragraph(claims[ClaimPlace.Opening]),
-            Paragraph([.. claims[ClaimPlace.Alarm], .. claims[ClaimPlace.Conclusion].OrderBy(IsProblem)]),
-            .. claims[ClaimPlace.Answer].Select(claim => claim.Sentence),
-        ];
-        IEnumerable<LabelledLine> assumptions = claims[ClaimPlace.Assumptions]
+        IEnumerable<LabelledLine> assumptions = statement.Claims.Where(claim => claim.Place is ClaimPlace.Assumptions)
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
         (ScenarioResult counted, Diagnostic[] findings) = ProblemScopes.Of(result, statement.Diagnostics);
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
-            [.. paragraphs.Where(text => text.Length > 0)],
+            LinesOf(statement),
             KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
             new ProblemsTable(counted, findings).Table(),
             [.. assumptions], [.. NextSteps.Of(result, statement)])
         { Bounds = [.. BoundLines.Of(result)] };
     }
 
+    /// <summary>The Answer: the leading topic's lines with its drawbacks, then the problems, and then the rest.
+    /// </summary>
+    public static string[] LinesOf(Statement statement)
+    {
+        Topic? lead = statement.Of(ClaimRank.Conclusion).FirstOrDefault()?.Topic;
+        return [.. statement.Claims.Where(claim => claim is { Place: <= ClaimPlace.Answer, Sentence: not "" })
+            .OrderBy(Position).SelectMany(claim => AnswerLines.Of(claim.Sentence))];
+
+        (ClaimPlace, int) Position(AnswerClaim claim) => claim switch
+        {
+            { Place: < ClaimPlace.Conclusion } => (claim.Place, 0),
+            { Code: not null } => (ClaimPlace.Conclusion, 2),
+            { Place: ClaimPlace.Conclusion } or { Rank: ClaimRank.Outline } when claim.Topic == lead =>
+                (ClaimPlace.Conclusion, 0),
+            _ => (claim.Place, 1),
+        };
+    }
+
     public static AnswerDetails DetailsOf(Statement statement)
     {
         ScenarioResult result = new ArmLabels(statement.Source ?? ResultText.Frame([])).Labelled();
         ILookup<bool, string> isNote = statement.Claims
-            .Where(claim => claim is { Place: ClaimPlace.Details, Rank: not (ClaimRank.Symptom or ClaimRank.Outline) })
-            .ToLookup(claim => claim.Rank >= ClaimRank.Drawback, claim => claim.Sentence);
+            .Where(claim => claim is { Place: ClaimPlace.Details, Rank: not ClaimRank.Symptom })
+            .ToLookup(claim => claim.Rank >= ClaimRank.Drawback, claim => AnswerLines.InOneLine(claim.Sentence));
         return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
-            [.. statement.Tables.Select(table => table with { Notes = [] })],
+            [.. statement.Tables.Where(table => table is { Blocks: [], Rows: [_, ..] })
+                .Select(table => table with { Notes = [] })],
             [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
-            [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true])]);
+            [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true])])
+        { Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)] };
     }
-
-    private static bool IsProblem(AnswerClaim claim) => claim.Code is not null;
 
     private static string Paragraph(IEnumerable<AnswerClaim> claims) =>
         string.Join(' ', claims.Select(claim => claim.Sentence));

@@ -1,14 +1,14 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The drawbacks of the sets that the report's conclusion recommends, or else of any.</summary>
-internal static class DrawbackSummary
+/// <summary>What speaks against the leading sets: each one's gravest loss, its harm in rare runs, and its further
+/// blocks. The details have every drawback.</summary>
+internal sealed class DrawbackSummary(ScenarioResult result)
 {
-    private const double LargeShare = 0.5;
+    private const int MostLeaders = 3, MostNamedMetrics = 2;
 
     /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
     /// control, they often move against the latency.</summary>
@@ -18,123 +18,112 @@ internal static class DrawbackSummary
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
     ];
 
+    private readonly ReadoutNames names = new(result, isMarked: false);
+
     public static bool IsMechanism(string metric) => Mechanisms.Contains(PeriodMetrics.Plain(metric));
 
-    /// <summary>The sentences, and their place. The Answer has the costs, and the details all other drawbacks.
+    /// <summary>Null if nothing speaks against a leader.</summary>
+    public Prose? Text()
+    {
+        if (result.Decision is not { } decision) return null;
+        Contrast[] quoted = result.Tune is null ? new LeaderGains(result, decision).Quoted : [];
+        Drawback? warned = result.Tune is { } tune ? new TuneText(result, tune).Warned : null;
+        ILookup<string, Drawback> costs = PeriodCosts.Of(result).Concat(result.Drawbacks)
+            .Where(one => one != warned && IsCost(one) && !quoted.Any(gain => Tells(gain, one)))
+            .ToLookup(one => one.Contrast.Set);
+        IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MostLeaders);
+        return Lists(leaders.SelectMany(set => costs[set]));
+    }
+
+    /// <summary>Sets with the same drawbacks share a list. Null without any.</summary>
+    public Prose? Lists(IEnumerable<Drawback> drawbacks)
+    {
+        Prose[] lists =
+        [
+            .. from own in drawbacks.GroupBy(one => one.Contrast.Set)
+               let items = Items([.. own]).ToArray()
+               group (Set: own.Key, Items: items) by Prose.Concat(items) into same
+               select List($"Against {names.Sets(same.Select(one => one.Set))}", same.First().Items),
+        ];
+        return lists is [] ? null : Prose.Join("\n", lists);
+    }
+
+    /// <summary>A single phrase needs no list.</summary>
+    private static Prose List(string heading, Prose[] items)
+    {
+        if (items is [var only] && !only.Text.Contains(':')) return $"{heading}: {only}";
+        return AnswerLines.List(heading, items)!;
+    }
+
+    private IEnumerable<string> Leaders(Decision decision)
+    {
+        if (result.Tune is not null) return result.Drawbacks.Select(one => one.Contrast.Set);
+        IEnumerable<string> inFlowGo = result.BestInFlowGo?.Winners.Take(1) ?? [];
+        return inFlowGo.Concat(ReadoutLeads.Leaders(result, decision));
+    }
+
+    /// <summary>A significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.
     /// </summary>
-    public static (Prose? Text, ClaimPlace Place) Of(ScenarioResult result)
+    private bool IsCost(Drawback one)
     {
-        if (Costs(result) is not [_, ..] costs) return (Sentences(result, All(result)), ClaimPlace.Details);
-        Drawback[] valued = HasColumns(result) ? [.. Valued(result, costs)] : [];
-        return (Sentences(result, costs, one => Cost(result, one, valued.Contains(one))), ClaimPlace.Answer);
+        if (one.Kind is DrawbackKind.LargeChange || !ArmText.IsTold(one)) return false;
+        if (!IsDeciding(one)) return one.Kind is not DrawbackKind.NotSignificant && !IsMechanism(one.Contrast.Metric);
+        // The counts of divergence and of problems have lines of their own.
+        if (Tally.Of(one.Contrast.Metric) is not null) return false;
+        return one.Kind is not DrawbackKind.NotSignificant || one.Contrast.IsSuspect || one.Contrast.IsCostOfChange;
     }
 
-    /// <summary>The metrics of the costs whose values the Answer reads out.</summary>
-    public static IEnumerable<string> Metrics(ScenarioResult result)
+    private bool IsDeciding(Drawback one) =>
+        ShownMetrics.Deciding(result).Contains(PeriodMetrics.Plain(one.Contrast.Metric));
+
+    /// <summary>Whether the line on a gain has a drawback already, as in a trade-off.</summary>
+    private static bool Tells(Contrast gain, Drawback drawback)
     {
-        if (result.Curve is not null) return [];
-        result = result.Lowest?.VersusOwn ?? result;
-        return Valued(result, Costs(result)).Concat(InConclusion(result))
-            .Select(one => PeriodMetrics.Plain(one.Contrast.Metric))
-            .Distinct();
+        Contrast loss = drawback.Contrast;
+        if ((gain.Metric, gain.Condition) != (loss.Metric, loss.Condition)) return false;
+        return gain.Reference == loss.Set || (gain.IsMixed && gain.Set == loss.Set);
     }
 
-    /// <summary>Some drawbacks, each with its values.</summary>
-    public static Prose Sentences(ScenarioResult result, Drawback[] all) =>
-        Sentences(result, all, one => Cost(result, one, IsMeasured(result, one)));
-
-    /// <summary>Whether Results has columns for the costs.</summary>
-    private static bool HasColumns(ScenarioResult result) =>
-        result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune or AnswerSubject.Risk;
-
-    private static Drawback[] InConclusion(ScenarioResult result) =>
-        result.Tune is { } tune && new TuneText(result, tune).Warned is { } told ? [told] : [];
-
-    private static Drawback[] All(ScenarioResult result)
+    private IEnumerable<Prose> Items(Drawback[] own)
     {
-        if (result.Decision is not { } decision) return [];
-        string[] leaders = DecisionText.Recommended(result, decision);
-        if (leaders is not [])
-            leaders = [.. leaders, .. decision.Leads.Value.Where(one => one.IsBest).Select(one => one.Set)];
-        return [.. result.Drawbacks.Distinct().Where(IsShown)
-            .Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one))
-            .Where(one => leaders is [] || leaders.Contains(one.Contrast.Set))];
+        Drawback[] losses = [.. own.Where(one => one.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
+            .OrderBy(one => (!IsDeciding(one), one.Kind, !one.IsOffSchedule, !one.IsSerious))
+            .ThenBy(one => one.Contrast.Reference != result.Sets[0])
+            .DistinctBy(one => PeriodMetrics.Plain(one.Contrast.Metric))];
+        if (losses is [var gravest, ..]) yield return Loss(gravest);
+        if (losses.Skip(1).Where(one => one.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
+            yield return $"also worse in {Metrics(others)}";
+        if (Array.FindAll(own, one => one.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
+            yield return $"rare runs are worse in {Metrics(rare)}";
+        if (Array.Find(own, one => one.Kind is DrawbackKind.MoreBlocks) is { } blocks)
+            yield return DrawbackText.MoreBlocks(blocks.Contrast) + Than(blocks.Contrast);
     }
 
-    /// <summary>The significant drawbacks that no other sentence tells, and rare harms, which a median hides.</summary>
-    private static Drawback[] Costs(ScenarioResult result)
+    private Prose Loss(Drawback drawback)
     {
-        var quoted = ReadoutValues.Quoted(result).ToHashSet();
-        return [.. All(result).Except(InConclusion(result))
-            .Where(one => one.Kind is not DrawbackKind.NotSignificant && IsNew(one))
-            .GroupBy(one => (one.Kind, one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition))
-            .Select(same => same.FirstOrDefault(one => one.Contrast.Reference == result.Sets[0], same.First()))];
-
-        bool IsNew(Drawback one)
-        {
-            (string metric, string set, string condition) =
-                (one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition);
-            if (!result.Decides.Contains(result.RankedAs(metric)))
-                return !IsMechanism(metric);
-            if (one.Kind is DrawbackKind.RareHarm) return !one.Contrast.IsMixed;
-            return Tally.Of(metric) is null && !quoted.Contains((metric, set, condition));
-        }
+        Contrast loss = drawback.Contrast;
+        if (new ResultCells(result).Of(loss.Metric, loss.Set, loss.Condition) is not { } own)
+            return $"worse in {Metrics([drawback])}";
+        Prose values = LeaderGains.Values(result, loss, names);
+        if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({PairedChange.Verdict(loss)})";
+        if (drawback.IsOffSchedule)
+            return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}{Digits.Under(loss, result)}";
+        return IsPooled(loss) ? values + ", over the whole run" : values;
     }
 
-    /// <summary>Each set's gravest cost, and its further blocks.</summary>
-    private static IEnumerable<Drawback> Valued(ScenarioResult result, Drawback[] costs) => costs.OrderBy(Gravity)
-        .Where(one => one.Kind is not DrawbackKind.RareHarm && IsMeasured(result, one))
-        .DistinctBy(one => (one.Contrast.Set, one.Kind));
+    /// <summary>Whether a value includes the disturbance, although the verdict is by period.</summary>
+    private bool IsPooled(Contrast loss) => result.RankingMetrics.Any(RunPeriods.Has)
+        && !RunPeriods.Has(loss.Metric) && !Recovery.Has(loss.Metric) && !PeriodMetrics.IsLatency(loss.Metric)
+        && SamplePeriods.Of(result, loss.Set, loss.Condition) is { IsDisturbed: true };
 
-    private static bool IsMeasured(ScenarioResult result, Drawback one) =>
-        result.Find(one.Contrast.Metric, one.Contrast.Set, one.Contrast.Condition)?.Estimate is not null;
-
-    private static (DrawbackKind, bool, bool) Gravity(Drawback one) => (one.Kind, !one.IsOffSchedule, !one.IsSerious);
-
-    /// <summary>Beside a verdict by period, those that include the disturbance have a sentence of their own.</summary>
-    private static Prose Sentences(ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase) =>
-        Prose.Join(" ", all.GroupBy(one => IsPooled(result, one)).OrderBy(same => same.Key)
-            .Select(same => Sentences(result, [.. same], phrase, same.Key ? " over the whole run" : "")));
-
-    private static bool IsPooled(ScenarioResult result, Drawback one) => result.RankingMetrics.Any(RunPeriods.Has)
-        && one.Kind is not DrawbackKind.MoreBlocks && !one.IsOffSchedule
-        && !RunPeriods.Has(one.Contrast.Metric) && !Recovery.Has(one.Contrast.Metric)
-        && SamplePeriods.Of(result, one.Contrast.Set, one.Contrast.Condition) is { IsDisturbed: true };
-
-    private static Prose Sentences(
-        ScenarioResult result, Drawback[] all, Func<Drawback, Prose> phrase, string over) => Prose.Join(" ",
-        all.OrderBy(Gravity).GroupBy(phrase, one => SweepLabels.InFull(result, one.Contrast.Set))
-            .GroupBy(same => Strings.Capped(same.Distinct(), "and"), same => same.Key)
-            .Select(sets =>
-                Say($"Drawback{(sets.Count() > 1 ? "s" : "")} of {sets.Key}{over}: {Prose.Join("; ", sets)}.")));
-
-    private static bool IsShown(Drawback one) =>
-        one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse or DrawbackKind.MoreBlocks
-        || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
-        || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0);
-
-    private static Prose Cost(ScenarioResult result, Drawback drawback, bool hasValues)
+    private string Metrics(Drawback[] some)
     {
-        Contrast contrast = drawback.Contrast;
-        ResultCells cells = new(result);
-        string called = new ReadoutNames(result).Metric(contrast.Metric);
-        Prose own = cells.Words(contrast.Metric, contrast.Set, contrast.Condition);
-        Prose values = Say($"{own}, vs {cells.Words(contrast.Metric, contrast.Reference, contrast.Condition)}")
-            + $" with {SweepLabels.InFull(result, contrast.Reference)}";
-        string? change = contrast.Reference != result.Estimates[0].Set ? null
-            : cells.Compared(contrast.Metric, contrast.Set, contrast.Condition)?.Change;
-        bool isCount = contrast.IsHigherBetter is false && Digits.IsPlural(MetricCatalogue.Named(contrast.Metric));
-        string worse = $"{(isCount ? "more" : "worse")} {called}";
-        return drawback switch
-        {
-            { Kind: DrawbackKind.RareHarm } => $"{worse} in rare runs",
-            { Kind: DrawbackKind.MoreBlocks } when !HasColumns(result) => "more blocks to execute",
-            { Kind: DrawbackKind.MoreBlocks } when change is ['+', .. var more] => $"{more} more blocks to execute",
-            { Kind: DrawbackKind.MoreBlocks } => Say($"more blocks to execute ({values})"),
-            _ when !hasValues => worse,
-            { IsOffSchedule: true } => Say($"epochs end {own} {(contrast.SetValue < 0 ? "early" : "late")}"),
-            _ => Say($"{called} {values}"),
-        } + Digits.Under(contrast, result)
-            + (drawback.Kind is DrawbackKind.NotSignificant ? " (inconclusive)" : "");
+        string[] titles = [.. some.Select(one => one.Contrast).DistinctBy(loss => loss.Metric)
+            .Select(loss => BlockTitle.Of(result, loss.Metric, loss.Condition))];
+        if (titles.Length <= MostNamedMetrics) return Strings.Joined(titles, "and");
+        return $"{titles[0]} and {Strings.Count(titles.Length - 1, "more metric")}";
     }
+
+    private string Than(Contrast cost) =>
+        cost.Reference == result.Estimates[0].Set ? "" : $" than with {names.Set(cost.Reference)}";
 }

@@ -31,13 +31,19 @@ public static class ResultText
         StoryAnswer.Of(Of(result, isShort: false) with { Context = context });
 
     /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
-    public static ScenarioResult WithAnswer(ScenarioResult result)
+    public static ScenarioResult WithAnswer(ScenarioResult result) =>
+        result.TellsStory ? result : WithAnswer(result, story: null);
+
+    /// <param name="story">That of the only run, if the reports tell it.</param>
+    internal static ScenarioResult WithAnswer(ScenarioResult result, RunStory? story)
     {
         (Statement statement, ArmLabels labels) = (Of(result), new(result));
         IEnumerable<AnswerClaim> claims = RankedSweep.AddedTo(statement.Claims, result);
+        Statement printed = StoryAnswer.Of(statement with { Context = new AnswerContext { Story = story } });
         return Qualification.Applied(result) with
         {
-            Answer = statement.Answer,
+            Answer = string.Join('\n', Composer.LinesOf(printed)),
+            TellsStory = story is not null,
             Claims = [.. claims.Select(one => new ResultClaim(one.Topic, one.Rank, one.Sentence)
             {
                 Sets = [.. one.Sets.Select(labels.SetOf)!],

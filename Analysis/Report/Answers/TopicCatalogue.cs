@@ -18,8 +18,10 @@ internal static class TopicCatalogue
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
         ScenarioResult? own = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
         Claims study = own is null ? Study(result, marked)
-            : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = ResultTables.Of(result) };
-        if (study.Has(ClaimRank.Drawback)) study = study with { Outline = DrawbackSummary.Of(own ?? result) };
+            : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = [ResultBlocks.Details(result)] };
+        bool isRanked = study is { Favoured.Count: > 0, Key: null } && LatencySubject.DescribesSets(result);
+        if (isRanked || study.Has(ClaimRank.Drawback))
+            study = study with { Outline = new DrawbackSummary(own ?? result).Text() };
         return
         [
             SymptomClaims.Of(result),
@@ -68,12 +70,8 @@ internal static class TopicCatalogue
         };
     }
 
-    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result) => result switch
-    {
-        { Estimates.Count: 0 } => [],
-        { Committees: { } committees } => [new CommitteeText(result, committees).Table()],
-        _ => ResultTables.Of(result),
-    };
+    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result) =>
+        result.Estimates.Count == 0 ? [] : [ResultBlocks.Details(result)];
 
     private static Claims OfSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
@@ -83,7 +81,7 @@ internal static class TopicCatalogue
         _ when LoadText.Leads(result) => new Claims(Topic.Study)
         {
             Caveats = [ContrastText.Evidence(null, result.Seeds)],
-            Tables = ResultTables.Of(result),
+            Tables = [ResultBlocks.Details(result)],
         },
         { Sets.Count: 1 } => SingleSetText.Of(result),
         _ => DecisionText.Of(result, marked),

@@ -61,6 +61,9 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>. The heading must name a population.</summary>
     public Prose Cell => IsUnknown ? "unknown" : (IsMeanPerRun ? "mean " : "") + Marked(Amount);
 
+    /// <summary>For instance <c>≥2.88 s</c>, under a heading that names the statistic.</summary>
+    public Prose Narrow => (this with { IsNarrow = true, IsMeanPerRun = false }).Cell;
+
     /// <summary>For instance <c>+0.39 s (0.31 to 0.43)</c>.</summary>
     public Prose Wide => Cell + Parenthesized(Ends());
 

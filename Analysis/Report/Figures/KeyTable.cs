@@ -15,16 +15,14 @@ internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
     /// <summary>The value as a sentence gives it, without its interval.</summary>
     public Prose Words { get => field ?? Figure?.Words ?? Content; init; }
 
-    /// <summary>The change from the baseline, such as <c>-27%</c>; empty for none.</summary>
-    public string Change { get; init; } = "";
+    /// <summary>The value as a block gives it: with the mark of a bound, but without its interval.</summary>
+    public Prose Amount { get => field ?? Figure?.Narrow ?? Content; init; }
 
-    /// <summary>Whether its set is significantly better in this metric than every eligible rival.</summary>
-    public bool IsBest { get; init; }
+    public string Text => Content.Text;
 
-    public string Text => Content.Text + (Change is "" ? "" : $" {Change}") + (IsBest ? " *" : "");
+    public bool IsZeroByConstruction => Text.EndsWith('†');
 
-    /// <summary>Whether it is a value of the main metric, which a page draws as a bar.</summary>
-    public bool HasBar { get; init; }
+    public KeyCell FollowedBy(string words) => this with { Content = Content + words, Amount = Amount + words };
 
     /// <summary>One of the runs that the cell counts; null for none.</summary>
     public RunKey? Run { get; init; }
@@ -41,12 +39,6 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
 
     /// <summary>Whether its cells are sentences, which may wrap.</summary>
     public bool IsText { get; init; }
-
-    /// <summary>The metric that it shows; null if it has no single one.</summary>
-    public string? Metric { get; init; }
-
-    /// <summary>The same column for another metric, such as a period of its own; null if there is none.</summary>
-    public Func<string, KeyColumn>? For { get; init; }
 }
 
 /// <summary>A row of a <see cref="KeyTable"/>.</summary>
@@ -71,7 +63,11 @@ internal sealed record KeyTable(
     /// <summary>The rows that have a sentence instead of cells. They follow the others.</summary>
     public IReadOnlyList<string> Sentences { get; init; } = [];
 
+    /// <summary>What Results has instead of rows and columns, unless it is a grid or a timeline.</summary>
+    public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
+
     /// <summary>The part's name with the caption. Scripts take <c>Results: </c> for the line on the results folder.
     /// </summary>
-    public string Heading(string name) => Caption is "" ? name : $"{name}{(Rows.Count == 0 ? ':' : ',')} {Caption}";
+    public string Heading(string name) =>
+        Caption is "" ? name : $"{name}{(Rows.Count + Blocks.Count == 0 ? ':' : ',')} {Caption}";
 }

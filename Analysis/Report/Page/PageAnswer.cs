@@ -17,31 +17,21 @@ internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<st
 
 /// <summary>A <see cref="KeyTable"/> by rows.</summary>
 internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<PageColumn> Columns,
-    IReadOnlyList<PageRow> Rows, IReadOnlyList<string> Sentences, IReadOnlyList<string> Notes)
+    IReadOnlyList<PageRow> Rows, IReadOnlyList<string> Sentences, IReadOnlyList<string> Notes,
+    IReadOnlyList<ResultBlock> Blocks)
 {
     public static PageTable? Of(KeyTable? table) => table is null ? null : new(table.Caption, table.Corner,
         [.. table.Columns.Select(one => new PageColumn(one.Heading, one.Group, one.IsLabel || one.IsText))],
         [.. table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsPart,
             [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]))],
-        table.Sentences, table.Notes);
+        table.Sentences, table.Notes, table.Blocks);
 }
 
 internal sealed record PageColumn(string Heading, string Group, bool IsText);
 
 internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnlyList<PageCell> Cells);
 
-internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, PageBar? Bar)
+internal sealed record PageCell(string Text, Tone Tone, RunKey? Run)
 {
-    public string Change { get; private init; } = "";
-
-    public bool IsBest { get; private init; }
-
-    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run,
-        cell is { HasBar: true, Figure: { IsUnknown: false } figure } && double.IsFinite(figure.Value)
-            ? new PageBar(figure.Value, figure.Low, figure.High)
-            : null)
-    { Change = cell.Change, IsBest = cell.IsBest };
+    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run);
 }
-
-/// <summary>A value with its interval. If only one end is null, that end is open.</summary>
-internal sealed record PageBar(double Value, double? Low, double? High);

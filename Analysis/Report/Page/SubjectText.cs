@@ -27,8 +27,8 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
             .Where(one => ArmText.IsTold(one)
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
-        return new SubjectText(HeadlineOf(labelled, name, own),
-            drawbacks is [] ? [] : [DrawbackSummary.Sentences(labelled, drawbacks).Text]);
+        Prose? against = new DrawbackSummary(labelled).Lists(drawbacks);
+        return new SubjectText(HeadlineOf(labelled, name, own), against is null ? [] : AnswerLines.Of(against.Text));
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>

@@ -1,12 +1,10 @@
 // The Answer tab: all parts of an answer, with the texts that the terminal prints.
 
 /**
- * @typedef {{ value: number, low: number | null, high: number | null }} Bar
- * @typedef {{ text: string, tone: number, run: RunKey | null, bar: Bar | null, change?: string,
- *   isBest?: boolean }} KeyCell
+ * @typedef {{ text: string, tone: number, run: RunKey | null }} KeyCell
  * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
  * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
- *   rows: KeyRow[], sentences: string[], notes: string[] }} KeyTable
+ *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: Block[] }} KeyTable
  * @typedef {{ label: string, text: string }} LabelledLine
  * @typedef {{ errors: string[], answer: string[], results: KeyTable | null, problems: KeyTable | null,
  *   bounds?: LabelledLine[], assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
@@ -34,11 +32,20 @@ const withAside = text => {
   return [element('span', style(main), main), ...aside ? [' ', element('small', style(aside), aside)] : []];
 };
 
-/** A cell's value, and then its change from the baseline and its mark. @param {KeyCell} cell */
-const cellContent = ({ text, change, isBest }) => {
-  const tail = [change, isBest && '*'].filter(Boolean).join(' ');
-  if (!tail || !text.endsWith(` ${tail}`)) return withAside(text);
-  return [...withAside(text.slice(0, -tail.length - 1)), ' ', element('small', { class: 'whole versus' }, tail)];
+/**
+ * The lines of an Answer. An indented one is an item of a list.
+ * @param {string[]} lines
+ */
+const answerLines = lines => {
+  /** @type {HTMLElement[]} */
+  const made = [];
+  for (const line of lines) {
+    const words = unbroken(line.trimStart()), last = made.at(-1);
+    if (!line.startsWith('  ')) made.push(element('p', {}, ...words));
+    else if (last?.tagName === 'UL') last.append(element('li', {}, ...words));
+    else made.push(element('ul', {}, element('li', {}, ...words)));
+  }
+  return made;
 };
 
 /**
@@ -50,18 +57,6 @@ const inGroups = all => {
   const starts = [...all.keys()].filter(i => all[i].group !== all[i - 1]?.group);
   return starts.map((start, i) => all.slice(start, starts[i + 1]));
 };
-
-/** @param {KeyTable | null} table */
-const barsIn = table => (table?.rows ?? []).flatMap(row => row.cells.flatMap(cell => cell.bar ?? []));
-
-/**
- * @param {Bar} bar
- * @param {Scale} x In percent of the width.
- */
-const barOf = ({ value, low, high }, x) => shape('svg', { 'aria-hidden': 'true' },
-  shape('rect', { x: `${x.at(Math.min(0, value))}%`, width: `${Math.abs(x.at(value) - x.at(0))}%`, height: '100%' }),
-  ...low === null && high === null ? []
-    : [shape('line', { x1: `${x.at(low ?? -Infinity)}%`, x2: `${x.at(high ?? Infinity)}%`, y1: '50%', y2: '50%' })]);
 
 /** The rows of a table's headings. @param {KeyTable} table */
 const headingsOf = ({ corner, columns }) => {
@@ -83,17 +78,12 @@ const headingsOf = ({ corner, columns }) => {
  * @param {Scenario} scenario
  */
 const keyTableOf = (name, table, scenario) => {
-  const { columns, rows } = table, bars = barsIn(table);
-  const x = scaleOf([0, ...bars.flatMap(bar => [bar.value, bar.low ?? 0, bar.high ?? 0])], 0, 100, 0);
+  const { columns, rows } = table;
   /** @type {(cell: KeyCell, column: number) => HTMLElement} */
-  const cellOf = (cell, column) => {
-    const { tone, run, bar, isBest } = cell;
-    const said = cellContent(cell), kind = columns[column].isText ? 'words' : 'value';
+  const cellOf = ({ text, tone, run }, column) => {
+    const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
     const content = run ? [button(() => openRun(scenario, run), { title: 'Replay such a run' }, ...said)] : said;
-    return element('td', { class: `${kind} ${toneOf(tone)} ${isBest ? 'best' : ''}` },
-      // A bar only compares, so a single one would say nothing.
-      ...bar && bars.length > 1
-        ? [element('div', { class: 'barred' }, element('p', {}, ...content), barOf(bar, x))] : content);
+    return element('td', { class: `${kind} ${toneOf(tone)}` }, ...content);
   };
   const bodies = inGroups(rows).map(same => element('tbody', {},
     ...same[0].group
@@ -107,22 +97,15 @@ const keyTableOf = (name, table, scenario) => {
 };
 
 /**
- * Narrows each table until it fits: labels go above their cells, the type shrinks, and headings turn upright. Then its
- * bars get one width, so that they share a scale.
+ * Narrows each table until it fits: labels go above their cells, the type shrinks, and headings turn upright.
  * @param {HTMLElement} host
  */
 const layOutTables = host => {
   for (const box of host.querySelectorAll('.wide')) {
     for (const step of ['stacked', 'tight', 'turned']) box.classList.toggle(step, box.scrollWidth > box.clientWidth);
     if (box.scrollWidth > box.clientWidth) box.setAttribute('tabindex', '0');
-    const cells = [.../** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll('.barred'))];
-    const width = Math.min(...cells.map(one => one.clientWidth)) - 1;
-    const text = Math.max(...cells.map(one => one.children[0].clientWidth)) + 1;
-    for (const { style } of cells) {
-      style.width = `${width}px`;
-      style.setProperty('--text', `${text}px`);
-    }
   }
+  layOutBlocks(host);
 };
 
 /**
@@ -134,7 +117,7 @@ const layOutTables = host => {
 const tablePart = (name, table, scenario) => !table ? [] : [
   element('section', { id: name.toLowerCase(), class: 'card' },
     element('h2', {}, name, ' ', element('small', {}, table.caption)),
-    ...table.rows.length > 0 ? [keyTableOf(name, table, scenario)] : [],
+    ...blocksOf(table.blocks), ...table.rows.length > 0 ? [keyTableOf(name, table, scenario)] : [],
     ...table.sentences.map(text => element('p', { class: 'sentence' }, ...withAside(text))),
     ...table.notes.map(text => element('p', { class: 'note' }, text)))];
 
@@ -192,17 +175,16 @@ const answerTab = scenario => {
   const { errors, answer, results, problems, bounds = [], assumptions, next } = partsOf(scenario);
   const { overview, ofSubject } = scenario;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
-  const paragraphs = (texts, attributes) =>
-    element('div', attributes, ...texts.map(text => element('p', {}, ...unbroken(text))));
+  const paragraphs = (texts, attributes) => element('div', attributes, ...answerLines(texts));
   /** @param {HTMLElement} host */
   const draw = host => {
     const charts = element('div', { class: 'charts' });
-    // In `watch`, the cards and the chart come first, so that they stay in place while a slider moves.
+    // In `watch`, the cards and the chart follow the Answer.
     const isLive = overview && scenario.parts && overview.numbers.length > 0;
     const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
-    host.append(paragraphs(errors, { id: 'errors', class: 'bad' }),
+    host.append(paragraphs(errors, { id: 'errors', class: 'bad' }), paragraphs(answer, { id: 'answer' }),
       ...isLive ? [statsOf(overview), charts, paragraphs(own, { id: 'subject' })] : [],
-      paragraphs(answer, { id: 'answer' }), ...!isLive && isStory(scenario) ? [charts] : [],
+      ...!isLive && isStory(scenario) ? [charts] : [],
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
       ...listPart('Bounds', bounds), ...isLive || isStory(scenario) ? [] : [charts],

@@ -3,7 +3,8 @@
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
  * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
- * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[] }} Details
+ * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[],
+ *   blocks?: Block[] }} Details
  * @typedef {{ rank: number, findings: number[], isUnexpected?: boolean }} Triage
  */
 
@@ -35,9 +36,12 @@ const detailsTab = details => {
     : [element('h3', {}, title), element('ul', {}, ...lines.map(line => element('li', {}, line)))];
   return {
     title: 'Details', heading: 'Why it happened, and how it was computed', hint: '',
-    draw: host => host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
-      ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []),
-      ...list('Notes', details.notes))),
+    draw: host => {
+      host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
+        ...blocksOf(details.blocks), ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []),
+        ...list('Notes', details.notes)));
+      layOutBlocks(host);
+    },
   };
 };
 

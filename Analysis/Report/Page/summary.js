@@ -6,6 +6,12 @@ const intervalPattern = / \((?:\d+% CI[^()]*|[<>+-]?\d[^();]*?(?:(?:-| to )[<>+-
 /** @param {string} text */
 const withoutIntervals = text => text.replace(intervalPattern, '');
 
+/** A block without its intervals and bars. A zero by construction keeps its mark. @param {Block} block */
+const briefBlock = block => ({
+  ...block,
+  rows: block.rows.map(row => ({ ...row, interval: row.interval === '†' ? row.interval : '', bar: null })),
+});
+
 /**
  * Results without its intervals, bars and descriptions of sets. The caption takes the corner, if that is free.
  * @param {KeyTable} table
@@ -15,27 +21,18 @@ const withoutIntervals = text => text.replace(intervalPattern, '');
 const briefTable = (table, { descriptions = {} }) => {
   const caption = withoutIntervals(table.caption);
   const notes = table.notes.filter(note => !Object.values(descriptions).some(text => note.endsWith(`: ${text}`)));
+  if (table.blocks?.length) {
+    return { ...table, caption: '', notes: [`${caption}.`, ...notes], blocks: table.blocks.map(briefBlock) };
+  }
   /** @type {(cell: KeyCell, column: number) => KeyCell} */
   const brief = (cell, column) =>
-    table.columns[column].isText ? cell : { ...cell, text: withoutIntervals(cell.text), bar: null };
+    table.columns[column].isText ? cell : { ...cell, text: withoutIntervals(cell.text) };
   return {
     ...table, notes, corner: table.corner || caption, caption: table.corner && caption,
     columns: table.columns.map(column => ({ ...column, heading: withoutIntervals(column.heading) })),
     rows: table.rows.map(row => ({ ...row, cells: row.cells.map(brief) })),
   };
 };
-
-/**
- * A paragraph of the Answer. A single set that opens a sentence is in bold.
- * @param {string} text
- * @param {KeyTable | null} results
- */
-const summaryParagraph = (text, results) => element('p', {}, ...text.split(/(?<=\. )/).flatMap(sentence => {
-  /** @param {string} label */
-  const opens = label => sentence.startsWith(`${label} `) && !sentence.startsWith(`${label} and `);
-  const set = results?.rows.map(row => row.label).find(opens) ?? '';
-  return [...set ? [element('b', {}, set)] : [], ...unbroken(sentence.slice(set.length))];
-}));
 
 /** The line with a scenario's name, the kinds of its problems and its replay. @param {Scenario} scenario */
 const summaryFoot = scenario => {
@@ -60,8 +57,14 @@ const drawSummaryFigure = (figure, scenario) => {
   const { results } = partsOf(scenario), moments = isStory(scenario) ? keyMoment(scenario, stageSizes.small) : [];
   if (results && moments.length === 0) {
     const table = briefTable(results, scenario);
-    figure.append(...chartNotes(table.caption ? [table.caption] : []), keyTableOf(scenario.name, table, scenario),
+    const blocks = blocksOf(table.blocks);
+    figure.append(...chartNotes(table.caption ? [table.caption] : []),
+      blocks[0] ?? keyTableOf(scenario.name, table, scenario),
       ...chartNotes([...table.sentences, table.notes.join(' ')].filter(Boolean)));
+    if (blocks.length > 0) {
+      layOutBlocks(figure);
+      return;
+    }
     // A wide table takes room from the Answer before it is narrowed.
     const { scrollWidth, clientWidth } = /** @type {HTMLElement} */ (figure.querySelector('.wide'));
     if (scrollWidth > clientWidth) figure.parentElement?.style.setProperty('--figure', `${scrollWidth + 1}px`);
@@ -80,8 +83,8 @@ const drawSummaryFigure = (figure, scenario) => {
  * @param {Scenario} scenario
  */
 const drawSummary = (list, scenario) => {
-  const { errors, answer, results } = partsOf(scenario), figure = element('div', { class: 'figure' });
-  const paragraphs = (scenario.parts ? answer : answer.slice(0, 1)).map(text => summaryParagraph(text, results));
+  const { errors, answer } = partsOf(scenario), figure = element('div', { class: 'figure' });
+  const paragraphs = answerLines(scenario.parts ? answer : answer.slice(0, 1));
   const words = element('div', {},
     element('h2', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.question || scenario.name)),
     ...errors.map(text => element('p', { class: 'bad' }, text)), element('div', { class: 'said' }, ...paragraphs));

@@ -38,10 +38,6 @@ internal static class ContrastText
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
         + (hasAmount ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
 
-    /// <summary>Says how many pairs differ in the reported direction: <c>in 9 of 10 paired runs</c>.</summary>
-    public static string InPairs(Contrast contrast) =>
-        Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
-
     /// <summary>
     /// The suffix <c> in typical runs</c> if the verdict is not about means; otherwise empty.
     /// </summary>

@@ -16,12 +16,15 @@ internal static class RecoveryText
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
             new Func<DivergenceArm, Prose>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
-    /// <summary>The recovery columns for a table of many arms, reduced to fit.</summary>
-    public static (string Heading, Func<ArmRecovery, Prose> Cell)[] Columns(ScenarioResult result) =>
-    [
-        .. Figures(result.Divergence?.Arms ?? []).Where(figure => figure.Heading is not Repaired
-            && !(figure.Heading is Downtime && Decides(result) && result.Downtime is null)),
-    ];
+    /// <summary>The same figures with a row for each of many arms; no table without a recovery runbook.</summary>
+    public static SummaryTable[] Table(DivergenceResult result)
+    {
+        if (Figures(result.Arms).ToArray() is not [_, ..] columns) return [];
+        IEnumerable<Prose[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
+            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
+        string[] header = ["", .. columns.Select(column => column.Heading)];
+        return [new SummaryTable("Outages and recoveries", header, [.. rows], Legend(result.Arms))];
+    }
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the
     /// outages.</summary>

@@ -60,7 +60,7 @@ internal static class DivergenceRows
     public const string ByConstruction = "by construction, assuming no bug";
 
     /// <summary>The narrow cell for a zero by construction, and the note that explains it.</summary>
-    public const string Zero = "0†", ZeroNote = $"† Zero {ByConstruction}.";
+    public const string ZeroMark = "†", Zero = $"0{ZeroMark}", ZeroNote = $"{ZeroMark} Zero {ByConstruction}.";
 
     /// <summary>
     /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.

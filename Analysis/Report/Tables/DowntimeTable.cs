@@ -14,7 +14,7 @@ internal static class DowntimeTable
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
         List<(string Heading, Func<string, Prose> Cell)> columns =
-            [("expected downtime", set => ArmTable.WideCell(result, metric, set))];
+            [("expected downtime", set => ArmTable.Downtime(result, set))];
         if (result.Sets.Count > 1)
         {
             columns.Add(($"vs {result.Sets[0]}, paired",

@@ -4,7 +4,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ExposureFigures;
-using static FlowSim.Analysis.Report.Prose;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -70,7 +69,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, new KeyCell("-"));
         KeyCell diverged = Cell(rates, own.Diverged);
         if (CommonNodes(rates) is null && !own.IsZero)
-            diverged = diverged with { Content = Say($"{diverged.Content} of {own.Nodes}") };
+            diverged = diverged.FollowedBy(Invariant($" of {own.Nodes}"));
         if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged);
         return new ExposureRow(arm.Name, diverged)
         {

@@ -7,16 +7,39 @@ internal static class KeyLegend
     [
         ("≥", "≥ Lower bound: the runs halted, ended or otherwise did not show all of it."),
         ("≤", "≤ Upper bound: the runs ended before the value settled."),
-        ("†", DivergenceRows.ZeroNote),
+        (DivergenceRows.ZeroMark, DivergenceRows.ZeroNote),
+        (BlockSets.NotInFlowGo, $"{BlockSets.NotInFlowGo} Not in flow-go."),
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
-        ("inconclusive", "inconclusive: the test that gives verdicts is stricter than the CI, and needs more seeds."),
+        ("inconclusive", "inconclusive: needs more seeds; the test is stricter than the CI."),
         ("unknown", "unknown: halts hide too much of the value."),
         ("cases lost", "cases lost: the conditions and variants in which it is beaten, breaks a limit or halts."),
         ("(n=", "n: the runs that measured the value."),
-        ("per node upgrade", "Node upgrades leave out rejoins, and those after a halt or the node's divergence."),
+        ("node upgrade", "Node upgrades leave out rejoins, and those after a halt or the node's divergence."),
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];
+
+    /// <summary>The words that only the cells of blocks have.</summary>
+    private static readonly (string Word, string Meaning)[] InBlocks =
+    [
+        (PairedChange.Likely, "the CI is beyond the equivalence margin; a verdict needs more seeds."),
+        (PairedChange.Small, "the CI is within the equivalence margin; a verdict needs more seeds."),
+        ("censored", "the runs halted or ended before they showed the difference."),
+        ("mixed", "typical runs differ one way, and the mean the other."),
+        (BlockRows.NeverSettles, "at least half of the runs never settle."),
+    ];
+
+    public static IEnumerable<string> Of(IReadOnlyList<ResultBlock> blocks)
+    {
+        BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
+        string cells = string.Join('\n', rows.SelectMany(row => row.Cells));
+        // A set's name may contain any word.
+        string marks = string.Concat(rows.SelectMany(row => row.Label).Where(letter => !char.IsAscii(letter)));
+        IEnumerable<string> words = InBlocks.Where(entry => cells.Contains(entry.Word))
+            .Select(entry => $"{entry.Word}: {entry.Meaning}");
+        IEnumerable<string> around = blocks.SelectMany(block => block.Notes.Prepend(block.Title));
+        return Of(string.Join('\n', [cells, marks, .. around])).Concat(words);
+    }
 
     public static KeyTable? AddedTo(KeyTable? table)
     {
@@ -25,9 +48,10 @@ internal static class KeyLegend
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
         IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
-        return table with { Notes = [.. Of(text).Union(own)] };
+        return table with { Notes = [.. Of(text).Union(Of(table.Blocks)).Union(own)] };
     }
 
     public static IEnumerable<string> Of(string text) =>
-        Entries.Where(entry => text.Contains(entry.Mark)).Select(entry => entry.Meaning);
+        Entries.Where(entry => text.Contains(entry.Mark, StringComparison.OrdinalIgnoreCase))
+            .Select(entry => entry.Meaning);
 }

@@ -9,31 +9,6 @@ internal static class PeriodChanges
 {
     private static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];
 
-    /// <summary>Adds rows to the Results of a single set. Several sets are compared with each other there.</summary>
-    public static KeyTable AddedTo(KeyTable table, ScenarioResult result)
-    {
-        if (result.Samples.Count > 1 || SamplesOf(result) is not [var only]) return table;
-        if (!table.Columns.Any(column => column.Heading is PeriodRows.Heading)) return table;
-        string[] latencies = LatencySubject.OfImpact(result);
-        Period[] periods = [.. Later.Except([Period.Recovery])
-            .Where(period => latencies.Any(latency => only.Change(latency, period) is not null))];
-        return table with
-        {
-            Rows = [.. table.Rows, .. periods.Select(_ => new KeyRow(""))],
-            Columns = [.. table.Columns.Select(column => column with
-            {
-                Cells = [.. column.Cells, .. periods.Select(period => new KeyCell(TextOf(column, period)))],
-            })],
-            Notes = [.. table.Notes, .. periods.Take(1).Select(_ => "minus before: the median of each run's change.")],
-        };
-
-        Prose TextOf(KeyColumn column, Period period)
-        {
-            if (column.Heading is PeriodRows.Heading) return NameOf(period);
-            return latencies.Contains(column.Metric) ? Cell(only, column.Metric!, period) : "";
-        }
-    }
-
     /// <summary>The changes of every set, for the details; no table if none was measured.</summary>
     public static SummaryTable[] Table(ScenarioResult result)
     {

@@ -13,18 +13,15 @@ internal sealed class ResultCells(ScenarioResult result)
 {
     private readonly Dictionary<string, double?> smallestGaps = [];
 
-    /// <summary>The metrics under <c>decides</c> in the written order, without their periods.</summary>
-    public string[] Deciding { get; } = [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain)
-        .Distinct()];
+    /// <inheritdoc cref="ShownMetrics.Deciding"/>
+    public string[] Deciding { get; } = ShownMetrics.Deciding(result);
 
-    /// <summary>The leads that Results marks and the Answer tells.</summary>
-    private MetricLead[] Leads => field ??= [.. ReadoutLeads.Of(result, result.Decision)];
-
-    private string[] Told => field ??=
-    [
-        Tally.DivergedRuns.Metric, .. Deciding.Select(metric => ExposureFigures.Shown(result, metric)),
-        .. DrawbackSummary.Metrics(result),
-    ];
+    /// <summary>An estimate, of the absolute value where sets are compared by that.</summary>
+    public MetricEstimate? Find(string metric, string set, string condition)
+    {
+        MetricEstimate? one = result.Find(metric, set, condition);
+        return ResultTables.IsCompared(result, metric) ? ResultTables.AsCompared(one) : one;
+    }
 
     /// <summary>A value for a sentence.</summary>
     /// <param name="condition">Null for the base case.</param>
@@ -32,41 +29,29 @@ internal sealed class ResultCells(ScenarioResult result)
         Of(metric, set, condition ?? result.Conditions[0])?.Words ?? "not measured";
 
     /// <summary>A value with its interval; null if no run measured it.</summary>
-    public KeyCell? Of(string metric, string set, string condition, bool hasInterval = true)
+    public KeyCell? Of(string metric, string set, string condition)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
         if (known == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
         if (known.IsOfWindow && result.Subject.IsOfUpgrade()) return OfUpgrade(known, set, condition);
-        MetricEstimate? one = result.Find(metric, set, condition);
-        if (ResultTables.IsCompared(result, metric)) one = ResultTables.AsCompared(one);
+        MetricEstimate? one = Find(metric, set, condition);
         if (one?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
-        MetricEstimate told = isDeciding && hasInterval ? one : one with { SkewedMean = null };
+        MetricEstimate told = isDeciding ? one : one with { SkewedMean = null };
         Digits amounts = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, amounts, told, hasInterval)) { Figure = amounts.Of(value) };
+        return new KeyCell(ResultTables.Cell(result, amounts, told)) { Figure = amounts.Of(value) };
     }
 
-    /// <summary>The same with its change from the baseline, and a mark if it is significantly best.</summary>
-    public KeyCell? Compared(string metric, string set, string condition, bool hasInterval = true)
-    {
-        KeyCell? cell = Of(metric, set, condition, hasInterval);
-        if (cell is null || result.Decision is not { } decision || !IsCompared(metric, condition)) return cell;
-        return cell with
-        {
-            Change = ChangeOf(cell.Figure, Of(metric, result.Sets[0], condition)?.Figure),
-            IsBest = Leads.Any(IsOfCell) && decision.PlaceOf(set).IsEligible,
-        };
-
-        bool IsOfCell(MetricLead lead) => (lead.Condition, lead.Set) == (condition, set) && lead.IsBest
-            && ExposureFigures.Shown(result, lead.Metric) == ExposureFigures.Shown(result, metric);
-    }
-
-    /// <summary>The mean risk that the formula gives a set's starts; null if it has none.</summary>
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>
-        PrintedRates.ArmOf(result, set, condition)?.CalculatedRisk(rate) is { Value: > 0 } risk
-            ? new KeyCell(new Figure(risk.Value, Notation.Computed, risk.Bound) { IsNarrow = true })
-            : null;
+        CalculatedRisk(rate, PrintedRates.ArmOf(result, set, condition));
+
+    /// <summary>The mean risk that the formula gives an arm's starts; null if it has none.</summary>
+    public static KeyCell? CalculatedRisk(RatePerCase rate, DivergenceArm? arm)
+    {
+        if (arm?.CalculatedRisk(rate) is not { Value: > 0 } risk) return null;
+        return new KeyCell(new Figure(risk.Value, Notation.Computed, risk.Bound) { IsNarrow = true });
+    }
 
     /// <summary>For instance <c>≥15 of 16 (70-99.8%)</c>; null without cases.</summary>
     public static KeyCell? Of(DivergenceResult rates, Frequency count, bool isZeroByConstruction = false)
@@ -78,14 +63,11 @@ internal sealed class ResultCells(ScenarioResult result)
         return new KeyCell(isZeroByConstruction ? counts + "†" : share.Marked(counts) + interval)
         {
             Figure = share,
+            Amount = isZeroByConstruction ? counts : share.Marked(counts),
             Words = count is { Events: 0, Censored: > 0 } ? Say($"an unknown number of {count.Total}")
                 : (count.Censored > 0 ? "at least " : "") + counts,
         };
     }
-
-    /// <summary>A change in percent; null if the baseline is under a hundredth of it.</summary>
-    public static string? Percent(double change, double? baseline) =>
-        100 * baseline > Math.Abs(change) ? Signed(change / baseline!.Value, Notation.Share) : null;
 
     private KeyCell? OfUpgrade(MetricDefinition metric, string set, string condition)
     {
@@ -111,28 +93,6 @@ internal sealed class ResultCells(ScenarioResult result)
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
         return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Figure = figure } : new KeyCell(figure);
     }
-
-    /// <summary>Whether a metric decides or is a cost. The change of a latency that pools its periods could contradict
-    /// the verdict.</summary>
-    private bool IsCompared(string metric, string condition)
-    {
-        if (result.RankingMetrics.Contains(metric)) return true;
-        if (PeriodMetrics.Find(metric)?.Period is Period.Before or Period.Recovery) return false;
-        return Told.Contains(PeriodMetrics.Plain(metric)) && PeriodText.OverWholeRun(result, metric, condition) is "";
-    }
-
-    /// <summary>In percent of the baseline. A share changes by points, and a baseline near 0 in its own unit.</summary>
-    private static string ChangeOf(Figure? value, Figure? baseline)
-    {
-        if (value is not { Bound: Bound.None } || baseline is not { Bound: Bound.None }) return "";
-        if (value.Amount.Equals(baseline.Amount)) return "";
-        double change = value.Value - baseline.Value;
-        if (value.Notation.Unit is "%") return Signed(change, Notation.Points);
-        return Percent(change, baseline.Value) ?? Signed(change, value.Notation);
-    }
-
-    private static string Signed(double size, Notation notation) =>
-        notation.Number(size, isSigned: true) is ['+' or '-', ..] number ? number + notation.Unit : "";
 
     /// <summary>What the digits must resolve, so that sets with a verdict do not print alike.</summary>
     private double? SmallestGap(string metric)

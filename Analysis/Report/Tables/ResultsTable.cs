@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
@@ -21,19 +22,14 @@ internal static class ResultsTable
         KeyTable values = result.Subject switch
         {
             _ when statement.Key is { } own => Of(own, descriptions),
-            AnswerSubject.Metrics or AnswerSubject.Rollout or AnswerSubject.Tune =>
-                new MetricColumns(result, statement).Table(descriptions),
-            AnswerSubject.Price => new UpgradeColumns(result, statement).Price(descriptions),
-            AnswerSubject.Impact =>
-                PeriodChanges.AddedTo(new UpgradeColumns(result, statement).Impact(descriptions), result),
-            var subject when subject.IsOfUpgrade() => new UpgradeColumns(result, statement).Table(descriptions),
+            AnswerSubject.Tune => ResultBlocks.Results(result, descriptions),
+            _ when LatencySubject.DescribesSets(result) => ResultBlocks.Results(result, descriptions),
             _ => Of(statement.Tables[0], descriptions),
         };
         if (statement.Context.Story is not { } story)
             return values with { Sentences = [.. values.Sentences, .. statement.Values.Select(row => row.Text)] };
-        IEnumerable<KeyColumn> metrics = values.Columns
-            .Where(one => HasOwnMetric(result) && one is { Group: "" or PeriodRows.WholeRun, IsLabel: false })
-            .Where(one => !result.IsDisturbed || !PeriodRows.IsLatency(one));
+        IEnumerable<ResultBlock> metrics = values.Blocks
+            .Where(block => HasOwnMetric(result) && !RunPeriods.Has(block.Rows[0].Key!.Metric));
         return Timeline(story, metrics, PeriodClaims.OfOneRun(result).Union(statement.Values));
     }
 
@@ -41,19 +37,17 @@ internal static class ResultsTable
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<KeyColumn> values, IEnumerable<Prose> totals)
+    private static KeyTable Timeline(RunStory story, IEnumerable<ResultBlock> values, IEnumerable<Prose> totals)
     {
         (string Time, string Text)[] events =
         [
             .. story.Timeline(),
-            .. values.Select(column => ("in all", $"{Digits.Capitalized(column.Heading)}: {ValueIn(column)}")),
+            .. values.Select(block => ("in all", $"{block.Title}: {block.Rows[0].Value}")),
             .. totals.Select(total => ("in all", total.Text)),
         ];
         return new KeyTable("one run", [.. events.Select(one => new KeyRow(one.Time))],
             [new KeyColumn("", [.. events.Select(one => new KeyCell(one.Text))]) { IsText = true }],
             story.TimeNote is { } note ? [note] : []);
-
-        static string? ValueIn(KeyColumn column) => column.Cells.FirstOrDefault(cell => cell.Text is not "")?.Text;
     }
 
     private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)

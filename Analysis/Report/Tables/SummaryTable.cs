@@ -50,6 +50,9 @@ public sealed record SummaryTable(
         Groups = [],
     };
 
+    /// <summary>The blocks that answers print instead of the rows; empty for a grid.</summary>
+    internal IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
+
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>

@@ -61,7 +61,7 @@ internal sealed class SweepTable(ScenarioResult result)
         if (result.Conditions.Count > 1 && Digits.IsWeighted(result, ArmText.MainMetric(result))) return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
-        IEnumerable<string> causes = UpgradeColumns.Metrics(result)
+        IEnumerable<string> causes = ShownMetrics.OfUpgrade(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
         return Table([.. asked.Concat(causes).Select(Shown).Distinct()], result.Conditions);
     }

@@ -67,30 +67,33 @@ internal sealed class ArmText(ScenarioResult result)
 
     private Claims Ranked(Claims claims, Decision decision)
     {
+        claims = claims with { Praised = Praised(), Minor = LimitText.Exclusions(result, decision.Ranking) };
+
         // A single set in flow-go has no rival there.
-        Decision told = IsOfToday && result.BestInFlowGo is { Ranking.Count: > 1 } present ? present : decision;
-        bool isAmongAll = ReferenceEquals(told, decision);
-        Readout readout = new(result, told);
-        bool hasDivergence =
-            ReadoutLeads.CountsRuns(result) && divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
-        string[] today = isAmongAll && (readout.HasVerdict || !readout.NeedsSeeds) ? [.. InFlowGo(readout)] : [];
-        claims = claims with
+        if (IsOfToday && result.BestInFlowGo is { Ranking.Count: > 1 } present)
         {
-            Praised = [.. hasDivergence ? FrequencyText.Spared(divergence) : IsDecided ? [] : Unharmed,
-                .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
-        };
-        bool isRanked = IsDecided && !IsOfToday;
-        return readout.AddedTo(claims, isAmongAll ? "" : "With today's flow-go: ") with
+            Claims inFlowGo = new Readout(result, present).AddedTo(claims, isInFlowGo: true);
+            return inFlowGo with { Details = [downtime.BestChange()] };
+        }
+
+        Readout readout = new(result, decision);
+        claims = readout.AddedTo(claims);
+        string[] today = readout.HasVerdict || !readout.NeedsSeeds ? [.. InFlowGo(readout.Names)] : [];
+        return claims with
         {
-            Details = [.. today, isAmongAll ? null : downtime.BestChange(), HasNoPair ? RejoinText.Remedy : null],
-            Explanations = [.. CloseLeadersText.Of(result), IsOfToday && isAmongAll ? downtime.BestChange() : null],
+            Praised = [.. claims.Praised, .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
+            Details = [.. today, HasNoPair ? RejoinText.Remedy : null],
+            Explanations = [IsOfToday ? downtime.BestChange() : null],
             Provisos = [("seeds", IsDecided || HasNoPair ? null : Advice(readout))],
-            Minor =
-            [
-                .. isRanked ? Unconfirmed().Concat(DecisionText.Contention(result, decision)) : [],
-                .. LimitText.Exclusions(result, decision.Ranking),
-            ],
         };
+    }
+
+    /// <summary>The sets that look good, whatever the decision.</summary>
+    private string[] Praised()
+    {
+        bool hasDivergence = divergence.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
+        if (hasDivergence && ReadoutLeads.CountsRuns(result)) return FrequencyText.Spared(divergence);
+        return IsDecided ? [] : Unharmed;
     }
 
     private Claims OfOneArm(Claims claims)
@@ -102,7 +105,7 @@ internal sealed class ArmText(ScenarioResult result)
             counts.TallyOf(metric) is { } tally ? counts.Of(tally) : AskedValue(metric)).OfType<Prose>());
         bool countsRuns = ReadoutLeads.CountsRuns(result);
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
-            && UpgradeColumns.Metrics(result).Any(UpgradeColumns.IsOfNodes);
+            && ShownMetrics.OfUpgrade(result).Any(ShownMetrics.IsOfNodes);
         Prose rates = !ResultsTable.IsStory(result) && !showsNodes && counts.HasDivergence
             ? FrequencyText.Of(divergence)
             : DivergenceText.Conclusion(divergence);
@@ -117,7 +120,7 @@ internal sealed class ArmText(ScenarioResult result)
             Caveats = counts.HasDivergence ? [] : [ContrastText.Evidence(null, result.Seeds)],
         };
 
-        bool IsUntold(string metric) => !UpgradeColumns.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric
+        bool IsUntold(string metric) => !ShownMetrics.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric
             && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(divergence) is not null);
     }
 
@@ -126,7 +129,8 @@ internal sealed class ArmText(ScenarioResult result)
         Claims rates = DivergenceAnswer.Evidence(divergence);
         return rates with
         {
-            Tables = result.Conditions.Count > 1 ? [.. Tables(isExplained: false)] : rates.Tables,
+            Tables = result.Conditions.Count > 1 ? [.. Tables(hasRates: false)]
+                : [.. rates.Tables, ResultBlocks.Details(result)],
             Notes = downtime.Notes(),
         };
     }
@@ -142,7 +146,7 @@ internal sealed class ArmText(ScenarioResult result)
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Caveats = DivergenceAnswer.Gaps(divergence),
             Key = Sweep?.Key(),
-            Tables = [.. Sweep?.All() ?? Tables(isExplained: cases.Length > 0), .. cases],
+            Tables = [.. Sweep?.All() ?? Tables(hasRates: cases.Length > 0), .. cases],
             Drawbacks = Sweep is null ? [.. DrawbackText.Lines(result, told), .. Drawbacks(divergence)] : [],
             Notes = [.. Notes(Sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         };
@@ -175,10 +179,13 @@ internal sealed class ArmText(ScenarioResult result)
         return !IsDecided && AsksForRates ? [] : DecisionText.Favoured(result, decision);
     }
 
-    private IEnumerable<SummaryTable> Tables(bool isExplained)
+    /// <param name="hasRates">Whether the table of rates follows, which has the recoveries.</param>
+    private IEnumerable<SummaryTable> Tables(bool hasRates)
     {
         if (result.Downtime is not null) yield return DowntimeTable.Of(result);
-        yield return ArmTable.Of(result, isExplained);
+        yield return ResultBlocks.Details(result);
+        if (hasRates) yield break;
+        foreach (SummaryTable table in RecoveryText.Table(divergence)) yield return table;
     }
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
@@ -244,19 +251,6 @@ internal sealed class ArmText(ScenarioResult result)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
-    /// <summary>Says that the first set does not beat all other eligible ones; null if it does.</summary>
-    private string? Tied(Decision decision, Readout readout)
-    {
-        string[] sets = [.. decision.Ranking
-            .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set)];
-        if (sets.Length < 2) return null;
-        if (RejoinText.LeavesNoPair(result, sets)) return $"{Capped(sets, "and")} cannot be compared";
-        if (decision.AreEquivalent) return $"{Capped(decision.Contenders, "and")} are equivalent";
-        // The Answer blames the seeds only once.
-        string open = readout.NeedsSeeds ? "the choice is between" : $"{Count(result.Seeds, "seed")} cannot separate";
-        return $"{open} {Capped(result.Sets.Intersect(sets), "and")}";
-    }
-
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
     /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
     private string? SealsOrWorse(Decision decision)
@@ -273,21 +267,13 @@ internal sealed class ArmText(ScenarioResult result)
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 
-    private IEnumerable<string> InFlowGo(Readout readout)
+    private IEnumerable<string> InFlowGo(ReadoutNames names)
     {
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
-        const string Start = "In today's flow-go,";
-        yield return decision switch
-        {
-            _ when place > SetPlace.Unbeaten => $"{Start} no set is eligible.",
-            { Ranking.Count: 1 } => $"{Start} only {best} remains.",
-            _ when SealsOrWorse(decision) is { } choice => $"{Start} {choice}.",
-            { Outcome: DecisionOutcome.TradeOff } =>
-                $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
-            _ when Tied(decision, readout) is { } tied => $"{Start} {tied}.",
-            _ => $"{Start} {best} {SymptomText.IsBest(result, best)}.",
-        };
+        if (place <= SetPlace.Unbeaten && SealsOrWorse(decision) is { } choice)
+            yield return $"{DecisionLine.InFlowGo}{choice}.";
+        else yield return new DecisionLine(result, decision, names) { IsInFlowGo = true }.Text();
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => arm.Set == best && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
@@ -296,9 +282,8 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (sweep is null)
         {
-            yield return "Paused: the longest stall of execution that ended. Operator: image swaps, restarts, "
-                + "restores and repairs by operators. A node that gets the new image too early does not pause. A "
-                + "difference without a verdict is inconclusive.";
+            yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image "
+                + "too early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
         }
         else if (sweep is { HasLowerBounds: true })
         {

@@ -17,9 +17,6 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
     /// <summary>The words that follow a line's values.</summary>
     public Func<CurveLine, string> Verdict { get; init; } = _ => "";
 
-    /// <summary>The sets whose values it gives.</summary>
-    public IEnumerable<string> Quoted => Told.SelectMany(Stops).Select(point => point.Set);
-
     public bool HasEveryLine => Told.Length == lines.Length;
 
     private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;

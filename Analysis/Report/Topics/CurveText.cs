@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
@@ -23,7 +22,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         Details = [ExpectationText.Answer(result)],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
-        Tables = [.. metrics.Select(Table)],
+        Tables = [ResultBlocks.Details(result)],
     };
 
     /// <summary>Sets that differ in a node count.</summary>
@@ -36,7 +35,7 @@ internal sealed class CurveText(ScenarioResult result)
             Provisos = [("limits", sizes.Advice())],
             Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
             Caveats = [ContrastText.Evidence(null, result.Seeds)],
-            Tables = [new CommitteeText(result, committees).Table()],
+            Tables = [ResultBlocks.Details(result)],
             Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
                 + "so no size wins."],
         };
@@ -55,13 +54,6 @@ internal sealed class CurveText(ScenarioResult result)
         result is { Arms.Count: > 0, Curve: { } curve } && result.Subject.IsOfUpgrade()
             ? new CurveText(result).OfEnvironment(curve)
             : null;
-
-    /// <summary>The sets whose values the Answer gives; none without a curve or node counts.</summary>
-    public static IEnumerable<string> Quoted(ScenarioResult result)
-    {
-        if (result is { Curve: null, Committees: null }) return [];
-        return new CurveText(result).Told.SelectMany(metric => metric.Ends).SelectMany(ends => ends.Quoted);
-    }
 
     /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
     /// </summary>
@@ -163,26 +155,4 @@ internal sealed class CurveText(ScenarioResult result)
         result.Find(metric, from)?.Estimate is { Censoring: Bound.None } start
         && result.Find(metric, to)?.Estimate is { Censoring: Bound.None } end
         && (end.High ?? end.Value) < (start.Low ?? start.Value);
-
-    private SummaryTable Table(string metric)
-    {
-        MetricEstimate[] shown = [.. result.Estimates.Where(one => one.Metric == metric)];
-        string title = $"{Digits.Capitalized(new Digits(metric, []).ComparedLabel)}: medians of "
-            + Count(result.Seeds, "run") + ResultTables.Interval(result);
-        return new SummaryTable(title, ["", "value", ResultTables.Change, "verdict"], [.. shown.Select(Row)],
-            [.. ResultTables.Notes(result, shown)]);
-
-        Prose[] Row(MetricEstimate one)
-        {
-            string group = result.Conditions.Count > 1 ? Digits.Heading(one.Condition) + PlainTable.GroupMark : "";
-            Contrast? change = one.VersusBaseline;
-            Digits amounts = new(metric, [one.Compared?.Value], change?.Difference?.Value);
-            return
-            [
-                group + one.Set, ResultTables.Cell(result, amounts, ResultTables.AsCompared(one), hasInterval: true),
-                change is null ? "" : amounts.Paired(change.Difference),
-                change is null ? "" : ContrastText.Verdict(change),
-            ];
-        }
-    }
 }

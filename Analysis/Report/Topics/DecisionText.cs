@@ -2,9 +2,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ContrastText;
-using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -13,7 +11,7 @@ internal static class DecisionText
 {
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
-        Claims claims = new(Topic.Study) { Tables = ResultTables.Of(result) };
+        Claims claims = new(Topic.Study) { Tables = [ResultBlocks.Details(result)] };
         if (result.Unchanged.NoSetCanDiffer) return claims;
         Decision? decision = result.Decision;
         Contrast? gain = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
@@ -21,7 +19,7 @@ internal static class DecisionText
         {
             Caveats = [Evidence(gain, result.Seeds)],
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Notes = [.. NoDrawback(result), .. Unrated(result), .. Model(result)],
+            Notes = [.. Unrated(result), .. Model(result)],
         };
         if (result.HasUntestedSet) return claims;
 
@@ -38,9 +36,8 @@ internal static class DecisionText
         {
             Favoured = asked is null ? Favoured(result, decision)
                 : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Explanations = [.. CloseLeadersText.Of(result), .. GainsAndCosts(result, decision)],
             Provisos = [DefaultMetric(result), ("seeds", InconclusiveText.Advice(result, decision))],
-            Minor = [.. Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking)],
+            Minor = LimitText.Exclusions(result, decision.Ranking),
         };
     }
 
@@ -63,22 +60,6 @@ internal static class DecisionText
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive),
     ];
-
-    /// <summary>
-    /// Sentences on the sets that tie for first place or are not ruled out, and how to separate them.
-    /// </summary>
-    public static IEnumerable<string> Contention(ScenarioResult result, Decision decision)
-    {
-        if (decision.Best.Count > 1)
-            yield return $"{Capped(decision.Best, "and")} are equivalent, and share first place.";
-        if (decision.NotRuledOut.Count == 0) yield break;
-        string first = decision.Ranking.First(set => set.Place <= SetPlace.Unbeaten).Set;
-        if (result.Sets.Count == 2 && decision.PlaceOf(first).Beats.Count == 0) yield break;
-        yield return $"Not yet ruled out: {Capped(decision.NotRuledOut, "and")}. " + (decision.SeedsNeeded is null
-            ? $"More seeds are unlikely to separate {(decision.NotRuledOut.Count > 1 ? "them" : "it")} from {first}."
-            : (result.HasDefaultMetric ? "List the metric under 'decides'; then " : "")
-                + $"'flowsim compare --until-decided N' adds seeds until they are separated from {first}.");
-    }
 
     /// <summary>
     /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
@@ -119,25 +100,6 @@ internal static class DecisionText
     /// <summary>Sets that beat the winner, but may break a limit.</summary>
     private static string[] Rivals(Decision decision) =>
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
-
-    private static IEnumerable<Prose> GainsAndCosts(ScenarioResult result, Decision decision) =>
-        from side in ((string Verb, IReadOnlyList<Contrast> All)[])[("gains", decision.Gains), ("pays", decision.Costs)]
-        let changes = side.All.Where(one => !one.IsMixed)
-            .Select(one => Say($"{Called(one)} {Change(one)}{Digits.Under(one, result)}")).ToArray()
-        where changes.Length > 0
-        select Say($"Vs {decision.Reference}, {decision.Leader} {side.Verb}: {Prose.Join("; ", changes)}.");
-
-    private static IEnumerable<string> NoDrawback(ScenarioResult result) =>
-        from set in result.Decision?.Winners ?? []
-        where result.MayBeBest(set)
-            && !result.Drawbacks.Any(one => one.Contrast.Set == set)
-        let other = set == result.Sets[0] ? result.Decision!.Reference : set
-        let metrics = result.Estimates.Where(one => one.Set == other
-            && one.VersusBaseline is { IsHigherBetter: not null }).ToLookup(one => one.Metric)
-        let open = metrics.Count(metric => metric.Any(one => one.VersusBaseline!.Verdict is Claim.Undecided
-            or Claim.Incomplete))
-        select $"No drawback of {set} was detected in {Count(metrics.Count, "metric")}"
-            + (open > 0 ? Invariant($" ({open} inconclusive).") : ".");
 
     private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
         .Any(one => one.VersusBaseline is { Verdict: Claim.Differs, IsHigherBetter: not null, IsMixed: false })

@@ -22,16 +22,27 @@ public static class DivergenceAnswer
         [.. FindingCatalogue.Of(Framed(result), isShort).Where(one => !one.IsInAnswer)];
 
     /// <summary>The rates of a scenario with an upgrade; null without one.</summary>
-    internal static Claims? Of(ScenarioResult result) => result.Divergence is not { } rates ? null : Of(rates) with
+    internal static Claims? Of(ScenarioResult result)
     {
-        Conclusion = result.Subject is AnswerSubject.Rollout && IsUneventful(rates) ? null
-            : CountsOnlyRuns(result) ? FrequencyText.Of(rates) : Conclusion(rates),
-        Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
-        Finding = "divergence",
-        Praised = FrequencyText.Spared(rates),
-        MayLead = result.Subject.IsOfUpgrade(),
-        Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
-    };
+        if (result.Divergence is not { } rates) return null;
+        var counts = result.Scoreboard is [] ? DivergenceCounts.Of(result, new ReadoutNames(result)) : null;
+        return Of(rates) with
+        {
+            Conclusion = counts?.Text() ?? Conclusion(result, rates),
+            Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
+            Finding = "divergence",
+            Praised = FrequencyText.Spared(rates),
+            ToldProblems = counts?.ToldProblems ?? [],
+            MayLead = result.Subject.IsOfUpgrade(),
+            Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
+        };
+    }
+
+    private static Prose? Conclusion(ScenarioResult result, DivergenceResult rates)
+    {
+        if (result.Subject is AnswerSubject.Rollout && IsUneventful(rates)) return null;
+        return CountsOnlyRuns(result) ? FrequencyText.Of(rates) : Conclusion(rates);
+    }
 
     internal static Prose Conclusion(DivergenceResult result) =>
         RecoveryText.Answer(result) ?? DivergenceText.Conclusion(result);

@@ -27,7 +27,7 @@ public static class DivergenceText
         [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
 
     /// <summary>The report's conclusion.</summary>
-    public static string Answer(DivergenceResult result) => Conclusion(result).Text;
+    public static string Answer(DivergenceResult result) => AnswerLines.InOneLine(Conclusion(result).Text);
 
     internal static Prose Conclusion(DivergenceResult result)
     {

@@ -14,7 +14,7 @@ internal static class DrawbackText
         select Line(result, same.First(), Strings.Capped(sets, "and"));
 
     /// <summary>The work that a higher block rate adds.</summary>
-    private static Prose MoreBlocks(Contrast rate) =>
+    public static Prose MoreBlocks(Contrast rate) =>
         $"{Digits.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
 
     private static Prose Line(ScenarioResult result, Drawback drawback, string sets)

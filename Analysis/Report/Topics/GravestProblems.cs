@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells the gravest problem of each set that an Answer speaks well of, and the gravest of all.</summary>
+/// <summary>Tells the gravest problem of each set that an Answer speaks well of, and the gravest of all. It
+/// always tells a halt, an incorrect seal and a missed expectation.</summary>
 internal static class GravestProblems
 {
     /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
@@ -14,9 +15,12 @@ internal static class GravestProblems
         BeaconKeyFindings.Code, DropFindings.Code, UplinkFindings.Code,
     ];
 
+    private static readonly string[] AlwaysTold = ["halt", "incorrect-seal", "missed-expectation"];
+
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {
-        if (lead is null) yield break;
+        if (lead is null) findings = Array.FindAll(findings, one => AlwaysTold.Contains(one.Code));
+        lead ??= new Claims(Topic.Symptoms);
         (result, findings) = ProblemScopes.Of(result, findings);
         Diagnostic[] harms = [.. ProblemRows.InOrder(findings).Where(IsHarm)];
         bool isOpen = lead.Topic is Topic.Study && result.Subject is AnswerSubject.Metrics or AnswerSubject.Risk
@@ -25,7 +29,6 @@ internal static class GravestProblems
 
         // An inconclusive comparison may still say which set is ahead.
         HashSet<string?> untold = [.. lead.Favoured.Take(isOpen ? 1 : int.MaxValue), .. lead.Praised];
-        bool hasVerdict = lead.Favoured.Count > 0 && result.Decision is not null && !isOpen;
         foreach ((int rank, Diagnostic harm) in harms.Index())
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
@@ -34,8 +37,8 @@ internal static class GravestProblems
             double? mildest = worst.Where(one => !lead.ToldOnsets.Contains((harm.Code, one.Key.Set)))
                 .Min(one => (double?)one.Value.Share);
             worst = [.. worst.Where(one => one.Value.Share >= mildest)];
-            bool isOfRivals = hasVerdict && !worst.Any(one => untold.Contains(one.Key.Set));
-            var told = worst.Where(one => untold.Remove(one.Key.Set) || rank == 0).ToArray();
+            bool isGrave = rank == 0 || AlwaysTold.Contains(harm.Code);
+            var told = worst.Where(one => untold.Remove(one.Key.Set) || isGrave).ToArray();
             if (harm.IsLate)
             {
                 yield return Late(result, harm, harms);
@@ -57,12 +60,12 @@ internal static class GravestProblems
             // A failure of the only set comes first, unless the question is how often nodes diverge.
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
-            ClaimPlace place = isOfRivals ? ClaimPlace.Answer : ClaimPlace.Conclusion;
-            if (isFirst) place = ClaimPlace.Alarm;
+            ClaimPlace place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion;
             if (lead.ToldProblems.Contains(harm.Code)) place = ClaimPlace.Details;
             Prose sentence = RepeatsDivergence(result, harm, findings)
                 ? $"Diverged nodes crashed repeatedly{Whose(result, counts.Keys)}."
                 : Sentence(result, harm, places);
+            if (result.Decision is not null) sentence = "Problem: " + sentence.WithOpening(Digits.InLowerCase);
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, sentence)
             {
                 Place = place,

@@ -5,27 +5,23 @@ using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.ContrastText;
-using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Explains why a decision or contrast has no verdict, and how to get one.</summary>
 internal static class InconclusiveText
 {
-    /// <summary>What prevents any winner, other than small or noisy differences; null for nothing.</summary>
+    /// <summary>What prevents a verdict, other than small or noisy differences, as a clause; null for nothing.
+    /// </summary>
     public static string? Obstacle(ScenarioResult result, Decision decision)
     {
-        if (decision.Outcome is DecisionOutcome.NoneEligible) return $"{NoneEligible(result, decision)}.";
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
-            return $"Inconclusive: {partial} lacks some of the runs that other sets have.";
+            return $"{partial} lacks some of the runs that other sets have";
         if (decision.Unfinished.Intersect(decision.At(SetPlace.Unbeaten)).ToArray() is [_, ..] cut)
-            return $"Inconclusive: runs of {OverrideText.Named(cut)} ended before the rollout did, so no set wins.";
-        if (ShortRuns.Obstacle(result) is { } tooShort) return $"Inconclusive: {tooShort}.";
-        if (decision.Unmeasured is [var unmeasured, ..])
-            return $"Inconclusive: {DecisionText.NotMeasured(unmeasured)}.";
-        return decision.Leader is null
-            ? $"Inconclusive: no set is shown to meet the limits; {LimitText.Advice(result)}."
-            : null;
+            return $"runs of {OverrideText.Named(cut)} ended before the rollout did";
+        if (ShortRuns.Obstacle(result) is { } tooShort) return tooShort;
+        if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(unmeasured);
+        return decision.Leader is null ? $"no set is shown to meet the limits; {LimitText.Advice(result)}" : null;
     }
 
     /// <summary>How many seeds an open decision needs, and why; null if more would not help.</summary>
@@ -66,14 +62,6 @@ internal static class InconclusiveText
         { SeedsNeeded: null, Difference.Value: 0 } => "More seeds narrow the interval.",
         _ => $"{Digits.Capitalized(Seeds(contrast.SeedsNeeded, contrast.Pairs))}.",
     };
-
-    /// <summary>A table note on the rows that are inconclusive although their CI excludes 0.</summary>
-    public static IEnumerable<string> Note(IEnumerable<Contrast?> rows, Func<Contrast, string> label) =>
-        rows.Where(one => one is { IsOpenOffZero: true }).Select(one => $"{label(one!)} ({Hint(one)})").ToArray()
-            is [_, ..] open
-            ? ["Inconclusive although the CI excludes 0, because the mean difference is not significantly beyond the "
-                + $"equivalence margin: {Joined(open, "and")}."]
-            : [];
 
     /// <summary>Whether the winner's runs ended too early to compare it with an eligible rival in a primary metric.
     /// </summary>
@@ -122,13 +110,4 @@ internal static class InconclusiveText
     private static string Seeds(int? needed, int now) => needed is { } all
         ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")
         : Invariant($"{SeedsNeeded.Most} seeds may not decide");
-
-    private static string NoneEligible(ScenarioResult result, Decision decision)
-    {
-        if (decision.At(SetPlace.SealsIncorrectly).Count > 0) return "No set is eligible";
-        if (LimitText.BrokenByAll(result, decision) is { } limit) return $"No set meets {limit}";
-        if (decision.At(SetPlace.Halts).Count == 0) return "No set meets the limits";
-        if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt";
-        return "No winner: every set is ruled out";
-    }
 }

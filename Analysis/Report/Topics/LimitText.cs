@@ -37,45 +37,28 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>The Answer's sentences on which sets are eligible. Bounds has the values.</summary>
+    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
+    /// </summary>
     public static IEnumerable<string> Standings(ScenarioResult result, Decision decision, ReadoutNames names)
     {
-        string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
-        if (BrokenByAll(result, decision) is not null) yield break;
-        foreach (var sets in Unmet(result, decision))
-        {
-            string verb = sets.Key.State is not LimitState.Broken ? "may break" : sets.Count() > 1 ? "break" : "breaks";
-            yield return $"{names.Sets(sets)} {verb} {sets.Key.Limit}.";
-        }
+        if (Reasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut) yield return $"Ruled out: {ruledOut}";
+        if (Reasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
+            yield return $"Not shown to qualify: {open}";
+        string[] breaking = [.. ReadoutLeads.Leaders(result, decision).Where(set => RarelyBroken(result, set).Any())];
+        if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
 
-        if (decision.At(SetPlace.SealsIncorrectly) is [_, ..] wrong)
-            yield return $"Incorrect seals rule out {names.Sets(wrong)}.";
-        if (decision.At(SetPlace.Halts) is [_, ..] halting && halting.Count < decision.Ranking.Count)
-        {
-            bool isHalt = halting.All(set => decision.PlaceOf(set).HarmKinds.Contains(Harm.Halt));
-            yield return $"{(isHalt ? "A halt" : "A halt, fork or violation")} rules out {names.Sets(halting)}.";
-        }
-
-        string[] breaking = Array.FindAll(met, set => RarelyBroken(result, set).Any());
-        string[] limited = [.. result.Bounds.Where(one => one.Key is BoundKey.Limits).Select(one => one.Metric)
-            .Union(result.Limits.Select(one => one.Metric))
-            .Select(metric => MetricCatalogue.Named(metric).Called)];
-        if (limited is [] || (breaking is [] && met.Length < result.Sets.Count)) yield break;
-        yield return $"Every {(met.Length < result.Sets.Count ? "other " : "")}set meets the "
-            + $"limit{(limited is [_] ? "" : "s")} on {Strings.Joined(limited, "and")}"
-            + (breaking is [] ? "." : $", though not in every run with {names.Sets(breaking)}.");
+        string Reasons(Func<SetPlace, bool> isListed) => string.Join("; ", decision.Ranking
+            .Where(one => isListed(one.Place)).GroupBy(one => Reason(result, one), one => one.Set)
+            .Select(same => $"{(same.Count() == result.Sets.Count ? "every set" : names.Sets(same))} ({same.Key})"));
     }
 
-    /// <summary>The one limit that rules out every set, in words; null if there is none.</summary>
-    public static string? BrokenByAll(ScenarioResult result, Decision decision) => Unmet(result, decision)
-        .FirstOrDefault(sets => sets.Key.State is LimitState.Broken && sets.Count() == decision.Ranking.Count)
-        ?.Key.Limit;
-
-    private static ILookup<(LimitState State, string Limit), string> Unmet(ScenarioResult result, Decision decision) =>
-        decision.Ranking.Where(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
-            .SelectMany(set => Of(result, set.Set).Take(1)).ToLookup(limit => (limit.State,
-                $"the limit on {MetricCatalogue.Named(limit.Metric).Called}{Digits.Under(limit.Condition, result)}"),
-                limit => limit.Set);
+    private static string Reason(ScenarioResult result, PlacedSet set)
+    {
+        if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
+        if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
+        if (Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        return $"limit on {MetricCatalogue.Named(limit.Metric).Called}{Digits.Under(limit.Condition, result)}";
+    }
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)

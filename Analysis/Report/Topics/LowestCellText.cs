@@ -5,21 +5,14 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Names the lowest cell of a sweep, with or without a verdict, and compares it with the scenario's values.
-/// It leaves out what the sentence on the leader says.</summary>
+/// Beside a decision, only the details have that.</summary>
 internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
 
-    /// <summary>The result whose leaders the Answer tells.</summary>
-    private readonly ScenarioResult ranked = lowest.VersusOwn ?? result;
-
     public static Claims? Of(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
         ? new LowestCellText(result, lowest).Sentences()
         : null;
-
-    /// <summary>The sets that it names.</summary>
-    public static IEnumerable<string> Quoted(ScenarioResult result) =>
-        new[] { result.Lowest?.Cell.Set, result.Lowest?.Own?.Set }.OfType<string>();
 
     private Claims Sentences()
     {
@@ -31,14 +24,11 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
             Caveats = [("baseline", baselines)],
             Explanations = [Difference()],
         };
-        bool isCalledLowest = !result.HasUntestedSet && ReadoutLeads.Of(ranked, ranked.Decision)
-            .Any(lead => lead.IsBest && IsOf(cell, (lead.Metric, lead.Set, lead.Condition)));
-        if (isCalledLowest) return claims with { Sequels = [Own()] };
+        Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
+        if (result.Decision is not null) return claims with { Explanations = [text] };
 
         // A cell that something speaks against must not open the Answer.
-        Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
-        bool isSound = result.Decision?.PlaceOf(cell.Set).IsEligible != false && !result.SymptomsOf(cell.Set).Any();
-        return isSound ? claims with { Preface = text } : claims with { Details = [text] };
+        return result.SymptomsOf(cell.Set).Any() ? claims with { Details = [text] } : claims with { Preface = text };
     }
 
     private Prose Observed()
@@ -46,25 +36,18 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
         string metric =
             new ReadoutNames(result).Metric(cell.Metric) + Digits.Under(cell.Condition, result, cell.Metric);
         string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
-        Prose value = Untold(cell) is { } words ? Say($": {words}") : "";
-        return $"{Named(cell.Set)} {verb} the {(lowest.IsHighest ? "highest" : "lowest")} observed {metric}{value}.";
+        string end = lowest.IsHighest ? "highest" : "lowest";
+        return $"{Named(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";
     }
 
     private Prose? Own()
     {
         if (lowest.Own is not { } own) return null;
-        if (own != cell && Untold(own) is { } value)
-            return $"The scenario's own values, {Named(own.Set)}, give {value}.";
+        if (own != cell) return $"The scenario's own values, {Named(own.Set)}, give {Value(own)}.";
         return $"The scenario's own values are {SweepLabels.InFull(result, own.Set)}.";
     }
 
-    /// <summary>A cell of Results; null if the sentence on the leader has it.</summary>
-    private Prose? Untold(MetricEstimate one) =>
-        !result.HasUntestedSet && ReadoutValues.Quoted(ranked).Any(quoted => IsOf(one, quoted)) ? null
-            : new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
-
-    private bool IsOf(MetricEstimate one, (string Metric, string Set, string Condition) place) =>
-        (one.Metric, one.Set, one.Condition) == (result.RankedAs(place.Metric), place.Set, place.Condition);
+    private Prose Value(MetricEstimate one) => new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
 
     private Prose? Difference()
     {

@@ -28,7 +28,7 @@ internal static class OverrideText
     {
         IGrouping<string, string> sets = result.Cancelled.Where(one => one.IsRanked)
             .GroupBy(one => one.Variant, one => one.Set).First();
-        return $"No winner: '{sets.Key}' does not reach {Named(sets)}.";
+        return $"No verdict: '{sets.Key}' does not reach {Named(sets)}.";
     }
 
     /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>

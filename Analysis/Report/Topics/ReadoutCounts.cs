@@ -20,7 +20,7 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
     /// <summary>Null unless Results has the metric as a count.</summary>
     public Tally? TallyOf(string metric) => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
 
-    /// <summary>The count with each set; null if the sentence on a problem has to give them.</summary>
+    /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
     public Prose? Of(Tally tally)
     {
         if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
@@ -50,30 +50,13 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
             : Say($"{start} is {Joined(ends, "and")}.");
     }
 
-    /// <summary>Names the beaten rivals that lost in this count, and in no earlier one.</summary>
-    public IEnumerable<Prose> Verdicts(MetricLead[] leads, string metric)
-    {
-        var pairs = leads.Where(lead => TallyOf(lead.Metric) is not null)
-            .SelectMany(lead => lead.Wins, (lead, win) => (Lead: lead, Rival: win.Reference))
-            .GroupBy(one => (one.Lead.Set, one.Rival), one => one.Lead);
-        return from pair in pairs
-               where pair.First().Metric == metric
-               let conditions = names.Where([.. pair.Where(lead => lead.Metric == metric)])
-               group pair.Key.Rival by (pair.Key.Set, Tally: TallyOf(metric)!, Where: conditions) into rivals
-               let tally = rivals.Key.Tally
-               let less = tally.Rate is { } rate ? $"significantly less often {rate.Heading}"
-                   : "in significantly fewer runs"
-               select Say($"{names.Set(rivals.Key.Set)} {tally.Verb} {less} than {names.Sets(rivals)}")
-                   + $"{rivals.Key.Where}.";
-    }
-
     /// <summary>A rate's own cases. Unless some rate decides, the first metric has the exposed starts.</summary>
     private RatePerCase? RateBeside(string metric)
     {
         if (!ReadoutLeads.CountsRuns(result)) return null;
         if (result.Decides.Append(metric).Any(one => RateMetrics.Find(one) is not null))
             return RateMetrics.Find(metric);
-        bool hasStarts = UpgradeColumns.Metrics(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
+        bool hasStarts = ShownMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
         return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
     }
 
@@ -86,5 +69,5 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
 
     private bool IsZero(Tally tally) => Rates.Arms.All(arm => tally.In(arm) is null or { Events: 0, Censored: 0 });
 
-    private FrequencyText TextOf(Tally tally) => new(Rates, tally, arm => names.Set(arm.Set));
+    private FrequencyText TextOf(Tally tally) => new(Rates, tally);
 }

@@ -18,12 +18,25 @@ internal static class ReadoutLeads
     public static IEnumerable<MetricLead> Of(ScenarioResult result, Decision? decision)
     {
         if (decision is null) return [];
-        string[] order = new ResultCells(result).Deciding;
+        string[] order = ShownMetrics.Deciding(result);
         IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsShown(result, lead)).OrderBy(lead =>
             (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
                 PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
         return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
             .OrderBy(lead => lead.Metric != Tally.DivergedRuns.Metric);
+    }
+
+    /// <summary>The unbeaten sets, best first. Diverged runs need not rank the sets, but a set does not lead if it has
+    /// significantly more of them than another unbeaten one.</summary>
+    public static string[] Leaders(ScenarioResult result, Decision decision)
+    {
+        string[] unbeaten = [.. decision.Ranking.Where(one => one.Place <= SetPlace.Unbeaten).Select(one => one.Set)];
+        if (!CountsRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
+        string[] safest = Array.FindAll(unbeaten, set => !unbeaten.Any(other => DivergesMore(set, other)));
+        return safest is [] ? unbeaten : safest;
+
+        bool DivergesMore(string set, string other) =>
+            result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
     }
 
     private static bool IsShown(ScenarioResult result, MetricLead lead)

@@ -18,7 +18,7 @@ internal static class ShortRuns
         SamplePeriods[] samples = Of(result);
         return samples.Where(one => one.LacksAfter).Select(one => one.Set)
             .Intersect(decision.At(SetPlace.Unbeaten)).Any()
-            ? $"{Clause(result, samples)}, so there is no winner on latency"
+            ? Clause(result, samples)
             : null;
     }
 

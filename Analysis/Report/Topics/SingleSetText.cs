@@ -23,7 +23,7 @@ internal static class SingleSetText
                 ? "Finality latency covers only blocks; clients waited longer."
                 : null],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
-        Tables = ResultTables.Of(result),
+        Tables = [ResultBlocks.Details(result)],
     };
 
     /// <summary>
@@ -99,12 +99,6 @@ internal static class SingleSetText
     private static string Unmeasured(string metric) => metric == ScheduleDrift.Drift.Name
         ? "The runs are too short to judge the schedule."
         : $"No run measured {metric}; name another metric under 'decides'.";
-
-    /// <summary>The first primary metric as the base case has it: with a period only if that is disturbed.</summary>
-    public static string MainMetric(ScenarioResult result) =>
-        SamplePeriods.All(result).Any(one => one.Condition == result.Conditions[0])
-            ? result.RankingMetrics[0]
-            : result.PrimaryMetrics[0];
 
     private static bool IsReached(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };

@@ -18,7 +18,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         Claims claims = new(Topic.Study)
         {
-            Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result) : []],
+            Tables = [.. Values(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)] : (SummaryTable[])[]],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 

@@ -15,7 +15,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         Line(answer.Question);
         foreach (string error in answer.Errors) Line(error, Tone.Bad);
         if (answer.Answer.Count > 0) Heading("Answer");
-        foreach (string paragraph in answer.Answer) Line(Indent + paragraph, Tone.Strong);
+        foreach ((int i, string fact) in answer.Answer.Index()) Fact(fact, i == 0 ? Tone.Strong : Tone.Plain);
         Table("Results", answer.Results);
         Table("Problems", answer.Problems);
         Rows(text, "Bounds", answer.Bounds, width);
@@ -29,15 +29,26 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
     {
         Heading("Details");
         Paragraph(details.Sentences);
+        foreach (ResultBlock block in details.Blocks)
+        {
+            BlockWriter.Write(text, [block], width);
+            text.Write("\n");
+        }
+
         foreach (SummaryTable table in details.Tables) PlainTable.Write(text, table, width);
         Paragraph(details.Findings);
         Paragraph(details.Notes);
     }
 
+    /// <summary>A fact that needs a second line continues further in than any item begins.</summary>
+    private void Fact(string line, Tone tone) =>
+        StatementWriter.WriteLine(text, Indent + line, tone, width, Indent + Indent + Indent);
+
     private void Table(string name, KeyTable? table)
     {
         if (table is null) return;
         Heading(table.Heading(name));
+        BlockWriter.Write(text, table.Blocks, width);
         new KeyTableWriter(table, columns ?? width).Write(text);
         foreach (string line in table.Sentences.Concat(table.Notes))
             StatementWriter.WriteLine(text, Indent + line, Tone.Plain, width, Indent + Indent);

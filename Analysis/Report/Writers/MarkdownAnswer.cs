@@ -10,15 +10,30 @@ internal static class MarkdownAnswer
         string[] blocks =
         [
             Literal(answer.Question), .. answer.Errors.Select(Literal),
-            .. Part("Answer", [.. answer.Answer.Select(paragraph => $"**{Literal(paragraph)}**")]),
+            .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
             .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
             .. Part("Bounds", List(answer.Bounds.Select(row => $"{row.Label}: {row.Text}"))),
             .. Part("Assumptions", List(answer.Assumptions.Select(row => $"{row.Label}: {row.Text}"))),
             .. Part("Next", List(answer.Next.Select(row => $"{row.Label}: {row.Text}"))),
-            .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Tables.Select(Text),
-                List(details.Findings.Concat(details.Notes))]),
+            .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Blocks.SelectMany(Block),
+                .. details.Tables.Select(Text), List(details.Findings.Concat(details.Notes))]),
         ];
         return string.Concat(blocks.Where(block => block.Length > 0).Select(block => $"{block}\n\n"));
+    }
+
+    private static string Line(string line, int place)
+    {
+        if (place == 0) return $"**{Literal(line)}**";
+        return AnswerLines.IsItem(line) ? $"\n- {Literal(line.TrimStart())}" : $"\n\n{Literal(line)}";
+    }
+
+    private static string[] Block(ResultBlock block)
+    {
+        int[] filled = ResultBlock.FilledColumns([block]);
+        string[][] rows = [.. block.Rows.Select(row => Row(row.Label, row.Cells))];
+        return [Text(new SummaryTable("", Row(block.Title, block.Headings), rows, [])), List(block.Notes)];
+
+        string[] Row(string label, string[] cells) => [label, .. filled.Select(at => cells[at])];
     }
 
     private static string[] Part(string name, params string[] blocks) =>
@@ -32,7 +47,8 @@ internal static class MarkdownAnswer
                 .. table.Columns.Select(one => one.Cells[i].Text)])];
         string[] header = [table.Corner, .. table.Columns.Select(column => Within(column.Group, column.Heading))];
         string cells = rows is [] ? "" : Text(new SummaryTable("", header, rows, []));
-        return [$"## {Literal(table.Heading(name))}", cells, List(table.Sentences.Concat(table.Notes))];
+        return [$"## {Literal(table.Heading(name))}", .. table.Blocks.SelectMany(Block), cells,
+            List(table.Sentences.Concat(table.Notes))];
     }
 
     private static string Within(string group, string label) => group is "" ? label : $"{group}: {label}";

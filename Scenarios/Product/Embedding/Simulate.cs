@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
@@ -23,9 +22,9 @@ public static class Simulate
         return new FileResult(name, Build.Name,
         [
             .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
-                .Select(scenario => ResultText.WithAnswer((scenario.Tune is null
+                .Select(scenario => (scenario.Tune is null
                     ? Evaluation.Of(OnRecord.Of(file, scenario, new MemoryRuns(), cancel))
-                    : SearchEvaluation.InMemory(file, scenario, cancel)).Result)),
+                    : SearchEvaluation.InMemory(file, scenario, cancel)).WithAnswer()),
         ]);
     }
 }

@@ -95,29 +95,19 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     /// </summary>
     public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
-        string[] sets = SetsOf(runs);
-        KeyTable table = answer.Results ?? new KeyTable("", [.. sets.Select(set => new KeyRow(set))], [], []);
+        KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
         return answer with
         {
-            Answer = [Match(runs), .. answer.Answer],
-            Results = table with
-            {
-                Rows = [new KeyRow("recorded"), .. table.Rows],
-                Columns =
-                [
-                    .. table.Columns.Select(column => column with { Cells = [new KeyCell(""), .. column.Cells] }),
-                    .. Figures.Select(ColumnOf),
-                ],
-            },
+            Answer = [.. AnswerLines.Of(Match(runs)), .. answer.Answer],
+            Results = table with { Blocks = [.. table.Blocks, .. Figures.Select(BlockOf)] },
         };
 
-        KeyColumn ColumnOf(ComparedFigure figure)
+        ResultBlock BlockOf(ComparedFigure figure)
         {
-            IEnumerable<string> simulated = table.Rows.Select(row =>
-                row.Label is "" ? "" : Figure(ValuesOf(figure.Metric, runs, row.Label), figure.Format));
-            return new KeyColumn(Digits.InLowerCase(figure.Name),
-                [.. simulated.Prepend(figure.RealText).Select(text => new KeyCell(text))])
-            { Group = "whole period, range of the runs" };
+            IEnumerable<BlockRow> simulated = SetsOf(runs)
+                .Select(set => new BlockRow(set, Figure(ValuesOf(figure.Metric, runs, set), figure.Format)));
+            BlockRow[] rows = [new("recorded", figure.RealText), .. simulated];
+            return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", "", rows, []);
         }
     }
 

@@ -20,7 +20,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     public void Export(ScenarioOutcome outcome)
     {
         Last = folder.Write(options.File, outcome, ReportFiles.All);
-        options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
+        options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
         var files = NamedFiles.In(Last, outcome);

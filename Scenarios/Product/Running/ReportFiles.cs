@@ -28,11 +28,13 @@ internal static class ReportFiles
     public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } =
         [Json, Markdown, Csv, FigureFiles.Write];
 
-    public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
-        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result])
-        {
-            SelectedStatus = outcome.Result.SelectedStatus,
-        })));
+    public static void Json(ScenarioOutcome outcome, ReportFolder reports)
+    {
+        // The JSON writer composes any Answer that needs no story.
+        ScenarioResult result = ResultsTable.IsStory(outcome.Result) ? outcome.WithAnswer() : outcome.Result;
+        FileResult file = new(reports.Source, reports.Program, [result]) { SelectedStatus = result.SelectedStatus };
+        reports.Bytes("result.json", Encoding.UTF8.GetBytes(ResultJson.Of(file)));
+    }
 
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {

@@ -74,6 +74,9 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     public CruiseCharts? Cruise =>
         Result.IsOfCruiseControl && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
 
+    /// <summary>The result with the Answer that the reports print.</summary>
+    public ScenarioResult WithAnswer() => ResultText.WithAnswer(Result, Story);
+
     /// <inheritdoc cref="AnswerContext.Story"/>
     public RunStory? Story => On is not null && ResultsTable.IsStory(Result) ? new PlayedRuns(this).First?.Story : null;
 

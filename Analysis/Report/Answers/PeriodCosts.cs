@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The losses in the periods that do not rank: during a change that the rival lacks, and in the recovery.
+/// </summary>
+internal static class PeriodCosts
+{
+    /// <summary>A shorter recovery has too few waits to compare their quantiles.</summary>
+    private const int ShortestRecovery = 10;
+
+    /// <summary>Those of every set, the largest first.</summary>
+    public static IEnumerable<Drawback> Of(ScenarioResult result)
+    {
+        if (result.Subject is AnswerSubject.Impact || !ShortRuns.Matter(result)) return [];
+        string[] metrics = [.. LatencySubject.Deciding(result), RunPeriods.RecoveryLength];
+        return from change in result.Estimates.Select(one => one.VersusBaseline).OfType<Contrast>()
+               where metrics.Contains(PeriodMetrics.Plain(change.Metric))
+               where !result.PrimaryMetrics.Contains(change.Metric)
+               from loss in (Contrast[])[change, change.Reversed]
+               where IsOfChange(result, loss) || IsOfRecovery(result, loss)
+               orderby loss.Size descending
+               select new Drawback(loss.IsCost ? DrawbackKind.Worse : DrawbackKind.NotSignificant, loss);
+    }
+
+    private static bool IsOfChange(ScenarioResult result, Contrast loss) =>
+        loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During
+        && -loss.MedianGain > loss.Margin && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasDuring: true };
+
+    private static bool IsOfRecovery(ScenarioResult result, Contrast loss)
+    {
+        if (!loss.IsCost) return false;
+        SamplePeriods? own = SamplePeriods.Of(result, loss.Set, loss.Condition);
+        SamplePeriods? other = SamplePeriods.Of(result, loss.Reference, loss.Condition);
+        if (own is not { IsDisturbed: true, HaltedRuns: 0 } || other is not { HaltedRuns: 0 }) return false;
+        if (loss.Metric is RunPeriods.RecoveryLength)
+            return other.IsDisturbed && !result.RankingMetrics.Contains(Recovery.Time.Name);
+        return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery && IsLongEnough(own) && IsLongEnough(other);
+    }
+
+    private static bool IsLongEnough(SamplePeriods side) =>
+        !side.IsDisturbed || (!side.LacksAfter && side.AfterFrom - side.DisturbedUntil >= ShortestRecovery);
+}

@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What a block is about.</summary>
+/// <param name="Metric">With its period, if any.</param>
+internal sealed record BlockSubject(string Metric, string Condition);
+
+/// <summary>Chooses and orders the blocks of Results and of the details.</summary>
+internal sealed class BlockChoice(ScenarioResult result)
+{
+    private readonly string[] asked = ShownMetrics.Asked(result);
+
+    private readonly ILookup<string, SamplePeriods> disturbed =
+        (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
+
+    /// <summary>The blocks that rank, then the disturbance and its recovery, missed bounds, and what explains them.
+    /// </summary>
+    public BlockSubject[] OfResults()
+    {
+        IEnumerable<BlockSubject> all =
+        [
+            .. Each(asked, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
+            .. Each(asked, InDisturbance),
+            .. RecoveryLengths(),
+            .. MissedBounds(),
+            .. Each(ShownMetrics.Causes(result, asked), InRankingPeriods),
+        ];
+        return WithoutRepeats(all);
+    }
+
+    /// <summary>Those of Results, their other periods, and the metrics with a bound or a cost.</summary>
+    public BlockSubject[] OfDetails()
+    {
+        IEnumerable<Drawback> drawbacks = (result.Lowest?.VersusOwn ?? result).Drawbacks;
+        IEnumerable<BlockSubject> all =
+        [
+            .. OfResults(),
+            .. Each(asked, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
+            .. Each(ShownMetrics.Related(result, asked), InRankingPeriods),
+            .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
+            .. result.Bounds.Select(SubjectOf),
+            .. drawbacks.Select(one => new BlockSubject(one.Contrast.Metric, one.Contrast.Condition)),
+        ];
+        return WithoutRepeats(all);
+    }
+
+    /// <summary>The base case's first metrics, which begin with the largest differences.</summary>
+    public IEnumerable<BlockSubject> Headlines()
+    {
+        if (result.Arms.Count > 0) return [];
+        return result.Estimates.Select(one => one.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
+            .Take(ResultTables.MostRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
+    }
+
+    private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
+        [.. all.DistinctBy(one => (ExposureFigures.Shown(result, one.Metric), one.Condition))];
+
+    private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
+        from metric in metrics
+        from condition in Digits.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
+        from name in inPeriods(metric, condition)
+        select new BlockSubject(name, condition);
+
+    /// <summary>Whether a metric is shown by period. It is not if the scenario asks only for whole runs.</summary>
+    private bool IsSplit(string metric, string condition)
+    {
+        if (!PeriodMetrics.IsLatency(metric) || !disturbed.Contains(condition)) return false;
+        return result.RankingMetrics.Any(RunPeriods.Has) || !result.RankingMetrics.Any(PeriodMetrics.IsLatency);
+    }
+
+    private string[] InRankingPeriods(string metric, string condition)
+    {
+        string[] written = [.. result.PrimaryMetrics.Where(name => PeriodMetrics.Plain(name) == metric)];
+        if (!IsSplit(metric, condition)) return [written.FirstOrDefault(IsMeasured, metric)];
+        return [.. written.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric, condition)];
+
+        bool IsMeasured(string name) => result.Find(name, result.Sets[0], condition)?.Estimate is not null;
+    }
+
+    private string[] InAllPeriods(string metric, string condition)
+    {
+        if (!IsSplit(metric, condition)) return InRankingPeriods(metric, condition);
+        IEnumerable<string> periods = Enum.GetValues<Period>().Select(period => PeriodMetrics.In(metric, period).Name);
+        return [.. periods, .. InWholeRun(metric, condition)];
+    }
+
+    private string[] InDisturbance(string metric, string condition) =>
+        IsSplit(metric, condition) ? [PeriodMetrics.In(metric, Period.During).Name] : [];
+
+    /// <summary>The whole-run latency, if it is judged or quoted, or stands in for a period that runs lack.</summary>
+    private string[] InWholeRun(string latency, string condition)
+    {
+        if (result.Subject is AnswerSubject.Impact && LatencySubject.Deciding(result) is []) return [];
+        if (result.RankingMetrics is [] || result.RankingMetrics.Contains(latency)) return [latency];
+        return disturbed[condition].Any(sample => sample.LacksAfter) ? [latency] : [];
+    }
+
+    private IEnumerable<BlockSubject> RecoveryLengths()
+    {
+        if (asked.Contains(Recovery.Time.Name)) return [];
+        return result.Conditions.Where(condition => asked.Any(metric => IsSplit(metric, condition)))
+            .Select(condition => new BlockSubject(RunPeriods.RecoveryLength, condition));
+    }
+
+    /// <summary>Problems counts the symptoms.</summary>
+    private IEnumerable<BlockSubject> MissedBounds() => result.Bounds
+        .Where(bound => bound.Verdict is BoundVerdict.Missed && bound.Metric != HealthObserver.Symptoms.Name)
+        .Select(SubjectOf);
+
+    private static BlockSubject SubjectOf(BoundResult bound) => new(bound.Metric, bound.Condition);
+}

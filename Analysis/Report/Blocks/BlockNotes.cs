@@ -1,0 +1,85 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The notes under a block, with one for each kind of fact that has no column.</summary>
+/// <param name="nameOf">The words that follow a row's fact, such as <c> with hcu</c>.</param>
+internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<BlockRow, string> nameOf)
+{
+    private readonly ResultCells cells = new(result);
+
+    public string[] All(bool isDetailed)
+    {
+        List<string?> notes =
+        [
+            Note("Calculated risk", CalculatedRisk),
+            Note("Rare runs skew the mean", SkewedMean),
+            Note("Runs with any", RunsWithAny),
+            Note("Runs that measured this", MeasuringRuns),
+            Note("Runs that never settle, and count their later half", UnsteadyRuns),
+        ];
+        if (isDetailed) notes.AddRange([Note("Divergence", FollowUp), Note("No verdict yet", SeedsNeeded)]);
+        return [.. notes.OfType<string>()];
+    }
+
+    private string? Note(string label, Func<EstimateKey, string?> factOf)
+    {
+        var facts = rows.Where(row => row.Bar is not null).Select(row => (Row: row, Text: factOf(row.Key!)))
+            .Where(fact => fact.Text is not null).ToArray();
+        if (facts is []) return null;
+        bool isCommon = facts.Length == rows.Length && facts.All(fact => fact.Text == facts[0].Text);
+        if (isCommon) return $"{label}: {facts[0].Text}";
+        return $"{label}: {string.Join("; ", facts.Select(fact => fact.Text + nameOf(fact.Row)))}";
+    }
+
+    private MetricEstimate? Find(EstimateKey key) => result.Find(key.Metric, key.Set, key.Condition);
+
+    private string? CalculatedRisk(EstimateKey key) =>
+        RateMetrics.Find(key.Metric) is { } rate ? cells.CalculatedRisk(rate, key.Set, key.Condition)?.Text : null;
+
+    private string? SkewedMean(EstimateKey key)
+    {
+        if (cells.Find(key.Metric, key.Set, key.Condition) is not { SkewedMean: { } mean } one) return null;
+        return new Digits(key.Metric, [mean]).Marked(mean, one.MeanCensoring).Text;
+    }
+
+    private string? RunsWithAny(EstimateKey key)
+    {
+        if (MetricCatalogue.Named(key.Metric).IsOfWindow) return null;
+        if (Find(key)?.RunsWithAny is not { Share: { } share } any) return null;
+        var figure = Figure.Of(share, Notation.WholePercent);
+        string bound = any.Censored > 0 ? "≥" : "";
+        return Invariant($"{bound}{any.Events} of {any.Total} ({figure.Interval(UnitAt.Last)})");
+    }
+
+    private string? MeasuringRuns(EstimateKey key)
+    {
+        if (MetricCatalogue.Named(key.Metric).IsOfWindow) return null;
+        if (Find(key)?.Estimate is not { } value || value.Runs == result.Seeds) return null;
+        return Invariant($"{value.Runs}");
+    }
+
+    private string? UnsteadyRuns(EstimateKey key)
+    {
+        if (PeriodMetrics.Find(key.Metric)?.Period is not Period.After) return null;
+        if (SamplePeriods.Of(result, key.Set, key.Condition) is not { UnsteadyRuns: > 0 } sample) return null;
+        return Invariant($"{sample.UnsteadyRuns}");
+    }
+
+    private string? FollowUp(EstimateKey key)
+    {
+        if (Find(key) is not { RunsWithAny.Events: > 0, FollowUpSeconds: [var least, var most] }) return null;
+        return CountText.NotDetected + CountText.Followed(new FollowUp(least, most));
+    }
+
+    private string? SeedsNeeded(EstimateKey key)
+    {
+        if (!result.RankingMetrics.Contains(result.RankedAs(key.Metric))) return null;
+        if (Find(key)?.VersusBaseline is not { IsPooled: false } change) return null;
+        return InconclusiveText.Hint(change)?.Replace(';', ',');
+    }
+}

@@ -1,0 +1,101 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Fills the cells of a block's row.</summary>
+/// <param name="isDetailed">Whether changes are in the metric's unit, with their intervals.</param>
+internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
+{
+    public const string Unmeasured = "-", NotReached = "not reached", NeverSettles = "unsettled";
+
+    private readonly ResultCells cells = new(result);
+
+    public BlockRow Of(string label, EstimateKey key)
+    {
+        BlockRow row = new(label, Unmeasured) { Key = key };
+        if (Obstacle(key) is { } obstacle) return row with { Value = obstacle };
+        if (CellOf(key) is not { } cell) return row;
+        row = row with { Value = cell.Amount.Text, Interval = Interval(cell), Tone = cell.Tone, Bar = Bar(cell) };
+        if (result.Sets.Count == 1) return VersusBaseCase(row, key);
+        return ContrastOf(key) is { Verdict: not Claim.NotMeasured } change ? VersusBaseline(row, change) : row;
+    }
+
+    /// <summary>Why a value would mislead; null if it would not.</summary>
+    private string? Obstacle(EstimateKey key)
+    {
+        if (result.IsCancelled(key.Set, key.Condition)) return OverrideText.NotTested;
+        if (!RunPeriods.Has(key.Metric)) return null;
+        if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } own) return null;
+        if (key.Metric is RunPeriods.RecoveryLength && 2 * own.UnsteadyRuns >= own.Runs) return NeverSettles;
+        return PeriodMetrics.Find(key.Metric)?.Period is Period.After && own.AfterFrom is null ? NotReached : null;
+    }
+
+    private KeyCell? CellOf(EstimateKey key)
+    {
+        if (!result.Subject.IsOfUpgrade() || PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
+            return cells.Of(key.Metric, key.Set, key.Condition);
+        if (BlockTitle.CountsOtherNodes(result, key.Metric))
+        {
+            if (arm.Of(result.Divergence!.MainRole) is not { } role) return null;
+            return ResultCells.Of(result.Divergence, role.Nodes, role.ByConstruction is not null);
+        }
+
+        bool isOfStarts = key.Metric == ExposureMetrics.Starts.Name;
+        if (isOfStarts && new ExposureTable(result).Total(arm).Starts is { Text: not "" } starts) return starts;
+        return cells.Of(key.Metric, key.Set, key.Condition);
+    }
+
+    private Contrast? ContrastOf(EstimateKey key)
+    {
+        if (BlockTitle.CountsOtherNodes(result, key.Metric)) return null;
+        // The change of a latency that pools its periods could contradict the verdict.
+        bool isPooled = PeriodText.OverWholeRun(result, key.Metric, key.Condition) is not "";
+        if (isPooled && result.RankingMetrics.Any(RunPeriods.Has) && !result.RankingMetrics.Contains(key.Metric))
+            return null;
+        if (result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } tested) return tested;
+        if (key.Metric != Tally.DivergedRuns.Metric || result.Curve is not null) return null;
+        return result.DivergedRuns.Between(key.Set, result.Sets[0], key.Condition);
+    }
+
+    private BlockRow VersusBaseline(BlockRow row, Contrast change)
+    {
+        row = row with { Verdict = PairedChange.Verdict(change, cells.Deciding.Contains(change.Metric)) };
+        if (row is { Verdict: "better", Tone: Tone.Plain }) row = row with { Tone = Tone.Good };
+        if (change is { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return row;
+        if (change is { Verdict: Claim.Identical, IsEqual: true } || row.Bar is null) return row;
+        if (isDetailed) return With(row, PairedChange.Absolute(ExposureFigures.Shown(result, change)));
+        bool isCount = change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric));
+        return isCount ? row : With(row, PairedChange.Relative(change));
+    }
+
+    /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
+    private BlockRow VersusBaseCase(BlockRow row, EstimateKey key)
+    {
+        if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
+        if (one.VersusBaseCase is not { Censoring: not Bound.InPart } change) return row;
+        if (ShownMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
+        Figure figure = new Digits(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
+        return With(row, figure) with { Verdict = ContrastText.NotTested };
+    }
+
+    private static BlockRow With(BlockRow row, Figure change) =>
+        row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };
+
+    private static string Interval(KeyCell cell)
+    {
+        if (cell.IsZeroByConstruction) return DivergenceRows.ZeroMark;
+        if (cell.Figure is not { } figure) return "";
+        UnitAt unit = figure.Notation.Unit is "%" ? UnitAt.Last : UnitAt.Neither;
+        return figure.Ends(unit, figure.Low < 0 ? " to " : "-")?.Text ?? "";
+    }
+
+    private static ValueBar? Bar(KeyCell cell)
+    {
+        if (cell.Figure is not { IsUnknown: false } figure || !double.IsFinite(figure.Value)) return null;
+        if (cell.IsZeroByConstruction) return new ValueBar(0, null, null);
+        return new ValueBar(figure.Value, figure.Low, figure.High);
+    }
+}

@@ -1,0 +1,95 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Chooses, orders and labels the sets of the blocks.</summary>
+internal sealed class BlockSets(ScenarioResult result)
+{
+    public const string NotInFlowGo = "°";
+
+    /// <summary>A ranking shows the baseline and the nine best other sets.</summary>
+    private const int MostRanked = 10;
+
+    /// <summary>In a curve, the sets that are compared with each other are neighbours.</summary>
+    public string[] All => field ??= result.Curve is null ? [.. result.Sets]
+        : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
+
+    /// <summary>What the levels in the labels stand for, such as <c> by offline share</c>; empty for nothing.</summary>
+    public string Axis
+    {
+        get
+        {
+            string[] factors = [.. result.Sets.SelectMany(LevelsIn).Where(level => level.Kind is not FactorKind.Series)
+                .Select(level => Digits.InLowerCase(level.Label)).Distinct()];
+            return factors is [] ? "" : $", by {Strings.Joined(factors, "and")}";
+        }
+    }
+
+    /// <summary>The sets of Results.</summary>
+    public string[] Leading()
+    {
+        if (result.Tune is { } tune)
+        {
+            IEnumerable<string> troubled = All.Where(set => result.SymptomsOf(set).Any());
+            return [.. tune.Chosen.Select(one => one.Set).Prepend(tune.Today).Union(troubled)];
+        }
+
+        if (result.Decision is not { } decision) return All;
+        string?[] references = [result.Sets[0], result.Lowest?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
+        IEnumerable<string> best = references.OfType<string>().Union(decision.Ranking.Select(one => one.Set));
+        return [.. All.Intersect(best.Take(MostRanked))];
+    }
+
+    public string Label(string set)
+    {
+        string name = Name(set) + (result.IsInFlowGo(set) ? "" : NotInFlowGo);
+        return Standing(set) is [_, ..] standing ? $"{name} ({standing})" : name;
+    }
+
+    public string Name(string set)
+    {
+        if (LevelsIn(set).Any()) return SweepLabels.Of(result, set)!.Values;
+        if (result.Arms is [] && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)
+            return arm.Name;
+        return SweepLabels.InFull(result, set);
+    }
+
+    /// <summary>What some sets stand for, and how many others there are.</summary>
+    public IEnumerable<string> Notes(string[] shown, SetDescriptions descriptions)
+    {
+        foreach (string set in shown)
+        {
+            string? series = LevelsIn(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text;
+            if ((descriptions.Of(set) ?? Meaning(set)) is { } text) yield return $"{series ?? Name(set)}: {text}";
+        }
+
+        int omitted = All.Except(shown).Count();
+        if (omitted > 0) yield return $"The details have {Strings.Count(omitted, "more set")}.";
+    }
+
+    /// <summary>A set that can be chosen keeps the name that the Answer gives it. A point of a curve has its levels.
+    /// </summary>
+    private IEnumerable<FactorLevel> LevelsIn(string set) =>
+        result is { Curve: null, Committees: null } ? [] : result.LevelsOf(set);
+
+    /// <summary>Explains the proposal of a search, or a set that is named after a strategy of flow-go.</summary>
+    private string? Meaning(string set)
+    {
+        if (result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found) return TuneText.Changes(found);
+        if (!result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set))) return null;
+        return set switch { "hcu" => "height-coordinated upgrade", "rolling" => "node by node", _ => null };
+    }
+
+    /// <summary>What rules a set out. The Answer ranks the others.</summary>
+    private string Standing(string set)
+    {
+        if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size) return CommitteeText.Standing(size);
+        if (set == TuneText.RecommendedIn(result)) return "recommended";
+        return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
+        {
+            null or { IsEligible: true } => "",
+            { Place: >= SetPlace.BreaksLimit } => "ruled out",
+            _ => ResultTables.PlaceText(result, set),
+        };
+    }
+}

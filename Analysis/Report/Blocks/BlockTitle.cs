@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Chain;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Names a metric with its period and condition, in the same words for Results and the Answer.</summary>
+internal static class BlockTitle
+{
+    /// <summary>For instance <c>median finality after the recovery (outage)</c>.</summary>
+    /// <param name="unit">It precedes the condition.</param>
+    public static string Of(ScenarioResult result, string metric, string condition, string unit = "") =>
+        Name(result, PeriodMetrics.Plain(metric)) + When(result, metric, condition) + unit
+        + Where(result, metric, condition);
+
+    /// <param name="metric">Without a period.</param>
+    public static string Name(ScenarioResult result, string metric)
+    {
+        if (CountsOtherNodes(result, metric)) return $"{Strings.NodesOf(result.Divergence!.MainRole)} that diverged";
+        if (Tally.Of(metric) is { Rate: not null } tally) return $"{tally.Cases(0)} that diverged";
+        if (metric == ScheduleDrift.Drift.Name) return "epoch schedule";
+        string clock = CompressionText.ClockOf(result, metric);
+        bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;
+        // Beside a client's time to finality, the short name would be ambiguous.
+        if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
+        Digits names = new(ExposureFigures.Shown(result, metric), []);
+        return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
+    }
+
+    /// <summary>What a block's values lack: their unit, or the total of which they are a part.</summary>
+    public static string Unit(ScenarioResult result, string metric)
+    {
+        if (ShownMetrics.IsOfNodes(metric) && ExposureFigures.CommonNodes(result.Divergence) is { } nodes)
+            return FormattableString.Invariant($", of {nodes}");
+        Digits names = new(metric, []);
+        return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.Called.Length..];
+    }
+
+    /// <summary>The period, after a space; empty if the runs have only one.</summary>
+    public static string When(ScenarioResult result, string metric, string condition)
+    {
+        if (PeriodMetrics.Find(metric) is { } part) return $" {PeriodMetrics.When(part.Period)}";
+        return MetricCatalogue.Named(metric).IsOfWindow ? "" : PeriodText.Over(result, metric, condition);
+    }
+
+    /// <summary>Whether the diverged nodes are those of the main role, because that is not execution.</summary>
+    public static bool CountsOtherNodes(ScenarioResult result, string metric) =>
+        ShownMetrics.IsOfNodes(metric) && result.Subject.IsOfUpgrade()
+        && result.Divergence!.MainRole is not Role.Execution;
+
+    private static string Where(ScenarioResult result, string metric, string condition)
+    {
+        if (Digits.IsWeighted(result, metric)) return " over all conditions";
+        if (result.Conditions.Count > 1) return $" ({BugTable.Heading(result, condition)})";
+        return metric == WindowMetrics.Downtime.Name ? Digits.Under(condition, result, metric) : "";
+    }
+}

@@ -1,0 +1,48 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The one definition of a set's change from another, and the verdict that stands beside it.</summary>
+internal static class PairedChange
+{
+    public const string Likely = "likely", Small = "small";
+
+    /// <summary>A change of more times the baseline says nothing in percent.</summary>
+    private const int MostTimes = 100;
+
+    /// <summary>In percent of the baseline. A share changes by points, and a baseline that is censored or near 0 in
+    /// its own unit.</summary>
+    public static Figure Relative(Contrast change)
+    {
+        Figure absolute = Absolute(change).WithInterval(false);
+        if (change.Unit is "share" || change.Compared.Reference is not { Censoring: Bound.None } baseline)
+            return absolute;
+        if (Math.Abs(absolute.Value) >= MostTimes * baseline.Value) return absolute;
+        return absolute.Times(1 / baseline.Value, Notation.Share);
+    }
+
+    /// <summary>In the metric's unit, with its interval.</summary>
+    public static Figure Absolute(Contrast change)
+    {
+        if (change.IsOfWindow) return ArmTable.FigureOf(change);
+        return new Digits(change).Of(change.Difference!, isSigned: true) with { IsMeanPerRun = false };
+    }
+
+    /// <param name="isDeciding">A higher block rate is no gain unless the scenario asks for one.</param>
+    public static string Verdict(Contrast change, bool isDeciding = true)
+    {
+        if (!isDeciding && change.Metric == BlockRate.Rate.Name) change = change.Undirected;
+        if (change.IsLikely) return $"{Likely} {Direction(change)}";
+        return change.IsSmall ? Small : ContrastText.Word(change);
+    }
+
+    private static string Direction(Contrast change) => change switch
+    {
+        { MedianGain: > 0 } => "better",
+        { MedianGain: < 0 } => "worse",
+        { Difference.Value: > 0 } => "higher",
+        _ => "lower",
+    };
+}

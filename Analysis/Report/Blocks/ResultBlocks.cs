@@ -1,0 +1,135 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Builds the blocks of Results and of the details, for every format. A study adds rows, never columns.
+/// </summary>
+/// <param name="result">The result, with the labels of its arms.</param>
+internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
+{
+    private readonly BlockSets sets = new(result);
+    private readonly BlockRows rows = new(result, isDetailed);
+    private readonly BlockChoice choice = new(result);
+
+    public static KeyTable Results(ScenarioResult result, SetDescriptions descriptions) =>
+        new ResultBlocks(result, isDetailed: false).Results(descriptions);
+
+    /// <summary>The blocks of the details. The table's own rows repeat them for the public API.</summary>
+    public static SummaryTable Details(ScenarioResult result) => new ResultBlocks(result, isDetailed: true).Details();
+
+    private KeyTable Results(SetDescriptions descriptions)
+    {
+        string[] shown = sets.Leading();
+        ResultBlock[] all = Blocks(choice.OfResults(), shown);
+        ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
+        return new KeyTable(Caption(blocks), [], [], [.. sets.Notes(shown, descriptions).Distinct()])
+        { Blocks = blocks };
+    }
+
+    private SummaryTable Details()
+    {
+        BlockSubject[] subjects = choice.OfDetails();
+        ResultBlock[] headlines = Blocks(choice.Headlines().Except(subjects), sets.Leading());
+        ResultBlock[] blocks = [.. Blocks(subjects, sets.All).Concat(headlines).Where(HasValue)];
+        IEnumerable<string[]> lines =
+            from block in blocks
+            from row in block.Rows
+            select row.Cells.Prepend(block.Title + PlainTable.GroupMark + row.Label).ToArray();
+        string[] header = ["", "value", "CI", ResultTables.Change, "CI of the change", "verdict"];
+        return new SummaryTable(Caption(blocks), header, [.. lines], [.. MethodNotes(blocks), .. KeyLegend.Of(blocks)])
+        { Blocks = blocks };
+    }
+
+    private ResultBlock[] Blocks(IEnumerable<BlockSubject> subjects, string[] shown)
+    {
+        if (result.Sets.Count > 1) return [.. subjects.Select(subject => BySet(subject, shown))];
+        return [.. subjects.GroupBy(one => PeriodMetrics.Plain(one.Metric), (metric, same) => OfOnlySet(metric, same))];
+    }
+
+    private ResultBlock BySet(BlockSubject subject, string[] shown)
+    {
+        (string metric, string condition) = subject;
+        string title = BlockTitle.Of(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
+        BlockRow[] own = [.. shown.Select(set => rows.Of(sets.Label(set), new(metric, set, condition)))];
+        return Block(metric, title, own, row => $" with {sets.Name(row.Key!.Set)}");
+    }
+
+    /// <summary>With one set, the values to compare are those of its conditions and periods.</summary>
+    private ResultBlock OfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
+    {
+        BlockRow[] own = [.. subjects.OrderBy(one => result.Conditions.ToList().IndexOf(one.Condition))
+            .Select(one => rows.Of(PlaceOf(one), new(one.Metric, result.Sets[0], one.Condition))).Where(HasValue)];
+        if (own is []) return BySet(subjects.First(), sets.All);
+        if (own is [{ Key: { } only }]) return BySet(new(only.Metric, only.Condition), sets.All);
+        string title = BlockTitle.Name(result, metric) + BlockTitle.Unit(result, metric);
+        if (!result.IsInFlowGo(result.Sets[0])) title += BlockSets.NotInFlowGo;
+        return Block(metric, title, own, row => $" ({row.Label})");
+    }
+
+    private string PlaceOf(BlockSubject subject)
+    {
+        string period = BlockTitle.When(result, subject.Metric, subject.Condition).TrimStart();
+        if (result.Conditions.Count == 1) return period;
+        string condition = BugTable.Heading(result, subject.Condition);
+        return period is "" ? condition : $"{condition}, {period}";
+    }
+
+    private ResultBlock Block(string metric, string title, BlockRow[] own, Func<BlockRow, string> nameOf)
+    {
+        bool isMedian = MetricCatalogue.Named(metric) is { IsOfWindow: false, CountsCases: false };
+        return new ResultBlock(Digits.Capitalized(title), StatisticOf(metric, isMedian), isMedian ? "90% CI" : "95% CI",
+            own, new BlockNotes(result, own, nameOf).All(isDetailed));
+    }
+
+    private string StatisticOf(string metric, bool isMedian)
+    {
+        if (metric == ScheduleDrift.Drift.Name) return "state";
+        if (result.Subject.IsOfUpgrade() && Tally.Of(metric) is not null) return "count";
+        if (BlockTitle.CountsOtherNodes(result, metric)) return "count";
+        if (result.Seeds == 1) return "value";
+        if (isMedian) return "median";
+        return MetricCatalogue.Named(ExposureFigures.Shown(result, metric)).Unit is "share" ? "share" : "mean";
+    }
+
+    private static bool HasValue(ResultBlock block) => block.Rows.Any(HasValue);
+
+    private static bool HasValue(BlockRow row) => row.Value is not BlockRows.Unmeasured;
+
+    private string Caption(ResultBlock[] blocks)
+    {
+        string caption = Count(result.Seeds, "run") + (result.Sets.Count > 1 ? " per set" : "");
+        if (MetricsOf(blocks).Any(DependsOnWindow))
+            caption += $", observed for {PeriodText.Length(result.Divergence!)}";
+        bool isCompared = blocks.SelectMany(block => block.Rows).Any(row => row.Verdict is not "");
+        return isCompared ? $"{caption}, vs {Baseline()}" : caption;
+    }
+
+    private bool DependsOnWindow(string metric) =>
+        MetricCatalogue.Named(metric).IsOfWindow && PeriodText.Over(result, metric) is not "";
+
+    private string Baseline()
+    {
+        if (result.Sets.Count == 1) return "the base case";
+        if (result.Curve is { Levels: [_, ..] } || result.Committees is not null) return "the first set at each level";
+        return sets.Name(result.Sets[0]);
+    }
+
+    private IEnumerable<string> MethodNotes(ResultBlock[] blocks)
+    {
+        ResultBlock[] medians = Array.FindAll(blocks, block => block.Statistic is "median");
+        if (medians is not [] && result.Seeds < Median.Fewest)
+            yield return $"A confidence interval of a median needs {Count(Median.Fewest, "seed")}.";
+        if (medians.SelectMany(block => block.Rows).Any(row => row.Change is not ""))
+            yield return "Paired change: the median of the differences per seed, not the difference of the medians.";
+        string[] metrics = MetricsOf(blocks);
+        bool hasWaits = metrics.Any(metric => metric.StartsWith("wait-to-", StringComparison.Ordinal));
+        if (hasWaits && metrics.Any(ClientLatencies.Has) && !ResultTables.IsAboutTransactions(result))
+            yield return ResultTables.TwoClocks;
+        if (result is { Limits.Count: > 0, Arms: [] }) yield return LimitText.Rule(result);
+    }
+
+    private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
+}

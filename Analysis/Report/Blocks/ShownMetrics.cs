@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The metrics that an answer shows, without their periods.</summary>
+internal static class ShownMetrics
+{
+    /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
+    private const int FewestUndecided = 2;
+
+    private static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
+
+    private static readonly string[] UsualInUpgrades =
+        [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+
+    /// <summary>Those under <c>decides</c>, in the written order.</summary>
+    public static string[] Deciding(ScenarioResult result) =>
+        [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain).Distinct()];
+
+    /// <summary>Those that answer the scenario's question.</summary>
+    public static string[] Asked(ScenarioResult result) => result.Subject switch
+    {
+        AnswerSubject.Price => PriceText.Metrics(result),
+        AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
+        var subject when subject.IsOfUpgrade() => OfUpgrade(result),
+        _ => OfSets(result),
+    };
+
+    /// <summary>Those that the details add under every condition.</summary>
+    public static string[] Related(ScenarioResult result, string[] asked)
+    {
+        IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
+        if (result.Arms.Count > 0) return [.. key.Union(UsualInUpgrades)];
+        return [.. key.Union(LatenciesBeside(asked).Intersect(Estimated(result)))];
+    }
+
+    /// <summary>Those that explain a finality latency among the shown ones, if delays vary.</summary>
+    public static string[] Causes(ScenarioResult result, string[] shown)
+    {
+        bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
+        if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
+        return [.. result.Causes.Select(one => PeriodMetrics.Plain(one.Metric)).Except(shown)];
+    }
+
+    /// <summary>The counts of diverged runs and starts, the deciding metrics, and what explains diverged nodes.
+    /// </summary>
+    public static string[] OfUpgrade(ScenarioResult result)
+    {
+        string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.Diverged.Name)];
+        List<string> metrics = [.. Counts(result), .. deciding];
+        if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
+        bool isExplained = HasExposure(deciding[0]) || deciding[0] == Tally.DivergedRuns.Metric;
+        if (isExplained && ExposureTable.IsInResults(result))
+            metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
+        return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric))];
+    }
+
+    public static bool IsOfNodes(string metric) =>
+        metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;
+
+    private static bool HasExposure(string metric) =>
+        IsOfNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
+
+    /// <summary>Diverged runs. A comparison that counts no other starts adds its rejoins and node upgrades.</summary>
+    private static IEnumerable<string> Counts(ScenarioResult result)
+    {
+        if (!ReadoutLeads.CountsRuns(result)) yield break;
+        yield return Tally.DivergedRuns.Metric;
+        if (result.Decision is null || ExposureTable.IsInResults(result)) yield break;
+        if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
+        foreach (RatePerCase rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade])
+        {
+            if (result.Divergence!.Arms.Any(arm => arm.Of(rate)?.Diverged.Events > 0)) yield return rate.Metric.Name;
+        }
+    }
+
+    private static string[] OfSets(ScenarioResult result)
+    {
+        string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
+        if (result.HasDefaultMetric || LoadText.Leads(result)) return [.. deciding.Union(key)];
+        if (deciding is not []) return deciding;
+
+        IEnumerable<string> expected = result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric));
+        List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
+        int count = Math.Max(FewestUndecided, named.Count);
+        // The conclusion then names the metric that differs most.
+        string[] differing = key is [] ? [.. result.DifferingMetrics().Take(1)] : [];
+        named.AddRange(differing);
+        return [.. named.Union(LatenciesBeside(named)).Intersect(Estimated(result)).Take(count + differing.Length)];
+    }
+
+    /// <summary>The p99 of each median, and the finality on the same clock.</summary>
+    private static IEnumerable<string> LatenciesBeside(IReadOnlyList<string> metrics) => metrics
+        .Select(name => name.Replace("-p50", "-p99"))
+        .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : BlockFinality);
+
+    private static IEnumerable<string> Estimated(ScenarioResult result) =>
+        result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric);
+}

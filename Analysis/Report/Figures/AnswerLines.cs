@@ -1,0 +1,32 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>An Answer has one fact per line. An indented line is an item under the heading above it.</summary>
+internal static partial class AnswerLines
+{
+    public const string Indent = "  ";
+
+    /// <summary>A heading with its items; null without any.</summary>
+    public static Prose? List(string heading, IEnumerable<Prose> items)
+    {
+        Prose[] lines = [$"{heading}:", .. items];
+        return lines is [_] ? null : Prose.Join($"\n{Indent}", lines);
+    }
+
+    public static bool IsItem(string line) => line.StartsWith(Indent, StringComparison.Ordinal);
+
+    /// <summary>The lines of a claim. Each sentence begins one.</summary>
+    public static string[] Of(string claim) => LineEnd().Split(claim);
+
+    /// <summary>A claim as running text, for places that have no room for lists.</summary>
+    public static string InOneLine(string claim)
+    {
+        if (!claim.Contains('\n')) return claim;
+        string[] sentences = claim.Replace($":\n{Indent}", ": ").Replace($"\n{Indent}", "; ").Split('\n');
+        return string.Join(' ', sentences.Select(sentence => $"{sentence.TrimEnd('.')}."));
+    }
+
+    [GeneratedRegex(@"\n|(?<=[^.]\.) (?=\S)")]
+    private static partial Regex LineEnd();
+}

@@ -1,0 +1,132 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>States a decision in one sentence. It gives the result, and no order.</summary>
+internal sealed class DecisionLine(ScenarioResult result, Decision decision, ReadoutNames names)
+{
+    public const string InFlowGo = "In today's flow-go, ";
+
+    /// <summary>Of more winners, it names the first and counts the others.</summary>
+    private const int MostWinners = 3;
+
+    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+
+    /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
+    public bool IsInFlowGo { get; init; }
+
+    private string Scope => IsInFlowGo ? InFlowGo : "";
+
+    public string Text()
+    {
+        if (decision.Outcome is DecisionOutcome.NoneEligible) return Sentence("no set qualifies");
+        if (InconclusiveText.Obstacle(result, decision) is { } obstacle) return NoVerdict(obstacle);
+        if (decision.Outcome is DecisionOutcome.Winner) return Winners();
+        if (leaders is [var only] && decision.At(SetPlace.Unbeaten).Except(leaders).ToArray() is [_, ..] others)
+            return $"{Scope}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(others)}.";
+        return decision.Outcome switch
+        {
+            DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
+            DecisionOutcome.Equivalent => $"{Scope}{names.Sets(leaders)} are equivalent.",
+            DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
+            _ => NoVerdict(Reason()),
+        };
+    }
+
+    /// <param name="clause">It does not begin with a set's name, which must keep its case.</param>
+    private string Sentence(string clause) => $"{Digits.Capitalized(Scope + clause)}.";
+
+    private string NoVerdict(string reason) => IsInFlowGo ? Sentence(reason) : $"No verdict: {reason}.";
+
+    private string InRankOrder() => OverrideText.Named(leaders, names.Set);
+
+    private string Winners()
+    {
+        if (leaders is [var only]) return Winner(only);
+        string among = AmongEligible() + Proviso();
+        if (leaders.Length <= MostWinners)
+        {
+            string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
+            return $"{Scope}{InRankOrder()} share the lead{among}{equivalent}.";
+        }
+
+        string standing = decision.AreEquivalent ? "equivalent" : "not ruled out";
+        return $"{Scope}{names.Set(leaders[0])} leads{among}; {Count(leaders.Length - 1, "more set")} are {standing}.";
+    }
+
+    private string Winner(string set)
+    {
+        string name = names.Set(set);
+        if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
+        if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
+        if (!result.MayBeBest(set)) return $"{Scope}{name} leads, but has a problem that another set avoids.";
+        if (InconclusiveText.IsLeaderCensored(result, decision))
+            return $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
+        return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
+    }
+
+    private string Qualifies() => decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
+
+    private string AmongEligible()
+    {
+        bool beatsTheRest = decision.Ranking.All(one => one.IsEligible || decision.Beats(leaders[0], one.Set));
+        return beatsTheRest ? "" : " among the sets that qualify";
+    }
+
+    /// <summary>The words without which a verdict would say too much; empty for none.</summary>
+    private string Proviso()
+    {
+        if (decision.Gains is [] && decision.Open.Any(one => one.Prevails))
+            return " if halted runs count at their worst";
+        bool hidesRareRuns = OutageText.AreRare(result) || decision.Gains.Any(gain => gain.IsMeanUnknown);
+        return hidesRareRuns && decision.Gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
+    }
+
+    /// <summary>Why the two most telling sets are not separated.</summary>
+    private string Reason()
+    {
+        if (RejoinText.LeavesNoPair(result, leaders)) return $"{Rivals()} cannot be compared";
+        if (decision is { Open: [], Gains: [] }) return "no deciding metric can compare the sets";
+        if (decision.Open.FirstOrDefault(IsCensored) is { } censored)
+            return $"the runs cannot separate {Rivals()}, because {InconclusiveText.WhyIncomplete(result, censored)}";
+        if (decision.Open.FirstOrDefault(one => one is { IsSignificant: true, MedianGain: not 0 }) is { } stalling)
+            return $"{Ahead(stalling, "ahead of")}, but stalls for longer";
+        if (decision.Gains is [var gain, ..]) return $"{Ahead(gain, "ahead of")}, but {Doubt()}";
+        if (decision.Open.All(one => one.CannotDiffer)) return $"{Pair()} cannot differ in the deciding metrics";
+        if (Likely() is { } likely) return $"{Ahead(likely, "likely better than")}, but that needs more seeds";
+        if (decision.Open.All(one => one.IsSmall)) return $"{Pair()} so far differ by less than the equivalence margin";
+        return $"{Count(result.Seeds, "seed")} cannot separate {Rivals()}";
+    }
+
+    private static bool IsCensored(Contrast one) => one.Verdict is Claim.Incomplete
+        || one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None };
+
+    /// <summary>What keeps a set with a significant gain from winning.</summary>
+    private string Doubt()
+    {
+        if (decision.Open.FirstOrDefault(one => one.IsSuspect) is { } loss)
+            return $"may be worse in {BlockTitle.Of(result, loss.Metric, loss.Condition)}";
+        return decision.FailsMore.Any(one => one.Set == decision.Leader) ? "its upgrade fails more often"
+            : "takes longer to settle";
+    }
+
+    /// <summary>A likely gain that no suspected loss offsets; null for none.</summary>
+    private Contrast? Likely()
+    {
+        Contrast[] both = [.. decision.Open, .. decision.Open.Select(one => one.Reversed)];
+        return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
+            && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
+    }
+
+    private string Ahead(Contrast pair, string relation)
+    {
+        if (pair.MedianGain < 0) pair = pair.Reversed;
+        return $"{names.Set(pair.Set)} is {relation} {names.Set(pair.Reference)}";
+    }
+
+    private string Pair() => names.Sets([decision.Leader!, decision.Reference!]);
+
+    private string Rivals() => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders);
+}

@@ -1,0 +1,152 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells how often nodes diverged with each of several sets, and with which sets none did.</summary>
+/// <param name="nameOf">An arm's set, as the text names it.</param>
+internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
+{
+    private const int MostSets = 5, FewestSpared = 2;
+
+    private static readonly (Tally Tally, string Predicate)[] Harms =
+        [(Tally.Halts, "halted"), (Tally.IncorrectSeals, "sealed an incorrect result")];
+
+    /// <summary>The kinds of start to count, such as rejoins.</summary>
+    private Tally[] Starts { get; init; } = [];
+
+    private IReadOnlyList<string> Deciding { get; init; } = [];
+
+    /// <summary>The sets that the Answer goes on to name.</summary>
+    private IReadOnlyList<string?> Preferred { get; init; } = [];
+
+    /// <summary>Each set under its worst condition.</summary>
+    private DivergenceArm[] Sets => field ??=
+        [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, own) => own.MaxBy(Gravity)!)];
+
+    private DivergenceArm[] Diverged => Array.FindAll(Sets, HasDiverged);
+
+    private DivergenceArm[] Clean => Array.FindAll(Sets, arm => !HasDiverged(arm) && !IsOpen(arm));
+
+    /// <summary>The diverged sets that get a line. They include the worst and the best.</summary>
+    private DivergenceArm[] Listed
+    {
+        get
+        {
+            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Gravity)];
+            int room = MostSets - Math.Min(FewestSpared, Sets.Length - worstFirst.Length);
+            DivergenceArm[] byInterest =
+                [worstFirst[0], worstFirst[^1], .. worstFirst.OrderBy(arm => !Preferred.Contains(arm.Set))];
+            return [.. Diverged.Intersect(byInterest.Distinct().Take(room))];
+        }
+    }
+
+    /// <summary>The sets in which no node diverged under any condition.</summary>
+    public IEnumerable<string> Spared => Clean.Select(arm => arm.Set);
+
+    /// <summary>The codes of the problems whose counts the lines give in full.</summary>
+    public string[] ToldProblems => [.. Harms.Select(harm => harm.Tally)
+        .Where(tally => !rates.Arms.Except(Listed).Any(arm => Occurs(tally, arm)))
+        .Where(tally => Listed.Any(arm => Occurs(tally, arm))).Select(tally => tally.Code!)];
+
+    /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
+    public static DivergenceCounts? Of(ScenarioResult result, ReadoutNames names)
+    {
+        if (result.Sets.Count < 2 || !ReadoutLeads.CountsRuns(result)) return null;
+        if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
+        return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
+        {
+            Starts = [.. ShownMetrics.OfUpgrade(result).Select(Tally.Of).Where(one => one?.Rate is not null)!],
+            Deciding = result.Decides,
+            Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
+        };
+    }
+
+    public Prose Text()
+    {
+        Prose?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)), WithoutDivergence(), Unknown(), BaseCase()];
+        return Prose.Join("\n", lines.OfType<Prose>());
+    }
+
+    private string Heading()
+    {
+        // If starts recur at random, a longer window adds harmless ones to the total.
+        bool needsWindow = Starts.Any(tally =>
+            tally.Rate!.DependsOnWindow && Listed.Any(arm => arm.Returns is null && Occurs(tally, arm)));
+        string start = needsWindow ? $"Within {PeriodText.Length(rates)}, nodes diverged" : "Nodes diverged";
+        string sets = Diverged.Length == Sets.Length ? "every set" : Count(Diverged.Length, "set");
+        if (Listed.Length < Diverged.Length) return $"{start} with {sets}, of which these include the worst and best";
+        if (Diverged.Length == Sets.Length) return $"{start} with {sets}";
+        return $"{start} with {Joined(Listed.Select(nameOf), "and")}";
+    }
+
+    private Prose Item(DivergenceArm arm)
+    {
+        Tally[] starts = Array.FindAll(Starts, tally => Occurs(tally, arm));
+        List<Prose> facts = [];
+        if (Deciding.Contains(Tally.DivergedRuns.Metric) || !starts.Any(tally => Deciding.Contains(tally.Metric)))
+            facts.Add(Tally.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
+        facts.AddRange(starts.Select(tally => tally.Words(arm) + CalculatedRisk(tally, arm)));
+        foreach ((Tally tally, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
+            facts.Add($"{tally.Words(arm)} {predicate}");
+        return $"{nameOf(arm)}{Condition(arm)}: {Prose.Join("; ", facts)}";
+    }
+
+    private static Prose CalculatedRisk(Tally tally, DivergenceArm arm)
+    {
+        if (ResultCells.CalculatedRisk(tally.Rate!, arm) is not { } risk) return "";
+        return $" (calculated risk: {risk.Words})";
+    }
+
+    private string Condition(DivergenceArm arm)
+    {
+        DivergenceArm[] own = [.. rates.Arms.Where(one => one.Set == arm.Set)];
+        if (own.Length == 1) return "";
+        string where = arm.Condition is null ? "in the base case" : $"under '{arm.Condition}'";
+        return own.Count(HasDiverged) > 1 ? $", at worst {where}" : $" {where}";
+    }
+
+    private string? WithoutDivergence()
+    {
+        if (Clean is []) return null;
+        int room = MostSets - Listed.Length;
+        IEnumerable<DivergenceArm> named = Clean.OrderBy(arm => !Preferred.Contains(arm.Set)).Take(room);
+        List<string> names =
+            [.. Clean.Intersect(named).Select(arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""))];
+        if (Clean.Length > room) names.Add(Count(Clean.Length - room, "more set"));
+        string each = Clean.Length > 1 ? " each" : "";
+        return $"No node diverged with {Joined(names, "or")}, in {Count(Clean.Min(arm => arm.Runs), "run")}{each}.";
+    }
+
+    private string? Unknown()
+    {
+        DivergenceArm[] open = Array.FindAll(Sets, arm => !HasDiverged(arm) && IsOpen(arm));
+        if (open is []) return null;
+        return $"It is unknown how often nodes diverge with {OverrideText.Named(open, nameOf)}: a halt, or the end of "
+            + "the observed period, came first.";
+    }
+
+    private string? BaseCase()
+    {
+        ILookup<bool, DivergenceArm> isBase = rates.Arms.ToLookup(arm => arm.Condition is null);
+        if (isBase.Count < 2 || isBase[true].Any(arm => HasDiverged(arm) || IsOpen(arm) || IsLucky(arm))) return null;
+        bool areBugs = !isBase[true].Any(arm => arm.HasBug) && isBase[false].All(arm => arm.HasBug);
+        return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
+    }
+
+    private static (double Runs, double Nodes, int Harms, bool IsOpen, bool IsLucky) Gravity(DivergenceArm arm)
+    {
+        double nodes = arm.Roles.Sum(role => role.Nodes.Events);
+        return ((double)arm.RunsWithDivergence.Events / arm.Runs, nodes / arm.Runs,
+            HasDiverged(arm) ? arm.RunsHarmed : 0, IsOpen(arm), IsLucky(arm));
+    }
+
+    private static bool Occurs(Tally tally, DivergenceArm arm) => tally.In(arm)?.Events > 0;
+
+    private static bool HasDiverged(DivergenceArm arm) => Occurs(Tally.DivergedRuns, arm);
+
+    private static bool IsOpen(DivergenceArm arm) => Tally.DivergedRuns.MayHideEvents(arm);
+
+    private static bool IsLucky(DivergenceArm arm) => UpgradeFindings.Unharmed(arm) > 0;
+}

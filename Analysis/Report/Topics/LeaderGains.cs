@@ -1,0 +1,125 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What speaks for the leading sets, with a line for each deciding metric. Without a significant gain, it
+/// gives the range of the values instead.</summary>
+internal sealed class LeaderGains(ScenarioResult result, Decision decision)
+{
+    private const int MostLines = 4;
+
+    private readonly ResultCells cells = new(result);
+    private readonly MetricLead[] leads = [.. ReadoutLeads.Of(result, decision)];
+    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+
+    /// <summary>The codes of the problems whose counts open the Answer.</summary>
+    public IReadOnlyList<string> Counted { get; init; } = [];
+
+    /// <summary>The comparisons whose values the lines give.</summary>
+    public Contrast[] Quoted => field ??=
+        [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MostLines)];
+
+    /// <summary>The sets that look good in the lines.</summary>
+    public IEnumerable<string> Praised =>
+        Quoted.Select(gain => gain.Set).Concat(Ranged().Where(IsAhead).Select(lead => lead.Set));
+
+    public IEnumerable<Prose> Lists(ReadoutNames names)
+    {
+        foreach (IGrouping<string, Contrast> own in Quoted.GroupBy(gain => gain.Set))
+            yield return AnswerLines.List($"For {names.Set(own.Key)}", own.Select(gain => Gain(gain, names)))!;
+        IEnumerable<Prose> ranges = Ranged().Select(lead => Range(lead, names)).OfType<Prose>();
+        if (AnswerLines.List("Range", ranges) is { } list) yield return list;
+    }
+
+    /// <summary>Both sets' values, as in <c>median finality: 1.92 s, vs 2.66 s with defaults</c>.</summary>
+    public static Prose Values(ScenarioResult result, Contrast pair, ReadoutNames names)
+    {
+        ResultCells cells = new(result);
+        Prose own = cells.Words(pair.Metric, pair.Set, pair.Condition);
+        Prose other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
+        string title = BlockTitle.Of(result, pair.Metric, pair.Condition);
+        return $"{title}: {own}, vs {other} with {names.Set(pair.Reference)}";
+    }
+
+    private Prose Gain(Contrast gain, ReadoutNames names)
+    {
+        Prose values = Values(result, gain, names);
+        if (gain.IsMixed) return values + " (but rare runs reverse this on average)";
+        bool areReversed = (gain.Compared.Set?.Value - gain.Compared.Reference?.Value) * gain.MeanDifference < 0;
+        return areReversed && gain.IsGain ? values + " (but better when paired by seed)" : values;
+    }
+
+    /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere, as a weak
+    /// rival would flatter the leader.</summary>
+    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUntold)
+        .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
+        .Select(same => same.MinBy(gain => (Array.IndexOf(leaders, gain.Set), !IsOverBaseline(gain)))!);
+
+    /// <summary>Where each side of a trade-off beats another. Every side gets a line before any gets a second.
+    /// </summary>
+    private IEnumerable<Contrast> OfEachSide()
+    {
+        IEnumerable<Contrast> advantages =
+            from lead in leads
+            from own in GainsIn(lead).Where(IsUntold).GroupBy(gain => gain.Set)
+            let overRival = own.FirstOrDefault(gain => leaders.Contains(gain.Reference))
+            where overRival is not null
+            orderby own.Key != lead.Set
+            select (Gain: own.FirstOrDefault(IsOverBaseline, overRival), lead) into found
+            group found by found.Gain.Set into side
+            from found in side.Where((one, i) => i == 0 || one.lead.Set == side.Key)
+            select found.Gain;
+        return advantages.DistinctBy(gain => (gain.Set, PeriodMetrics.Plain(gain.Metric)))
+            .GroupBy(gain => gain.Set).SelectMany(side => side.Index())
+            .OrderBy(line => (line.Index, Array.IndexOf(leaders, line.Item.Set))).Select(line => line.Item);
+    }
+
+    /// <summary>The leaders' significant gains in the metric and condition of a lead.</summary>
+    private IEnumerable<Contrast> GainsIn(MetricLead lead)
+    {
+        IEnumerable<Contrast> tested = result.Verdicts.Concat(decision.Gains).Concat(decision.Costs)
+            .Where(one => (one.Metric, one.Condition) == (lead.Metric, lead.Condition));
+        HashSet<string> rivals = [.. decision.Ranking.Select(one => one.Set)];
+        return lead.All.Concat(tested).SelectMany(one => (Contrast[])[one, one.Reversed])
+            .Where(one => leaders.Contains(one.Set) && rivals.Contains(one.Reference))
+            .Where(one => one.Prevails && !(one.IsMixed && one.MedianGain < 0));
+    }
+
+    private bool IsOverBaseline(Contrast gain) => gain.Reference == result.Sets[0];
+
+    /// <summary>The counts that open a study of divergence do not say how many of a leader's nodes diverged.</summary>
+    private bool IsUntold(Contrast gain) =>
+        !IsCounted(gain.Metric) || (Tally.Of(gain.Metric) is null && gain.SetValue > 0);
+
+    private bool IsCounted(string metric)
+    {
+        if (Tally.Of(metric)?.Code is { } code) return Counted.Contains(code);
+        return ReadoutLeads.CountsRuns(result) && ReadoutLeads.IsOfDivergence(metric);
+    }
+
+    /// <summary>For each metric, the period and condition with the largest difference.</summary>
+    private IEnumerable<MetricLead> Ranged()
+    {
+        if (Quoted is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
+        return leads.Where(lead => !IsCounted(lead.Metric)).GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
+            .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MostLines);
+    }
+
+    private static bool IsAhead(MetricLead lead) => lead.All.Any(one => one.MedianGain > 0) || lead.Wins.Any();
+
+    private Prose? Range(MetricLead lead, ReadoutNames names)
+    {
+        var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
+                      let cell = cells.Of(lead.Metric, set, lead.Condition)
+                      where cell is not null
+                      orderby cell.Figure?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
+                      select (Set: set, cell.Words)).ToArray();
+        if (values is []) return null;
+        var (low, high) = (values[0], values[^1]);
+        Prose start = $"{BlockTitle.Of(result, lead.Metric, lead.Condition)}: {low.Words} with ";
+        if (values.Any(one => !one.Words.Equals(low.Words)))
+            return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
+        return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(one => one.Set)));
+    }
+}

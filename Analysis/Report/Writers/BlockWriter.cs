@@ -1,0 +1,63 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Lays out blocks under one line of headings. No cell wraps: a name that does not fit gets its own line.
+/// </summary>
+internal sealed class BlockWriter
+{
+    private const string Gap = "  ", RowIndent = "    ";
+
+    private readonly TextWriter text;
+    private readonly int width, labelWidth;
+    private readonly (int At, int Width)[] columns;
+
+    private BlockWriter(TextWriter text, ResultBlock[] blocks, int width)
+    {
+        (this.text, this.width) = (text, width);
+        BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
+        string[][] lines = [blocks[0].Headings, .. rows.Select(row => row.Cells)];
+        columns = [.. ResultBlock.FilledColumns(blocks).Select(at => (at, lines.Max(line => line[at].Length)))];
+        int room = width - RowIndent.Length - columns.Sum(column => Gap.Length + column.Width);
+        labelWidth = rows.Select(row => row.Label.Length).Where(length => length <= room).DefaultIfEmpty().Max();
+    }
+
+    /// <summary>The headings recur only where the statistic changes.</summary>
+    public static void Write(TextWriter text, IReadOnlyList<ResultBlock> blocks, int width)
+    {
+        for (int first = 0; first < blocks.Count;)
+        {
+            string[] headings = blocks[first].Headings;
+            ResultBlock[] alike = [.. blocks.Skip(first).TakeWhile(block => block.Headings.SequenceEqual(headings))];
+            BlockWriter writer = new(text, alike, width);
+            writer.WriteRow("", headings, Tone.Plain);
+            foreach (ResultBlock block in alike) writer.WriteBlock(block);
+            first += alike.Length;
+        }
+    }
+
+    private void WriteBlock(ResultBlock block)
+    {
+        WriteProse(Gap + block.Title, Gap);
+        foreach (BlockRow row in block.Rows)
+        {
+            bool fits = row.Label.Length <= labelWidth;
+            if (!fits) WriteProse(RowIndent + row.Label, RowIndent);
+            WriteRow(fits ? row.Label : "", row.Cells, row.Tone);
+        }
+
+        foreach (string note in block.Notes) WriteProse(RowIndent + note, RowIndent + Gap);
+    }
+
+    private void WriteRow(string label, string[] cells, Tone tone)
+    {
+        IEnumerable<string> padded = columns.Select(column =>
+            column.At is BlockRow.VerdictColumn ? cells[column.At] : cells[column.At].PadLeft(column.Width));
+        text.Write(RowIndent + label.PadRight(labelWidth) + Gap);
+        StatementWriter.Write(text, string.Join(Gap, padded).TrimEnd(), tone);
+        text.Write("\n");
+    }
+
+    private void WriteProse(string line, string indent) =>
+        StatementWriter.WriteLine(text, line, Tone.Plain, width, indent);
+}
