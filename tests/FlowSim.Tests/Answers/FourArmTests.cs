@@ -31,9 +31,8 @@ public sealed class FourArmTests
 
     [Test]
     public void Each_arm_has_its_count_of_runs_with_a_divergence() => Assert.That(
-        FrequencyText.Of(Rates(1, 19, 2, 20)),
-        Is.EqualTo("Nodes diverged in 20 of 20 runs with d, in 19 of 20 with b, in 2 of 20 with c, "
-            + "and in 1 of 20 with a."));
+        AnswerLines.Of(FrequencyText.Of(Rates(1, 19, 2, 20)).Text).Where(AnswerLines.IsItem),
+        Is.EqualTo(["  a: 1 of 20 runs", "  b: 19 of 20 runs", "  c: 2 of 20 runs", "  d: 20 of 20 runs"]));
 
     [TestCase(true, "none"), TestCase(false, "an unknown number")]
     public void A_censored_zero_is_unknown_unless_the_plan_rules_divergence_out(bool isRuledOut, string words)
@@ -44,7 +43,7 @@ public sealed class FourArmTests
         { ByConstruction = isRuledOut ? StructuralZero.SameRules : null };
         rates = rates with { Arms = [rates.Arms[0] with { Roles = [role with { Kinds = [zero] }] }] };
 
-        Assert.That(new FrequencyText(rates, Tally.Of("diverged-per-node-upgrade")!, arm => arm.Set).Sentences(),
+        Assert.That(new FrequencyText(rates, Tally.Of("diverged-per-node-upgrade")!).Sentences(),
             Is.EqualTo($"Execution nodes diverged in {words} of 2 node upgrades."));
     }
 

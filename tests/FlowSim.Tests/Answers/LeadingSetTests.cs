@@ -7,19 +7,15 @@ public sealed class LeadingSetTests
 {
     private const string P50 = "wait-to-finality-p50", View = "mean-view-time", Rate = "block-rate";
 
-    [TestCase(0.02, 0.01, true, TestName = "Leaders_within_the_margin_are_close")]
-    [TestCase(0.07, 0.1, true, TestName = "Leaders_are_close_beside_a_large_gain")]
-    [TestCase(0.02, 0.9, false, TestName = "Leaders_with_a_wide_interval_are_not_close")]
-    [TestCase(0.6, 0.01, false, TestName = "A_beaten_set_is_not_close")]
-    public void Closeness(double gap, double noise, bool isClose)
-    {
-        ScenarioResult result = WithRival(seed => 2 + gap + (seed % 2 == 0 ? noise : -noise));
-        Assert.That(CloseLeaders.Of(result)?.Sets, isClose ? Is.EqualTo(["a", "b"]) : Is.Null);
-    }
+    [TestCase(0.02, 0.01, "small")]
+    [TestCase(0.02, 0.9, "inconclusive")]
+    [TestCase(0.6, 0.01, "worse")]
+    public void A_change_is_small_only_if_its_interval_is_within_the_margin(double gap, double noise, string verdict) =>
+        Assert.That(VerdictOnRival(seed => 2 + gap + (seed % 2 == 0 ? noise : -noise)), Is.EqualTo(verdict));
 
     [Test]
     public void A_rare_loss_is_no_small_difference() =>
-        Assert.That(CloseLeaders.Of(WithRival(seed => seed == 0 ? 5 : 2.02)), Is.Null);
+        Assert.That(VerdictOnRival(seed => seed == 0 ? 5 : 2.02), Is.EqualTo("inconclusive"));
 
     [TestCase(800, 0.5, "mean-view-time LargeChange")]
     [TestCase(500, 0.5, "block-rate MoreBlocks")]
@@ -76,15 +72,14 @@ public sealed class LeadingSetTests
                     flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
             """).Scenarios[0];
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.Contain("latency than today"));
-        string close = statement.Details.Single(one => one.Contains("is close to"));
-        Assert.That(close, Does.Contain("share epoch.target-view-time 600ms, and differ only in hot"));
+        Assert.That(statement.Conclusion, Does.Contain("share the lead").And.Contain(" s with today"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (ClaimRank rank in (ClaimRank[])[ClaimRank.Drawback, ClaimRank.Outline])
-            Assert.That(statement.At(rank), Has.One.Match(@"of \S+ and \S+: 33% more blocks"));
+            Assert.That(statement.At(rank), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));
         Assert.That(result.Drawbacks.Select(one => one.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
     }
 
-    private static ScenarioResult WithRival(Func<int, double> latency) => SetEvaluation.Of(Judged([P50],
-        Set("today", (P50, 3)), Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])));
+    private static string VerdictOnRival(Func<int, double> latency) =>
+        SetEvaluation.Of(Judged([P50], Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])))
+            .PartsShown().Results!.Blocks.Single().Rows[1].Verdict;
 }

@@ -11,36 +11,34 @@ public sealed class ReadoutTests
         [Exact("today", (P50, 4), (P99, 8)), Exact("a", (P50, 1), (P99, 7)), Exact("b", (P50, 2), (P99, 6))];
 
     [Test]
-    public void Each_metric_has_a_sentence_and_a_column_in_the_written_order([Values] bool isReversed)
+    public void Each_metric_has_a_line_and_a_block_in_the_written_order([Values] bool isReversed)
     {
         AnswerParts parts = PartsOf(Judged(InOrder(P50, P99), TradeOff));
 
-        Assert.That(parts.Answer, Is.EqualTo([string.Join(' ', InOrder(
-            "a has the lowest median finality latency: 1.00 s, vs 4.00 s with today.",
-            "b has the lowest p99 finality latency: 6.00 s, vs 8.00 s with today."))]));
-        Assert.That(parts.Results!.Columns.Select(column => column.Metric), Is.EqualTo(InOrder(P50, P99)));
+        Assert.That(parts.Answer.Skip(1).Chunk(2).Take(2).Select(list => list[0] + list[1]), Is.EquivalentTo([
+            "For a:  median finality: 1.00 s, vs 4.00 s with today",
+            "For b:  p99 finality: 6.00 s, vs 8.00 s with today"]));
+        Assert.That(parts.Results!.Blocks.Metrics(), Is.EqualTo(InOrder(P50, P99)));
 
         string[] InOrder(string first, string second) => isReversed ? [second, first] : [first, second];
     }
 
     [Test]
-    public void Results_gives_the_changes_and_marks_the_best_cell_of_each_metric()
+    public void Results_gives_each_change_with_its_verdict()
     {
         KeyTable results = PartsOf(Judged([P50, P99], TradeOff)).Results!;
 
-        Assert.That(results.Columns[0].Cells.Select(cell => cell.Change), Is.EqualTo(["", "-75%", "-50%"]));
-        Assert.That(results.Columns.SelectMany(column => column.Cells, (_, cell) => cell.IsBest),
-            Is.EqualTo([false, true, false, false, false, true]));
+        Assert.That(results.Blocks[0].Rows.Select(row => (row.Change, row.Verdict)),
+            Is.EqualTo([("", ""), ("-75%", "better"), ("-50%", "better")]));
     }
 
     [Test]
-    public void A_set_that_beats_only_the_baseline_has_no_mark()
+    public void A_set_that_beats_only_the_baseline_is_not_best()
     {
         AnswerParts parts =
             PartsOf(Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2)), Exact("b", (P50, 2.01))));
 
-        Assert.That(parts.Results!.Columns[0].Cells.Select(cell => cell.IsBest), Has.All.False);
-        Assert.That(parts.Answer, Has.None.Contains("lowest"));
+        Assert.That(parts.Answer[0], Is.EqualTo("a and b share the lead in typical runs."));
     }
 
     [Test]
@@ -48,8 +46,8 @@ public sealed class ReadoutTests
     {
         AnswerParts parts = PartsOf(Judged([P50, P99], [.. TradeOff.Select(runs => runs[..3])]));
 
-        Assert.That(parts.Answer.Single().Split("seeds"), Has.Length.EqualTo(2));
-        Assert.That(parts.Answer[0], Does.EndWith("3 seeds cannot separate the sets.").And.Not.Contain("lowest"));
+        Assert.That(parts.Answer, Has.One.Contains("seeds").And.None.StartsWith("For "));
+        Assert.That(parts.Answer[0], Is.EqualTo("No verdict: 3 seeds cannot separate the sets."));
     }
 
     [Test]
@@ -66,14 +64,15 @@ public sealed class ReadoutTests
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
 
-        Assert.That(parts.Answer[0], Does.StartWith("Of the eligible sets, a has the lowest")
-            .And.EndWith("fast breaks the limit on local timeouts."));
-        Assert.That(parts.Results!.Columns[0].Cells.Select(cell => cell.IsBest), Is.EqualTo([false, true, false]));
+        Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
+        Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));
+        Assert.That(parts.Results!.Blocks[0].Rows.Select(row => row.Label),
+            Is.EqualTo(["today", "a", "fast (ruled out)"]));
     }
 
-    [TestCase(30, "Only today is eligible. Median finality latency is 3.00 s with today, vs 1.00 s with a (not elig")]
-    [TestCase(1, "No set meets the limit on local timeouts. a has the lowest")]
-    public void Limits_that_leave_one_set_or_none_come_first(double most, string expected)
+    [TestCase(30, "Only today qualifies.", "a")]
+    [TestCase(1, "No set qualifies.", "every set")]
+    public void Limits_that_leave_one_set_or_none_come_first(double most, string expected, string ruledOut)
     {
         Measurement[] runs = [.. Exact("today", (P50, 3), (Timeouts, 5)), .. Exact("a", (P50, 1), (Timeouts, 90))];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
@@ -82,34 +81,37 @@ public sealed class ReadoutTests
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
 
-        Assert.That(parts.Answer[0], Does.StartWith(expected));
-        Assert.That(parts.Answer[0].Split("the limit"), Has.Length.EqualTo(2));
-        Assert.That(parts.Results!.Columns[0].Cells.Select(cell => cell.IsBest), Has.All.False);
+        Assert.That(parts.Answer[0], Is.EqualTo(expected));
+        Assert.That(parts.Answer.Where(line => line.Contains("limit")),
+            Is.EqualTo([$"Ruled out: {ruledOut} (limit on local timeouts)"]));
+        Assert.That(parts.Answer, Has.One.Contains("1.00 s with a").And.None.StartsWith("For "));
     }
 
-    [TestCase(1, "a has the lowest median finality latency under every condition: 2.00 s in the base case, vs 3.00")]
-    [TestCase(9, "today has the lowest median finality latency under condition 'slow': 5.00 s, vs 9.00 s with a.")]
-    public void Conditions_share_a_sentence_only_if_they_share_the_leader(double slow, string expected)
+    [TestCase(1)]
+    [TestCase(9, "  median finality (slow): 5.00 s, vs 9.00 s with a")]
+    public void A_condition_adds_a_line_only_if_it_has_another_leader(double slow, params string[] added)
     {
         JudgedStudy judged = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
         {
             Conditions = [new("slow", Judged([P50], Exact("today", (P50, 5)), Exact("a", (P50, slow))))],
         };
 
-        Assert.That(PartsOf(judged).Answer.Single(), Does.Contain(expected));
+        Assert.That(PartsOf(judged).Answer.Where(AnswerLines.IsItem),
+            Is.EquivalentTo(added.Append("  median finality (base case): 2.00 s, vs 3.00 s with today")));
     }
 
     [Test]
-    public void A_cost_gets_a_column_and_a_mechanism_stays_in_the_details()
+    public void A_cost_gets_a_line_and_a_mechanism_stays_in_the_details()
     {
         const string PerBlock = "finality-p50";
         Statement said = ResultText.Of(SetEvaluation.Of(Judged([P50],
             Exact("today", (P50, 3), (Timeouts, 100), (PerBlock, 1)),
             Exact("a", (P50, 2), (Timeouts, 300), (PerBlock, 2)))));
 
-        Assert.That(said.Parts.Answer[^1],
-            Is.EqualTo("Drawback of a: local timeouts 300 per 1000, vs 100 per 1000 with today."));
-        Assert.That(said.Parts.Results!.Columns[^1].Cells[1].Text, Is.EqualTo("300 +200%"));
+        Assert.That(said.Parts.Answer.TakeLast(2),
+            Is.EqualTo(["Against a:", "  local timeouts: 300 per 1000, vs 100 per 1000 with today"]));
+        BlockRow cost = said.Appendix.Blocks.RowsOf(Timeouts)[1];
+        Assert.That((cost.Value, cost.Change, cost.Verdict), Is.EqualTo(("300", "+200", "worse")));
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
 

@@ -28,8 +28,8 @@ public sealed class ShortAnswerTests
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
-        foreach (string claim in statement.At(ClaimRank.Conclusion, ClaimRank.Qualifier, ClaimRank.Caveat))
-            Assert.That(said, Does.Contain(Flat(claim)));
+        foreach (AnswerClaim claim in statement.Of(ClaimRank.Conclusion, ClaimRank.Qualifier, ClaimRank.Caveat))
+            Assert.That(said, Does.Contain(Flat(claim.Sentence)));
         foreach (Diagnostic finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
     }
 
@@ -48,9 +48,8 @@ public sealed class ShortAnswerTests
             Assert.That(cells, Has.One.StartsWith("-2.00").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
-        Assert.That(said,
-            Does.Contain("-2.00 s (-2.00 to -1.00) -33%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
-        Assert.That(result.PartsShown().Results!.Rows[1].Cells[1].Text, Does.StartWith("-2.00 s ("));
+        Assert.That(said, Does.Contain("-33%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
+        Assert.That(result.PartsShown().Results!.Blocks[0].Rows[1].Change, Is.EqualTo("-33%"));
     }
 
     [Test]
@@ -74,7 +73,9 @@ public sealed class ShortAnswerTests
             columns);
         Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
         Assert.That(Flat(said), Does.Contain($"sa: {text}"));
-        foreach (string set in result.Sets) Assert.That(said, Does.Contain($"\n  {set}  "));
+        foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
+        Assert.That(said, Does.Contain("The details have 5 more sets."));
+        Assert.That(ResultText.Of(result).Appendix.Blocks[0].Rows.Select(row => row.Label), Is.EqualTo(result.Sets));
     }
 
     [Test, Long]
@@ -88,14 +89,14 @@ public sealed class ShortAnswerTests
         Assert.That(story.LabelsOfProblem("halt"), Has.One.StartWith("cause: "));
         using Tiny calm = new(Study);
         calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
-        Assert.That(calm.PartsShown().Answer[0], Does.Contain("No node diverged"));
+        Assert.That(calm.PartsShown().Answer, Has.One.Contain("No node diverged"));
 
         string notes = tiny.AsTyped("run").Error;
         PageAnswer all = tiny.PartsShown();
-        Assert.That(all.Results!.Rows.Select(row => row.Label),
-            Is.EqualTo(["protocol-version (not in flow-go)", "rolling"]));
-        Assert.That(all.Results.Rows[0].Cells[1].Text, Is.EqualTo(DivergenceRows.Zero));
-        Assert.That(all.Results.Rows[1].Cells[1].Bar!.Low, Is.Positive);
+        IReadOnlyList<BlockRow> rows = all.Results!.Blocks[1].Rows;
+        Assert.That(rows.Select(row => row.Label), Is.EqualTo(["protocol-version°", "rolling"]));
+        Assert.That(rows[0].Interval, Is.EqualTo(DivergenceRows.ZeroMark));
+        Assert.That(rows[1].Bar!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
         Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
         Assert.That(all.Assumptions.Single(row => row.Label is "release").Text,
@@ -104,13 +105,13 @@ public sealed class ShortAnswerTests
     }
 
     [Test, Long]
-    public void A_node_that_diverges_on_the_old_version_is_in_a_column()
+    public void A_node_that_diverges_on_the_old_version_is_in_a_block()
     {
         using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("old version"));
-        Assert.That(answer.Results!.Rows.Single().Cells[1].Bar!.Value, Is.EqualTo(1));
+        Assert.That(answer.Results!.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

@@ -19,6 +19,14 @@ internal static class ShownParts
     public static PageAnswer PartsShown(this Tiny tiny) =>
         tiny.Html().GetProperty("parts").Deserialize<PageAnswer>(JsonSerializerOptions.Web)!;
 
+    /// <summary>The metric of each block, with its period.</summary>
+    public static string[] Metrics(this IEnumerable<ResultBlock> blocks) =>
+        [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
+
+    /// <summary>A metric's rows, under all conditions.</summary>
+    public static BlockRow[] RowsOf(this IEnumerable<ResultBlock> blocks, string metric) =>
+        [.. blocks.SelectMany(block => block.Rows).Where(row => row.Key!.Metric == metric)];
+
     /// <summary>A finding's counts, such as <c>rolling base case: 2</c>.</summary>
     public static string[] AffectedBy(this PageAnswer answer, string code) =>
     [

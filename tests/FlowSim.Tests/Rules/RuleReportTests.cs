@@ -62,9 +62,8 @@ public sealed class RuleReportTests
     {
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: a }, { name: b, rules: "
             + "{ broadcast-qc: true } }, { name: c, rules: { leaders: reputation } } ]")).Scenarios[0];
-        string lost = new Digits("lost-views", [0.2]).ComparedLabel;
-        Assert.That(ResultTables.Of(result)[^1].Rows.Select(row => (row[0], row[3])),
-            Has.Member((lost, "c")));
+        Assert.That(ResultBlocks.Details(result).Blocks.SelectMany(block => block.Rows, (_, row) => row.Key),
+            Has.Member(new EstimateKey("lost-views", "c", result.Conditions[0])));
     }
 
     private sealed class AntiWindup : IViewTimeRule

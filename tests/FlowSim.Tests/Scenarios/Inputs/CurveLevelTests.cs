@@ -77,10 +77,11 @@ public sealed class CurveLevelTests
 
         static double?[] Delay(string duration)
         {
-            KeyTable table = ResultText.Of(Run($"duration: {duration}", "sweep: { slow-link.extra: [1ms, 200ms] }",
-                "faults: [{ slow-link: { extra: 50ms }, during: 1m..2m }]")).Parts.Results!;
-            return [.. table.Columns.Single(one => one.Metric is "publication-delay-p50").Cells
-                .Where((_, row) => table.Columns[0].Cells[row].Text is "during").Select(cell => cell.Figure?.Value)];
+            Statement said = ResultText.Of(Run($"duration: {duration}", "sweep: { slow-link.extra: [1ms, 200ms] }",
+                "faults: [{ slow-link: { extra: 50ms }, during: 1m..2m }]"));
+            string metric = PeriodMetrics.In("publication-delay-p50", Period.During).Name;
+            return [.. said.Parts.Results!.Blocks.SelectMany(block => block.Rows)
+                .Where(row => row.Key!.Metric == metric).Select(row => row.Bar?.Value)];
         }
     }
 

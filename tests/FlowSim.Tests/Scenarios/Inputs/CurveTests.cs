@@ -107,7 +107,7 @@ public sealed class CurveTests
     {
         string[] causes = ["publication-delay-p50", "finality-p50"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
-        Assert.That(ResultText.Of(result).Parts.Results!.Columns.Select(one => one.Metric)
+        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(one => PeriodMetrics.Plain(one.Rows[0].Key!.Metric))
             .Intersect(causes), Is.EqualTo(areShown ? causes : []));
         if (!areShown) return;
         using StringWriter csv = new();
