@@ -41,6 +41,6 @@ internal static class Disturbed
     public static Contrast Change(this ScenarioResult result, string metric, string set) =>
         result.Find(metric, set)!.VersusBaseline!;
 
-    public static IEnumerable<string> PeriodCells(this ScenarioResult result) =>
-        result.Parts().Results!.Columns.First(one => one.Heading is PeriodRows.Heading).Cells.Select(cell => cell.Text);
+    public static IEnumerable<string> Titles(this ScenarioResult result) =>
+        result.Parts().Results!.Blocks.Select(block => block.Title);
 }

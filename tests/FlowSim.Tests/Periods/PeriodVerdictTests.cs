@@ -18,8 +18,11 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Decision.Gains.Single().Metric, Is.EqualTo($"{P99}:after"));
         Assert.That(result.Change(P99, "new").Difference!.Value, Is.Positive);
         Assert.That(result.PrimaryMetrics, Is.EqualTo([P99]));
-        Assert.That(result.Parts().Answer, Has.One.StartsWith("During the rollout, p99 finality latency is"));
-        Assert.That(result.PeriodCells(), Is.EqualTo(["all", "before", "during", "recovery", "after"]));
+        Assert.That(result.Parts().Answer, Has.Member("Against new:").And.One.StartsWith("  p99 finality during"));
+        Assert.That(result.Titles(),
+            Is.EqualTo(["P99 finality after the recovery", "P99 finality during the disturbance", "Recovery length"]));
+        Assert.That(ResultText.Of(result).Appendix.Blocks.Select(block => block.Rows[0].Key!.Metric),
+            Is.SupersetOf([$"{P99}:before", $"{P99}:recovery", P99]));
         Assert.That(ChangeChart.Of(result)!.Conditions[0].Facets.Single().Curves.Select(curve => curve.Set),
             Is.EqualTo(["same", "new"]));
     }
@@ -39,7 +42,7 @@ public sealed class PeriodVerdictTests
     {
         ScenarioResult result = Result($"faults: [ {Crash("0s..")} ]; {Nodes(10)}; seeds: 1..5; duration: 5m; "
             + $"decides: [{P50}]; sets: [ {{ name: same }}, {{ name: new, set-config: [ {Live("1m", "900ms")} ] }} ]");
-        Assert.That(result.PeriodCells().Last(), Is.EqualTo("after" + PeriodRows.UnsteadyMark));
+        Assert.That(result.Parts().Results!.Blocks[0].Notes, Has.One.Match(@"never settle.*: \d with new$"));
     }
 
     [Test]
@@ -49,10 +52,10 @@ public sealed class PeriodVerdictTests
         string duration = result.Parts().Next.Single(step => step.Label is "lengthen").Text.Split('\'')[1];
 
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(result.PeriodCells(), Has.Member(PeriodRows.WholeRun));
+        Assert.That(result.Titles(), Has.One.StartsWith("Median finality over"));
         ScenarioResult longer = Result($"{Wide}; {duration}; decides: [{P50}]");
         Assert.That(longer.Periods!.Select(one => one.TooShortRuns), Has.All.Zero);
-        Assert.That(longer.Parts().Answer, Has.One.StartsWith("The recovery takes"));
+        Assert.That(longer.Titles(), Has.Member("Recovery length").And.None.StartsWith("Median finality over"));
     }
 
     [Test]
@@ -110,8 +113,8 @@ public sealed class PeriodVerdictTests
             + "{ change: { switches: {} }, rollout: { roles: [consensus], over: 1m } }; duration: 10m; sets: [ "
             + $"{{ name: control }}, {{ name: wide, upgrade-study: {{ change: {{ {WideLimit} }} }} }} ]")).Scenarios[0];
         Assert.That(result.RankingMetrics, Is.EqualTo([$"{P99}:after", $"{P99}:during"]));
-        Assert.That(result.Parts().Results!.Columns.Select(column => column.Heading), Has.One.StartsWith("p99"));
-        Assert.That(result.Answer, Does.Contain("control").And.Contain("p99 finality latency after the recovery"));
+        Assert.That(result.Titles(), Has.Member("P99 finality after the recovery"));
+        Assert.That(result.Answer, Does.Contain("control").And.Contain("p99 finality after the recovery"));
     }
 
     [Test]

@@ -17,11 +17,17 @@ public sealed class ReadoutCaseTests
             "decides: [wait-to-finality-p50, recovery-time]",
             "sets: [{ name: defaults }, { name: low-gain, KI: 0.06 }, "
                 + "{ name: fast, target-view-time: 500ms, cruise-ctl-max-view-duration: 610ms }]");
-        KeyCell[] best = [.. answer.Table.Columns.SelectMany(column => column.Cells).Where(cell => cell.IsBest)];
+        (IReadOnlyList<BlockRow> latency, IReadOnlyList<BlockRow> recovery) =
+            (answer.Table.Blocks[0].Rows, answer.Table.Blocks[1].Rows);
 
-        Assert.That(best, Has.Length.EqualTo(2));
-        Assert.That(answer.Parts.Answer[0], Does.Match($"^fast has the lowest median [^:]*: {best[0].Words}, vs .* "
-            + $"low-gain has the shortest [^:]*: {best[1].Words}, vs .* with defaults.$"));
+        Assert.That(answer.Parts.Answer.Take(5), Is.EqualTo(
+        [
+            "It is a trade-off between fast and low-gain.",
+            "For fast:",
+            $"  median finality after the recovery: {latency[2].Value}, vs {latency[0].Value} with defaults",
+            "For low-gain:",
+            $"  recovery time: {recovery[1].Value}, vs {recovery[0].Value} with defaults",
+        ]));
     }
 
     [Test]
