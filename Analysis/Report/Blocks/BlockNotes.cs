@@ -16,6 +16,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     {
         List<string?> notes =
         [
+            Note("By kind of start", ByKind),
             Note("Calculated risk", CalculatedRisk),
             Note("Rare runs skew the mean", SkewedMean),
             Note("Runs with any", RunsWithAny),
@@ -40,6 +41,24 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private string? CalculatedRisk(EstimateKey key) =>
         RateMetrics.Find(key.Metric) is { } rate ? cells.CalculatedRisk(rate, key.Set, key.Condition)?.Text : null;
+
+    /// <summary>With several arms, a table of the details has the same.</summary>
+    private string? ByKind(EstimateKey key)
+    {
+        if (result.Divergence?.Arms is not [var only] || !ExposureTable.Applies(result)) return null;
+        string[] kinds = [.. from kind in new ExposureTable(result).ByKind(only)
+                             let value = PartOf(kind, key.Metric)
+                             where value is not ""
+                             select $"{kind.Label} {value}"];
+        return kinds is [] ? null : string.Join(", ", kinds);
+    }
+
+    private static string PartOf(ExposureRow kind, string metric)
+    {
+        if (ShownMetrics.IsOfNodes(metric)) return kind.Diverged.Text;
+        if (metric == ExposureMetrics.Starts.Name) return kind.Starts.Text;
+        return metric == ExposureMetrics.Risk.Metric.Name ? kind.Risk.Text : "";
+    }
 
     private string? SkewedMean(EstimateKey key)
     {

@@ -33,6 +33,7 @@ internal static class BlockTitle
     {
         if (ShownMetrics.IsOfNodes(metric) && ExposureFigures.CommonNodes(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
+        if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
         Digits names = new(metric, []);
         return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.Called.Length..];
     }

@@ -10,6 +10,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 {
+    private const string MedianLevel = "90% CI", MeanLevel = "95% CI";
+
     private readonly BlockSets sets = new(result);
     private readonly BlockRows rows = new(result, isDetailed);
     private readonly BlockChoice choice = new(result);
@@ -26,7 +28,20 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
         ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
         return new KeyTable(Caption(blocks), [], [], [.. sets.Notes(shown, descriptions).Distinct()])
-        { Blocks = blocks };
+        { Blocks = UnderOneHeading(blocks) };
+    }
+
+    /// <summary>Counts and means have intervals of one level, so they can share their headings.</summary>
+    private static ResultBlock[] UnderOneHeading(ResultBlock[] blocks)
+    {
+        if (blocks.Where(block => block.Level is MeanLevel).DistinctBy(block => block.Statistic).Count() < 2)
+            return blocks;
+        return Array.ConvertAll(blocks, block => block switch
+        {
+            { Statistic: "mean" } => block with { Statistic = "value", Title = $"{block.Title}, on average" },
+            { Level: MeanLevel } => block with { Statistic = "value" },
+            _ => block,
+        });
     }
 
     private SummaryTable Details()
@@ -80,8 +95,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private ResultBlock Block(string metric, string title, BlockRow[] own, Func<BlockRow, string> nameOf)
     {
         bool isMedian = MetricCatalogue.Named(metric) is { IsOfWindow: false, CountsCases: false };
-        return new ResultBlock(Digits.Capitalized(title), StatisticOf(metric, isMedian), isMedian ? "90% CI" : "95% CI",
-            own, new BlockNotes(result, own, nameOf).All(isDetailed));
+        return new ResultBlock(Digits.Capitalized(title), StatisticOf(metric, isMedian),
+            isMedian ? MedianLevel : MeanLevel, own, new BlockNotes(result, own, nameOf).All(isDetailed));
     }
 
     private string StatisticOf(string metric, bool isMedian)

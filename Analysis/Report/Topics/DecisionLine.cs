@@ -61,11 +61,15 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         string name = names.Set(set);
         if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
         if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
+        if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
         if (!result.MayBeBest(set)) return $"{Scope}{name} leads, but has a problem that another set avoids.";
         if (InconclusiveText.IsLeaderCensored(result, decision))
             return $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
         return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
     }
+
+    private bool Diverges(string set) => ReadoutLeads.CountsRuns(result)
+        && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
     private string Qualifies() => decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
 
