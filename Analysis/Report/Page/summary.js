@@ -6,6 +6,9 @@ const intervalPattern = / \((?:\d+% CI[^()]*|[<>+-]?\d[^();]*?(?:(?:-| to )[<>+-
 /** @param {string} text */
 const withoutIntervals = text => text.replace(intervalPattern, '');
 
+/** @param {string} text */
+const asSentence = text => text.endsWith('.') ? text : `${text}.`;
+
 /** A block without its intervals and bars. A zero by construction keeps its mark. @param {Block} block */
 const briefBlock = block => ({
   ...block,
@@ -22,7 +25,7 @@ const briefTable = (table, { descriptions = {} }) => {
   const caption = withoutIntervals(table.caption);
   const notes = table.notes.filter(note => !Object.values(descriptions).some(text => note.endsWith(`: ${text}`)));
   if (table.blocks?.length) {
-    return { ...table, caption: '', notes: [`${caption}.`, ...notes], blocks: table.blocks.map(briefBlock) };
+    return { ...table, caption: '', notes: [caption, ...notes], blocks: table.blocks.map(briefBlock) };
   }
   /** @type {(cell: KeyCell, column: number) => KeyCell} */
   const brief = (cell, column) =>
@@ -60,7 +63,7 @@ const drawSummaryFigure = (figure, scenario) => {
     const blocks = blocksOf(table.blocks);
     figure.append(...chartNotes(table.caption ? [table.caption] : []),
       blocks[0] ?? keyTableOf(scenario.name, table, scenario),
-      ...chartNotes([...table.sentences, table.notes.join(' ')].filter(Boolean)));
+      ...chartNotes([...table.sentences, table.notes.map(asSentence).join(' ')].filter(Boolean)));
     if (blocks.length > 0) {
       layOutBlocks(figure);
       return;
