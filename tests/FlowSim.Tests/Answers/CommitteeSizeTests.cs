@@ -62,7 +62,7 @@ public sealed class CommitteeSizeTests
             result.Text("answer")!, string.Join(' ', tiny.Html().Texts("answer")), output,
             File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
         ];
-        Assert.That(formats.Select(text => Regex.Replace(text, @"\s+", " ")),
+        Assert.That(formats.Select(Wording.Flat),
             Has.All.Contain("At 24 consensus nodes, the limit lost-views ≤ 170 per 1000 is met.")
                 .And.All.Contain("At 5 consensus nodes, the limit lost-views ≤ 170 per 1000 is broken.")
                 .And.All.Contain("At 3 consensus nodes, the chain halts."));

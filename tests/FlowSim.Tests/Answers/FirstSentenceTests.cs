@@ -19,8 +19,8 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         Statement said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(said.Answer, Does.StartWith("a has a lower median finality latency than today: 2.0"));
-        Assert.That(said.Details[0], Is.EqualTo("10 seeds cannot separate a from noisy."));
+        Assert.That(said.Parts.Answer, Is.EqualTo(["No verdict: 10 seeds cannot separate a and noisy.",
+            "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
     }
 
     [Test]
@@ -47,8 +47,8 @@ public sealed class FirstSentenceTests
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
-        Assert.That(said.Answer, Does.Contain(" today").And.Contain("10 seeds cannot separate the eligible sets.")
-            .And.EndWith("today may break the limit on local timeouts."));
+        Assert.That(said.Parts.Answer[0], Is.EqualTo("No verdict: 10 seeds cannot separate a and noisy."));
+        Assert.That(said.Parts.Answer[^1], Is.EqualTo("Not shown to qualify: today (limit on local timeouts)"));
     }
 
     [Test]
@@ -56,8 +56,8 @@ public sealed class FirstSentenceTests
     {
         JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
-        Assert.That(Said(judged).Parts.Answer,
-            Has.One.Match("of fast: .*35.0 s early; more local timeouts"));
+        Assert.That(Said(judged).Parts.Answer.TakeLast(3),
+            Is.EqualTo(["Against fast:", "  epochs end 35.0 s early", "  also worse in local timeouts"]));
     }
 
     [Test]
@@ -75,13 +75,11 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
-    public void A_tie_among_better_sets_comes_second()
+    public void A_tie_among_better_sets_keeps_the_gain_over_the_baseline()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Answer, Does.StartWith("a has a lower median finality latency than today"));
-        Assert.That(said.Parts.Answer.Skip(1), Has.One.Contain("a and b so far differ by less"));
-        Assert.That(said.Details, Has.One.StartWith("b is close to a"));
-        Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: b."));
+        Assert.That(said.Parts.Answer,
+            Is.EqualTo(["a and b share the lead.", "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
     }
 
     [TestCase(39, true)]
@@ -102,7 +100,8 @@ public sealed class FirstSentenceTests
             Judged([P50], twins[first], twins[1 - first], Set("long", (P50, 3), (Timeouts, 200))));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
-        Assert.That(ResultText.Of(result).Answer, Does.StartWith("a has a lower median finality latency than long"));
+        Assert.That(ResultText.Of(result).Parts.Answer, Has.Member("a and b share the lead.")
+            .And.One.Match("^Against (a and b|b and a):"));
     }
 
     [Test]
@@ -126,10 +125,10 @@ public sealed class FirstSentenceTests
             ? FormattableString.Invariant($"about {needed} seeds should decide")
             : "500 seeds may not decide";
         Statement said = ResultText.Of(result);
-        Assert.That(said.Answer, Does.EndWith("10 seeds cannot separate the sets."));
+        Assert.That(said.Answer, Does.StartWith("No verdict: 10 seeds cannot separate the sets."));
         Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
             Does.Contain("0.050 s margin").And.Contain(seeds));
-        Assert.That(said.Tables[0].Notes[0], Does.EndWith($"median finality latency (margin 0.050 s; {seeds})."));
+        Assert.That(said.Appendix.Blocks[0].Notes, Has.Member($"No verdict yet: margin 0.050 s, {seeds} with a"));
         Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
 
@@ -178,7 +177,7 @@ public sealed class FirstSentenceTests
         const string Rate = "block-rate";
         Measurement[] runs = [.. Runs("today", 2, _ => [(Rate, 1)]), .. Runs("fast", 2, seed => [(Rate, 2 + seed)])];
         Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { RuledOut = [] })])).Answer,
-            Does.Match("^Block rate is .* with fast, vs .* with today"));
+            Does.Match("block rate: .* with today to .* with fast"));
     }
 
     [Test]

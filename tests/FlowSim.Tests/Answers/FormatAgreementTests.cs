@@ -5,7 +5,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Answers;
 
 /// <summary>Terminal, Markdown, HTML, JSON and the exit code agree on status, winner and numbers.</summary>
-public sealed partial class FormatAgreementTests
+public sealed class FormatAgreementTests
 {
     private static readonly int[] Numbers = Sizes.Of<int[]>([1, 2, 5, 8, 14, 15, 19, 23, 26, 28],
         full: [.. Enumerable.Range(0, RandomStudy.Kinds.Length * RandomStudy.Troubles)]);
@@ -47,12 +47,12 @@ public sealed partial class FormatAgreementTests
         Assert.That(JsonElement.DeepEquals(file.All("scenarios").Single(), result), "--json prints result.json");
 
         JsonElement html = tiny.Html();
-        string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "")),
-            Flat(string.Join(' ', Reported.StringsIn(html)))];
+        string[] texts = [Wording.Flat(terminal), Wording.Flat(Markdown(tiny, study).Replace("\\", "")),
+            Wording.Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
-        Assert.That(html.Texts("answer")[0], Is.EqualTo(answer));
+        Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
         foreach (JsonElement one in result.All("claims").Where(one => one.Text("rank") is "conclusion" or "qualifier"))
-            Assert.That(texts.Append(answer), Has.All.Contain(one.Text("sentence")));
+            Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(one.Text("sentence")!)));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
             Assert.That(html.Texts("failures"), Has.Some.EndWith(label));
@@ -62,10 +62,7 @@ public sealed partial class FormatAgreementTests
         if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);
         string[] winners = result.Part("decision")?.Texts("winners") ?? [];
         if (result.Text("kind") is "comparison")
-        {
-            string said = string.Join(' ', html.Texts("answer"));
-            Assert.That(winners.Where(set => !said.Contains(set)), Is.Empty, said);
-        }
+            Assert.That(winners.Where(set => !answer.Contains(set)), Is.Empty, answer);
 
         foreach (string pattern in NumbersOf(tiny, study, result))
             Assert.That(texts, Has.All.Match(pattern), study.Text);
@@ -140,9 +137,4 @@ public sealed partial class FormatAgreementTests
     private static string Markdown(Tiny tiny, RandomStudy study) => File.ReadAllText(Path.Combine(tiny.Derived,
         study.Kind is "map" ? "map.md" : study.Kind is "divergence" ? "divergence.md"
         : study.Verb is "run" ? "summary.md" : $"{study.Verb}.md"));
-
-    private static string Flat(string text) => Blanks().Replace(text, " ");
-
-    [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks();
 }

@@ -86,8 +86,8 @@ public sealed class HarmCaseTests
         ScenarioResult result = Result(Case("off-schedule"));
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
-        Assert.That(result.Answer, Does.StartWith("The target view time was not held")
-            .And.Contain("half-second has the lowest").And.Not.Contain("is best"));
+        Assert.That(result.Answer, Does.StartWith("half-second leads, but has a problem")
+            .And.Match("Problem: the epoch ran .* with half-second").And.Not.Contain("is best"));
         Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
     }
 
@@ -153,7 +153,7 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Case("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
-        Assert.That(result.Answer, Does.Match(@"^Finalization stopped in \d+ of 8 runs of two"));
+        Assert.That(result.Answer, Does.Match(@"halted.* in \d+ of 8 runs with two|two: .*\d+ of 8 runs halted"));
         Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
     }
 

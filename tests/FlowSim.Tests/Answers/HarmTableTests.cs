@@ -97,9 +97,9 @@ public sealed class HarmTableTests
         ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
-        Assert.That(Answer(outcome), Does.Match($"fast has the lowest.*({Words[harm]}).* every set"));
+        Assert.That(Answer(outcome), Does.Match($"fast is best.*({Words[harm]}).* every set"));
         Assert.That(ResultText.Of(outcome.Result).Answer,
-            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast has the lowest"));
+            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is best"));
     }
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a
@@ -113,13 +113,7 @@ public sealed class HarmTableTests
 
     private static string Answer(ScenarioOutcome outcome) => Answer(outcome.Result);
 
-    /// <summary>The paragraph of the Answer that has the conclusion.</summary>
-    private static string Answer(ScenarioResult result)
-    {
-        Statement statement = ResultText.Of(result);
-        string conclusion = statement.At(ClaimRank.Conclusion).Single();
-        return statement.Parts.Answer.Single(paragraph => paragraph.Contains(conclusion));
-    }
+    private static string Answer(ScenarioResult result) => string.Join(' ', ResultText.Of(result).Parts.Answer);
 
     private static ScenarioFile FileOf(params string[] keys) =>
         ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));

@@ -10,7 +10,7 @@ public sealed class HiddenLossTests
     public void Equivalent_sets_keep_their_drawbacks() => Assert.That(
         Answer("seeds: 1..40", "duration: 60s", "decides: [wait-to-finality-p50]",
             "sets: [ { name: shipped }, { name: hasty, hotstuff-min-timeout: 950ms } ]"),
-        Does.Contain("equivalent").And.Match("Drawbacks? of hasty"));
+        Does.Contain("equivalent").And.Contain("Against hasty"));
 
     [Test]
     public void A_set_too_slow_to_complete_enough_views_is_not_on_time() => Assert.That(
@@ -18,7 +18,8 @@ public sealed class HiddenLossTests
             "faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]",
             "sets: [ { name: shipped }, "
                 + "{ name: slow, epoch: { target-view-time: 500ms }, hotstuff-min-timeout: 8s } ]"),
-        Does.Match("shipped .*on time").And.Match("slow .*run too short").And.Contain("slow may break"));
+        Does.Match("shipped .*on time").And.Match("slow .*run too short")
+            .And.Contain("Not shown to qualify: slow"));
 
     private static string Answer(params string[] keys)
     {

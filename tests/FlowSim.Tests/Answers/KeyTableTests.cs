@@ -146,7 +146,7 @@ public sealed class KeyTableTests
     }
 
     [Test, Long]
-    public void A_broken_limit_is_in_the_row_of_its_condition()
+    public void A_broken_limit_is_in_the_block_of_its_condition()
     {
         using Tiny tiny = new(Consensus.Replace("1..2", "1..5") + """
                 decides: [wait-to-finality-p50]
@@ -156,9 +156,9 @@ public sealed class KeyTableTests
             """);
         Assert.That(Answer(tiny, "run"), Does.Match(@"under\s+'constants'"));
         PageAnswer answer = tiny.PartsShown();
-        PageRow broken = answer.Results!.Rows.Single(row => row.Label is "b (breaks limit)");
-        Assert.That(broken.Group, Is.EqualTo("slow"));
-        Assert.That(broken.Cells.Select(cell => cell.Text), Has.One.Match(@"\d+% late"));
+        ResultBlock broken = answer.Results!.Blocks.Single(block => block.Title is "Epoch schedule (slow)");
+        Assert.That(broken.Rows.Single(row => row.Label is "b (ruled out)").Value, Does.Match(@"\d+% late"));
+        Assert.That(answer.Answer, Has.One.Match("^Ruled out: b .*'slow'"));
         Assert.That(answer.AffectedBy("off-schedule"), Is.EqualTo(["b: 5"]));
         Assert.That(tiny.Run().Output, Does.Contain("b breaks |schedule-drift| ≤ 1% under"));
     }

@@ -134,7 +134,7 @@ public sealed class OverrideTests
         ResultFinding finding = result.Findings.Single(one => one.Code is Code);
         Assert.That((finding.Severity, finding.Scope, finding.Evidence.Cause, result.Status),
             Is.EqualTo((FindingSeverity.Critical, new FindingScope("own", "night"), key, ResultStatus.Ok)));
-        Assert.That(ResultText.Of(result).Conclusion, Does.StartWith("No winner: 'night' does not reach own."));
+        Assert.That(ResultText.Of(result).Conclusion, Does.StartWith("No verdict: 'night' does not reach own."));
         Assert.That(result.Contrasts, Is.Empty);
         Assert.That(result.Downtime!.BreakEvens, Is.Empty);
     }
@@ -181,9 +181,9 @@ public sealed class OverrideTests
     [Long]
     [TestCase("sensitivity", Assumed, "as assumed; persist=0.5ms is not tested")]
     [TestCase("robustness", Assumed, "Inconclusive: not every set is tested in 3 cases")]
-    [TestCase("compare", "conditions: [ { name: c, processing: { persist: 150ms } } ]", "No winner: 'c' does not")]
+    [TestCase("compare", "conditions: [ { name: c, processing: { persist: 150ms } } ]", "No verdict: 'c' does not")]
     [TestCase("run", "conditions: [ { name: c, processing: { persist: 150ms } } ]\n"
-        + "    tune: { runs: 1200, ranges: { KI: [0.2, 0.6] } }", "No winner: 'c' does not")]
+        + "    tune: { runs: 1200, ranges: { KI: [0.2, 0.6] } }", "No verdict: 'c' does not")]
     public void No_command_claims_what_was_not_tested(string command, string keys, string answer)
     {
         using Tiny tiny = new(Consensus("processing: { persist: 2ms }", keys)

@@ -19,7 +19,7 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(result.All("contrasts").Select(one => one.Text("verdict")), Has.None.EqualTo("better"));
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
-        Assert.That(output, Does.Contain("The runs cannot separate the sets").And.Not.Contain("by construction"));
+        Assert.That(output, Does.Contain("the runs cannot separate the sets").And.Not.Contain("by construction"));
         Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["plain: 8", "crashing: 8"]));
     }
 
@@ -81,7 +81,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("better-under-a-condition");
         _ = tiny.Run();
         Assert.That(tiny.Result().Text("answer"),
-            Does.StartWith("short has the lowest p99").And.Contain("under condition 'away'"));
+            Does.StartWith("short is best").And.Match(@"For short:\n  p99 finality.* \(away\): "));
         Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(one => one is ["condition"]),
             Is.EqualTo(2));
     }
@@ -124,9 +124,9 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(decision.Texts("best"), Is.EqualTo(["650ms+KI=0.06"]));
         Assert.That(decision.Texts("winners"), Is.EqualTo([.. decision.Texts("best"), .. decision.Texts("notRuledOut")])
             .And.Length.EqualTo(6));
-        Assert.That(output, Does.Contain("seeds cannot separate").And.Not.Match(@"\d (best|leads)\b")
+        Assert.That(output, Does.Contain("leads; 5 more sets are not ruled out.").And.Not.Contain("is best")
             .And.Match(@"decide flowsim compare .* --until-decided \d+"));
-        Assert.That(output, Does.Match(@"latency than [^:]*: ([\d.]+) s, vs .* \1 s \("));
+        Assert.That(output, Does.Match(@"For \S+ median finality: ([\d.]+) s, vs .* Results, .* \1 s "));
     }
 
     [Test]

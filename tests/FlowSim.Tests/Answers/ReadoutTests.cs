@@ -38,7 +38,7 @@ public sealed class ReadoutTests
         AnswerParts parts =
             PartsOf(Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2)), Exact("b", (P50, 2.01))));
 
-        Assert.That(parts.Answer[0], Is.EqualTo("a and b share the lead in typical runs."));
+        Assert.That(parts.Answer[0], Is.EqualTo("a and b share the lead."));
     }
 
     [Test]

@@ -46,8 +46,9 @@ public sealed class ReportedCaseTests
                   - { name: KI=0.1, constants: { KI: 0.1 } }
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
-        Assert.That(said.Conclusion, Does.StartWith("candidate has a lower median finality latency than shipped: "));
-        Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: KI=0.1 and longer."));
+        Assert.That(said.Conclusion, Does.StartWith("No verdict: ")
+            .And.Match(@"For candidate: median finality: \S+ s, vs \S+ s with shipped"));
+        Assert.That(said.Source!.Decision!.NotRuledOut, Is.EqualTo(["KI=0.1", "longer"]));
     }
 
     [Test]
@@ -71,7 +72,7 @@ public sealed class ReportedCaseTests
             one => one.Contrast.Set, one => (one.Contrast.Metric, one.Contrast.Reference));
         Assert.That(drawbacks["one-ms-more"],
             Is.EquivalentTo(drawbacks["today"]).And.Contain(("local-timeouts", "long")));
-        Assert.That(ResultText.Of(result).Notes, Has.None.StartWith("No drawback"));
+        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Match("^Against .*one-ms-more"));
     }
 
     [Test]
@@ -87,10 +88,10 @@ public sealed class ReportedCaseTests
             }, run => run.Spec.Seed);
         ulong[] lucky = [.. hasOutage[false].Take(8)];
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky)}]")).Answer,
-            Does.StartWith("In typical runs, short has the lowest p99 finality latency")
-                .And.EndWith(". 0 of 8 runs per set had node outages."));
+            Does.StartWith("short is best in typical runs.\nFor short:\n  p99 finality")
+                .And.Contain("\n0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
-            Does.Contain("cannot separate").And.EndWith(". 1 of 9 runs per set had node outages."));
+            Does.StartWith("No verdict: ").And.Contain("\n1 of 9 runs per set had node outages."));
 
         static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds);
     }

@@ -42,7 +42,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
-        Assert.That(answer.Answer, Has.One.Match("^fast has the (lowest|shortest)"));
+        Assert.That(answer.Answer[0], Is.EqualTo("fast leads, but has a problem that another set avoids."));
         Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
         Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
         Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));
@@ -74,7 +74,7 @@ public sealed class SymptomAnswerTests
     private static ScenarioResult Case(string name) =>
         Simulate.Yaml(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml")).Scenarios[0];
 
-    /// <summary>The problems in the paragraph of the conclusion.</summary>
+    /// <summary>The problems that the Answer tells.</summary>
     private static IEnumerable<AnswerClaim> ToldIn(Statement statement) =>
         statement.Claims.Where(one => one is { Code: not null, Place: ClaimPlace.Alarm or ClaimPlace.Conclusion });
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
@@ -122,7 +121,7 @@ public sealed class TopicPairTests
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
             foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place is not ClaimPlace.Details))
-                Assert.That(text, Does.Contain(Regex.Replace(claim.Sentence, @"\s+", " ")), format);
+                Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
         }
     }
 
@@ -138,7 +137,7 @@ public sealed class TopicPairTests
 
         // A curve ranks nothing, so it has no winner for an override to withhold.
         result = Topics.Keys.Except([Topic.Sweep]).Aggregate(result, (one, topic) => Topics[topic].Add(one));
-        Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No winner: [^.]*[.] "
+        Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No verdict: [^.]*[.] "
             + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
     }
 
@@ -211,6 +210,6 @@ public sealed class TopicPairTests
             ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
                 .SelectMany(Reported.StringsIn))),
             ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),
-        }.ToDictionary(one => one.Name, one => Regex.Replace(one.Text, @"\s+", " "));
+        }.ToDictionary(one => one.Name, one => Wording.Flat(one.Text));
     }
 }

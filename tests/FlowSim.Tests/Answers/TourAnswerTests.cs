@@ -18,8 +18,8 @@ public sealed class TourAnswerTests
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
         string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
 
-        Assert.That(answer, Does.Contain("in none with hcu and protocol-version")
-            .And.Contain("16 of 16 rejoins with hcu-mistake").And.Not.Contain("cannot separate"));
+        Assert.That(answer, Does.Contain("No node diverged with hcu or protocol-version")
+            .And.Contain("hcu-mistake: 16 of 16 rejoins").And.Not.Contain("cannot separate"));
         Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
@@ -96,7 +96,7 @@ public sealed class TourAnswerTests
             decides: [wait-to-finality-p50, wait-to-finality-p99]
             sets: [ { name: defaults }, { name: long, hotstuff-min-timeout: 2500ms } ]
             expect: [ { metric: wait-to-finality-p50, max: 4s } ]
-        """), Does.Match(@"during the disturbance is 3\.\d+ s with defaults, vs [45]\.\d+ s with long, and every seed")
+        """), Does.Match(@"during the disturbance defaults 3\.\d+ s \S+ long [45]\.\d+ s \S+ \S+ likely worse")
         .And.Contain("≤ 4 s over the whole run"));
 
     private static string Printed(string scenario, params string[] options)

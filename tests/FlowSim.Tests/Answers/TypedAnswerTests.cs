@@ -26,12 +26,8 @@ public sealed class TypedAnswerTests
         Statement statement = ResultText.Of(result);
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(Values(statement.Parts.Results!.Columns[1].Cells.Select(cell => cell.Content)),
-            Has.Some.EqualTo(nodes).Within(1e-9));
-        Assert.That(Values(statement.Tables[0].Cells[1]), Has.Some.EqualTo(nodes / 3).Within(1e-9));
-
-        static IEnumerable<double> Values(IEnumerable<Prose> all) =>
-            all.SelectMany(one => one.Figures).Select(figure => figure.Value);
+        Assert.That(statement.Parts.Results!.Blocks[1].Rows[1].Bar!.Value, Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(statement.Appendix.Blocks[1].Rows[1].Bar!.Value, Is.EqualTo(nodes).Within(1e-9));
     }
 
     [Test]

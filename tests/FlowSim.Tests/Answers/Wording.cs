@@ -26,6 +26,9 @@ internal static partial class Wording
     /// <summary>Text without the codes of findings and Markdown's emphasis, which interrupt an answer.</summary>
     public static string Uncoded(string text) => Regex.Replace(text, @" \[[a-z-]+\]|\*\*", "");
 
+    /// <summary>Text in one line, without indents and Markdown's bullets and emphasis.</summary>
+    public static string Flat(string text) => Regex.Replace(text.Replace("**", ""), @"\s*\n- |\s+", " ");
+
     /// <summary>Standard error of a process without the lines of progress, which depend on the machine's load.
     /// </summary>
     public static string WithoutProgress(string error) => ProgressLine().Replace(error, "");

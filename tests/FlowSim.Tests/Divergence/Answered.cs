@@ -11,6 +11,11 @@ internal sealed record Answered(ScenarioResult Result, string Output)
 
     public KeyTable Table => Parts.Results!;
 
+    /// <summary>The titles of the blocks of Results, in lower case.</summary>
+    public string[] Titles => [.. Table.Blocks.Select(block => Digits.InLowerCase(block.Title))];
+
+    public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).Appendix;
+
     public AnswerParts Parts => ResultText.Of(Result, new AnswerContext()).Parts;
 
     public static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Divergence/cases/{name}.yaml");

@@ -168,8 +168,7 @@ public sealed class DivergenceOutputTests
         var answer = Answered.Of(conditions);
         Assert.That(answer.Result.Findings.Where(one => one.Code is "divergence")
             .Select(one => (one.Scope.Condition, one.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
-        Assert.That(FrequencyText.Of(answer.Result.Divergence!), Does.Match("'crashy'[^.]* 2 of 2 "));
-        Assert.That(answer.Parts.Answer, Has.Some.Contains(FrequencyText.Of(answer.Result.Divergence!)));
+        Assert.That(answer.Parts.Answer, Has.Some.Match("'crashy', nodes diverged in 2 of 2 runs"));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
     }

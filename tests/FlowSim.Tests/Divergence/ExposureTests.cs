@@ -8,6 +8,8 @@ namespace FlowSim.Tests.Divergence;
 /// <summary>Answers give diverged nodes per upgrade, and split them into exposure and risk where that holds.</summary>
 public sealed class ExposureTests
 {
+    private const string RiskTitle = "exposed starts that diverged";
+
     private const string Network = """
         format: 2
         scenarios:
@@ -52,9 +54,11 @@ public sealed class ExposureTests
         Assert.That(json.GetProperty("riskPerExposedStart").GetProperty("total").GetInt32(),
             Is.EqualTo(exposed.Length));
 
-        Assert.That(answer.Table.Rows.Skip(1).Select(row => row.Label.Trim()),
+        Assert.That(answer.Titles, Has.Member(RiskTitle));
+        SummaryTable kinds = answer.Details.Tables.Single(table => table.Header.Contains(ExposureTable.RiskHeading));
+        Assert.That(kinds.Rows.Skip(1).Select(row => row[0].Trim()),
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
-        Assert.That(answer.Table.Columns[1].Cells.Skip(1).Sum(cell => double.Parse(cell.Text.TrimStart('≥'),
+        Assert.That(kinds.Rows.Skip(1).Sum(row => double.Parse(row[1].TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
         Assert.That(answer.Text, Does.Contain(Prose.Say($"{risk * exposed.Length:0} of {exposed.Length} ").Text)
             .And.Not.Contain("rejoin"));
@@ -86,8 +90,8 @@ public sealed class ExposureTests
     public void A_zero_without_an_exposed_start_has_no_risk_and_is_explained()
     {
         var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "2");
-        Assert.That(answer.Table.Columns.Select(column => column.Heading),
-            Does.Contain(ExposureTable.StartsHeading).And.Not.Contain(ExposureTable.RiskHeading));
+        Assert.That(answer.Titles,
+            Does.Contain(ExposureTable.StartsHeading).And.Not.Contain(RiskTitle));
         Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
         Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
     }
@@ -105,7 +109,7 @@ public sealed class ExposureTests
             """, "--seeds", "2");
         string period = PeriodText.Length(answer.Result.Divergence!);
         Assert.That(answer.Result.Answer, Does.Contain($"per upgrade over {period}"));
-        Assert.That(answer.Table.Columns[0].Heading, Does.EndWith($"over {period}"));
+        Assert.That(answer.Table.Caption, Does.EndWith($"observed for {period}"));
         Assert.That(PeriodOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
         ArmExposure exposure = answer.Arm(strategy).Exposure!;
         Assert.That((exposure.Starts, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
@@ -172,7 +176,7 @@ public sealed class ExposureTests
     {
         var answer = Answered.Of(Restores.But(("90s", "30m"), ("execution: 7", "execution: 4")), "--seeds", "2");
         Assert.That(answer.Text, Does.Contain("a longer 'divergence-window' counts them"));
-        Assert.That(answer.Table.Columns[0].Heading, Does.Contain(" over "));
+        Assert.That(answer.Table.Caption, Does.Contain("observed for "));
     }
 
     [Test, Long]
@@ -263,9 +267,8 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
         Assert.That(answer.Parts.Problems!.Rows[0].Label, Does.EndWith("[incorrect-seal]"));
-        Assert.That(answer.Table.Columns.Select(column => column.Heading), Has.None.EqualTo(ExposureTable.RiskHeading));
-        Assert.That(ResultText.Of(answer.Result, new AnswerContext()).Appendix.Sentences,
-            Has.Some.Contains("The risk under a bug leaves out starts"));
+        Assert.That(answer.Titles, Has.None.EqualTo(RiskTitle));
+        Assert.That(answer.Details.Sentences, Has.Some.Contains("The risk under a bug leaves out starts"));
     }
 
     [Test, Long]

@@ -71,27 +71,28 @@ public sealed class SetUpIndependenceTests
     /// <summary>The headings of the printed figures that differ, and do not name their period.</summary>
     private static IEnumerable<string> Moved(Answered first, Answered second)
     {
-        string period = PeriodText.Length(second.Result.Divergence!);
-        IEnumerable<string> headings = second.Table.Columns
-            .Where(column => column.Heading is not "" && column.Cells[0].Text.Any(char.IsAsciiDigit))
-            .Select(column => column.Heading);
+        bool namesPeriod = second.Table.Caption.Contains($"for {PeriodText.Length(second.Result.Divergence!)}");
+        IEnumerable<string> headings =
+            from block in second.Table.Blocks
+            let row = block.Rows[0]
+            where row.Bar is not null && !(namesPeriod && PeriodText.Over(second.Result, row.Key!.Metric) is not "")
+            select MetricCatalogue.Named(ExposureFigures.Shown(second.Result, row.Key!.Metric)).Called;
 
         // Under a bug, only the details print the risk.
         return headings.Union([ExposureTable.RiskHeading])
-            .Where(heading => !heading.EndsWith(period, StringComparison.Ordinal))
             .Where(heading => Distance(Only(first), Only(second), CountBehind(heading)) > Beyond);
     }
 
     private static DivergenceArm Only(Answered answer) => answer.Result.Divergence!.Arms
         .MinBy(arm => arm.Set is not "mine")!;
 
-    private static Func<CountedRun, RateCount> CountBehind(string heading) => heading.Split(" (of ")[0] switch
+    private static Func<CountedRun, RateCount> CountBehind(string heading) => heading switch
     {
         "diverged execution nodes per upgrade" => run => new RateCount(run.DivergedNodes(Role.Execution), 1, 0),
         "exposed starts per upgrade" => run => new RateCount(run.Count(ExposureMetrics.Risk).Total, 1, 0),
         "runs with a divergence" => run => run.Divergence,
         "halted runs" => run => new RateCount(run.IsHalted ? 1 : 0, 1, 0),
-        "risk per exposed start" or "calculated risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
+        "risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
         _ => throw new AssertionException($"add the column '{heading}' to this test"),
     };
 

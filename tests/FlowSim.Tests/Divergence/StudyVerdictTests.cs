@@ -53,15 +53,13 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.Contain("protocol-version (not in flow-go)").And.Contain("significantly fewer runs"));
-        string[] paragraphs = tiny.Html().GetProperty("parts").Texts("answer");
-        Assert.That(paragraphs[1], Does.StartWith(answer[..answer.IndexOf(". ", StringComparison.Ordinal)]));
+        Assert.That(answer, Does.StartWith("Nodes diverged with hcu:")
+            .And.Contain("\nNo node diverged with protocol-version (not in flow-go)"));
+        Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
+        Assert.That(tiny.PartsShown().Results!.Blocks[0].Rows[1].Verdict, Is.EqualTo("better"));
         Assert.That(output, Does.Contain("All verdicts are final"));
-        foreach (string paragraph in paragraphs)
-        {
-            Assert.That(output.Replace("\n  ", " "), Does.Contain(paragraph));
-            Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(paragraph));
-        }
+        string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
+        Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));
 
         Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])
             ["grid.md", "grid.csv", "scoreboard.csv", "runs.csv", "divergence-rates.csv", "compare.csv", "arms.csv"]));

@@ -49,7 +49,7 @@ public sealed class ReliveTests
         Assert.That(found.Select(one => one.What), Is.EqualTo(hidden.Select(one => one.Item1)), written);
         foreach (((_, int from, int until), (_, int began, int ended)) in found.Zip(hidden))
             Assert.That(Math.Max(Math.Abs(from - began), Math.Abs(until - ended)), Is.LessThan(30), written);
-        Assert.That(output, Does.Match(@"\n  recorded +\d"));
+        Assert.That(output, Does.Match(@"\n    recorded +\d"));
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
@@ -104,7 +104,7 @@ public sealed class ReliveTests
         using Written files = new Written().With("slow.csv", Headers(2.4, Range(1, 300)));
         string output = Run(files, "relive", files.PathOf("slow.csv"), "--seeds", "1",
             "--flags", "--hotstuff-min-timeout=1500ms").Output;
-        Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal), Does.Match(
+        Assert.That(Answers.Wording.Flat(output), Does.Match(
             @"not match the recorded period in blocks per second: 0\.41\d recorded, \d\.\d{3} "
             + @"simulated.*\. So the effect of the other flags is unreliable"));
         Assert.That(Regex.Matches(output, "(?m)^(Answer|Results|Problems|Assumptions|Next|Details)")

@@ -72,10 +72,10 @@ internal sealed class SeenAnswer
         .Where(one => label is null || Regex.IsMatch(one.Place, $@"(^|=){Regex.Escape(label)}( |\+|$)"))
         .Any(one => Says(one.Label, kind) && !Regex.IsMatch(one.Label, @"cause: | or \w+ stalled"));
 
-    /// <summary>Whether the answer calls a set best or recommends it, in Results or in the conclusion.</summary>
+    /// <summary>Whether the answer calls a set best or recommends it, in Results or in the Answer.</summary>
     public bool Praises(string label) =>
-        parts.Results?.Rows.Any(row => row.Label == $"{label} (recommended)") is true
-        || Regex.IsMatch(conclusion, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
+        parts.Results?.Blocks.SelectMany(block => block.Rows).Any(row => row.Label == $"{label} (recommended)") is true
+        || Regex.IsMatch(Answer, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
         || (conclusion.StartsWith("Recommended", StringComparison.Ordinal) && Favoured is [var first, ..]
             && first == label);
 

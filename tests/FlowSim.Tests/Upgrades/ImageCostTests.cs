@@ -130,8 +130,7 @@ public sealed class ImageCostTests
         var answer = Divergence.Answered.Of(tiny);
         double?[] changes = [.. answer.Result.Samples[0].Runs
             .Select(run => run["finality-p50:after"] - run["finality-p50:before"]).Order()];
-        string cell = Generated.ShownCell.In(answer.Table)
-            .First(one => one.Row.EndsWith("after minus before", StringComparison.Ordinal)).Text;
+        string cell = answer.Details.Tables.Single(table => table.Header[^1] is "after minus before").Rows[0][^1];
         Assert.That(changes[2], Is.GreaterThan(0.05));
         Assert.That(Generated.PrintedNumber.In(cell).Select(number => number.Value),
             Is.EqualTo(new[] { changes[2], changes[0], changes[4] }).Within(0.0051));

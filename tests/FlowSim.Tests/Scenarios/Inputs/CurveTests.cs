@@ -107,8 +107,8 @@ public sealed class CurveTests
     {
         string[] causes = ["publication-delay-p50", "finality-p50"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(one => PeriodMetrics.Plain(one.Rows[0].Key!.Metric))
-            .Intersect(causes), Is.EqualTo(areShown ? causes : []));
+        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(one => one.Rows[0].Key!.Metric)
+            .Select(PeriodMetrics.Plain).Intersect(causes), Is.EqualTo(areShown ? causes : []));
         if (!areShown) return;
         using StringWriter csv = new();
         EstimatesCsv.Write(csv, result, []);

@@ -134,7 +134,7 @@ public sealed class CriticalChunkTests
         Assert.That(tiny.Call("check", "--workers", "1").Code, Is.Zero);
         File.Delete(tiny.Scenario);
         CommandLine.Run(["records", "--out", tiny.Results, "--program", Build.Hash], TextWriter.Null, TextWriter.Null);
-        Assert.That(Read("result.json"), Has.Length.AtLeast(2).And.All.Contains(answer));
+        Assert.That(Read("result.json"), Has.Length.AtLeast(2).And.All.Contains(answer.Replace("\n", @"\n")));
         Assert.That(Read("halt-risk.csv").Concat(Read("arms.csv")), Has.Exactly(4).Contains("by-critical-chunks"));
         Assert.That(Read("halt-risk.svg"), Is.Not.Empty);
 
