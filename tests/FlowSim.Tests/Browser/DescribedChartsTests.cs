@@ -43,7 +43,7 @@ public sealed class DescribedChartsTests
 
     /// <summary>The text of each card with a chart, without options that are not chosen.</summary>
     private const string Charts = """
-        [...document.querySelectorAll('.card:has(svg, table):not(:has(.prose, .key))')].map(card =>
+        [...document.querySelectorAll('.card:has(svg, table):not(:has(.prose, .key, .blocks))')].map(card =>
           [...card.querySelectorAll('h2, text, th, option:checked, .set-notes > *')]
             .map(one => one.textContent).join(' '))
         """;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using System.Threading.Tasks;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Tidy;
@@ -74,7 +73,7 @@ public sealed class FileOverviewTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
         Assert.That(await report.Text(".card:has(.nodes) .said"), Does.Contain("not in flow-go"));
-        Assert.That(await report.Texts(".figure table"), Has.Length.EqualTo(2));
+        Assert.That(await report.Texts(".figure:has(table)"), Has.Length.EqualTo(2));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
@@ -95,12 +94,13 @@ public sealed class FileOverviewTests
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
 
         Assert.That(await report.Value<double>("byId('picture').getBoundingClientRect().bottom"), Is.AtMost(720));
-        Assert.That(await report.Texts(".said p"),
+        Assert.That(await report.Lines(".said"),
             Is.EqualTo(await report.Value<string[]>("page.scenarios.flatMap(one => one.parts.answer)")));
-        string[] cells = await report.Value<string[]>("page.scenarios.slice(0, 2)"
-            + ".flatMap(one => one.parts.results.rows).flatMap(row => row.cells).map(cell => cell.text)");
-        Assert.That(await report.Texts(".figure tbody :is(.value, .words)"),
-            Is.Not.EqualTo(cells).And.EqualTo(cells.Select(cell => Regex.Replace(cell, @" \([\d<][^)]*-[^)]*\)", ""))));
+        string[] cells = await report.Value<string[]>("""
+            page.scenarios.flatMap(one => one.parts.results.blocks).flatMap(block => block.rows)
+              .flatMap(row => [row.value, row.interval === '†' && '†', row.change, row.verdict]).filter(Boolean)
+            """);
+        Assert.That((await report.Texts(".figure td")).Where(text => text is not ""), Is.Not.Empty.And.EqualTo(cells));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
 
         await report.ChooseScenario("upgrade-strategies");

@@ -10,6 +10,8 @@ namespace FlowSim.Tests.Browser;
 [Long]
 public sealed class FirstScreenTests
 {
+    private const string BlockParts = ".block :is(caption, [scope=row], [data-field], .note)";
+
     private IBrowser browser = null!;
 
     [OneTimeSetUp]
@@ -27,7 +29,7 @@ public sealed class FirstScreenTests
         await using OpenReport report = await Open(kind);
         if (kind is "check") await report.ChooseScenario("tiny");
         JsonElement parts = SmallStudies.Of(kind).Html().GetProperty("parts");
-        Assert.That(await report.Texts("#answer p"), Is.Not.Empty.And.EqualTo(parts.Texts("answer")));
+        Assert.That(await report.Lines("#answer"), Is.Not.Empty.And.EqualTo(parts.Texts("answer")));
         foreach (string name in (string[])["results", "problems"])
         {
             Assert.That(await report.Texts($"#{name} tbody :is(.value, .words)"),
@@ -35,6 +37,9 @@ public sealed class FirstScreenTests
                     .Select(cell => cell.Text("text")) ?? []));
         }
 
+        IEnumerable<ResultBlock> blocks = (parts.Part("results")?.All("blocks") ?? [])
+            .Select(block => block.Deserialize<ResultBlock>(JsonSerializerOptions.Web)!);
+        Assert.That(await report.Texts($"#results {BlockParts}"), Is.EqualTo(blocks.SelectMany(TextsOf)));
         Assert.That(await report.Texts(".stat"), Is.Empty);
         await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
         await report.Settle();
@@ -50,20 +55,26 @@ public sealed class FirstScreenTests
     [Test]
     public async Task The_tables_and_lists_are_those_of_the_composer()
     {
-        AnswerParts parts = ResultText.Of(ResultOf("divergence")).Parts;
+        Statement said = ResultText.Of(ResultOf("divergence"));
+        (AnswerParts parts, KeyTable problems) = (said.Parts, said.Parts.Problems!);
         await using OpenReport report = await Open("divergence");
-        Assert.That(await report.Texts("#answer p"), Is.EqualTo(parts.Answer));
+        Assert.That(await report.Lines("#answer"), Is.EqualTo(parts.Answer));
         Assert.That(await report.Texts("#assumptions dd"), Is.EqualTo(parts.Assumptions.Select(line => line.Text)));
         Assert.That(await report.Texts("#next dt"), Is.EqualTo(parts.Next.Select(line => line.Label)));
-        foreach ((string id, KeyTable table) in new[] { ("#results", parts.Results!), ("#problems", parts.Problems!) })
+        Assert.That(await report.Texts($"#results {BlockParts}"),
+            Is.Not.Empty.And.EqualTo(parts.Results!.Blocks.SelectMany(TextsOf)));
+        Assert.That(await report.Texts("#problems :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(problems.Rows
+            .SelectMany((row, i) => problems.Columns.Select(one => one.Cells[i].Text).Prepend(row.Label))));
+        Assert.That(await report.Texts("#problems thead tr:last-child > * + *"),
+            Is.EqualTo(problems.Columns.Select(one => one.Heading)));
+        foreach ((string id, KeyTable table) in new[] { ("#results", parts.Results), ("#problems", problems) })
         {
-            Assert.That(await report.Texts($"{id} :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(
-                table.Rows.SelectMany((row, i) => table.Columns.Select(one => one.Cells[i].Text).Prepend(row.Label))));
-            Assert.That(await report.Texts($"{id} thead tr:last-child > * + *"),
-                Is.EqualTo(table.Columns.Select(one => one.Heading)));
             Assert.That(await report.Texts($"{id} h2 small, {id} > p"),
                 Is.EqualTo((string[])[table.Caption, .. table.Sentences, .. table.Notes]));
         }
+
+        await report.ChooseTab("Details");
+        Assert.That(await report.Texts(BlockParts), Is.Not.Empty.And.EqualTo(said.Appendix.Blocks.SelectMany(TextsOf)));
     }
 
     [TestCase("divergence", "[divergence]", "diverge")]
@@ -182,6 +193,16 @@ public sealed class FirstScreenTests
         Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),
             Is.EqualTo(100_000 * risk.GetProperty("risk").GetProperty("high").GetDouble()).Within(1e-9));
         Assert.That(tiny.Html().GetProperty("parts").Texts("answer"), Has.Some.Contain("1 in "));
+    }
+
+    private static IEnumerable<string> TextsOf(ResultBlock block)
+    {
+        int[] filled = ResultBlock.FilledColumns([block]);
+        return
+        [
+            block.Title, .. filled.Select(at => block.Headings[at]),
+            .. block.Rows.SelectMany(row => filled.Select(at => row.Cells[at]).Prepend(row.Label)), .. block.Notes,
+        ];
     }
 
     private static ScenarioResult ResultOf(string kind) =>

@@ -39,6 +39,12 @@ internal sealed class OpenReport : IAsyncDisposable
 
     public async Task<string> Text(string selector) => (await Texts(selector)).Single();
 
+    /// <summary>The lines of the Answers that match, with their items indented as in the terminal.</summary>
+    public Task<string[]> Lines(string selector) => Page.EvaluateFunctionAsync<string[]>("""
+        selector => [...document.querySelectorAll(`${selector} :is(p, li)`)]
+          .map(one => (one.tagName === 'LI' ? '  ' : '') + one.textContent)
+        """, selector);
+
     public Task<T> Value<T>(string expression) => Page.EvaluateExpressionAsync<T>(expression);
 
     /// <remarks>It polls by time: a tab in the background gets no animation frames.</remarks>

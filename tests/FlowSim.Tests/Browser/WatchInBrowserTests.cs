@@ -28,6 +28,16 @@ public sealed class WatchInBrowserTests
     private const string Numbers =
         "[...document.querySelectorAll('#answer, #results td')].map(one => one.textContent)";
 
+    /// <summary>The lines of the Answer that are on the screen, below the question and above the cards.</summary>
+    private const string LinesUnderQuestion = """
+        [...document.querySelectorAll('#answer :is(p, li)')].filter(line => {
+          const [own, question, card] = [line, byId('question'), document.querySelector('.stat')]
+            .map(one => one.getBoundingClientRect());
+          return own.height > 0 && question.height > 0 && own.top >= question.bottom
+            && own.bottom <= Math.min(card.top, innerHeight);
+        }).map(line => line.textContent)
+        """;
+
     private static readonly WaitForFunctionOptions Patient = new() { Timeout = 120_000, PollingInterval = 50 };
 
     [Test]
@@ -63,6 +73,7 @@ public sealed class WatchInBrowserTests
             await page.WaitForFunctionAsync("() => document.querySelector('#pins li')", Patient);
             await Final(page, "#KI-field", "0.06");
             string[] onScreen = await report.EvaluateExpressionAsync<string[]>(Numbers);
+            string[] answer = await report.EvaluateExpressionAsync<string[]>(LinesUnderQuestion);
             Assert.That(onScreen, Has.Length.GreaterThan(2).And.Not.EqualTo(before));
             Assert.That(await page.EvaluateExpressionAsync<string[]>("""
                 [document.documentElement, document.querySelector('#panel')]
@@ -91,6 +102,8 @@ public sealed class WatchInBrowserTests
             await page.GoToAsync(new Uri(Path.Combine(elsewhere.Results, "s-live.html")).AbsoluteUri);
             await page.WaitForFunctionAsync("() => document.documentElement.dataset.ready", Patient);
             Assert.That(await page.EvaluateExpressionAsync<string[]>(Numbers), Is.EqualTo(onScreen));
+            Assert.That(answer, Has.Length.GreaterThan(2).And.EqualTo(await page.EvaluateExpressionAsync<string[]>(
+                "page.scenarios[0].parts.answer.map(line => line.trim())")));
             Assert.That(File.ReadAllText(watched.Scenario), Is.EqualTo(Text));
         }
         finally

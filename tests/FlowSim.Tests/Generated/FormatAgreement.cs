@@ -46,7 +46,7 @@ internal sealed partial class FormatAgreement
     private static string Ratio(JsonElement? rate) => $"{rate?.At("events")}/{rate?.At("total")}";
 
     private static IEnumerable<string> Missing(string part, params (string Name, string Text)[] formats) => formats
-        .Where(format => !format.Text.Contains(Flat(part)))
+        .Where(format => !format.Text.Contains(Flat(part.Trim())))
         .Select(format => $"{format.Name} lacks: {part}");
 
     [GeneratedRegex(@"\s+")]
@@ -124,9 +124,11 @@ internal sealed partial class FormatAgreement
 
     private IEnumerable<string> Texts() =>
     [
-        .. Missing(result.Text("answer")!, ("the HTML report's answer", html.Texts("answer")[0])),
+        .. Missing(result.Text("answer")!, terminal,
+            ("the HTML report's answer", Flat(string.Join('\n', html.Items("parts.answer"))))),
         .. result.All("claims").Where(claim => claim.Text("rank") is "conclusion" or "qualifier" or "caveat")
-            .SelectMany(claim => Missing(claim.Text("sentence")!, terminal, markdown, report)),
+            .SelectMany(claim => AnswerLines.Of(claim.Text("sentence")!))
+            .SelectMany(line => Missing(line, terminal, markdown, report)),
         .. new[] { "parts.errors", "parts.answer", "details.sentences", "details.findings", "details.notes" }
             .SelectMany(path => html.At(path)!.Value.EnumerateArray())
             .SelectMany(line => Missing(line.GetString()!, terminal, markdown)),
@@ -136,6 +138,7 @@ internal sealed partial class FormatAgreement
             .SelectMany(cell => Missing(Ratio(cell.At("met")), terminal, markdown, report)),
         .. result.Items("divergenceRates.arms").Index().SelectMany(arm => Rates(arm.Item, arm.Index)),
         .. result.Items("estimates").Where(IsShown).SelectMany(Estimate),
+        .. GraveProblems.Violations(result, result.Text("answer")!.Split('\n')),
         .. Numerals(),
     ];
 
@@ -177,8 +180,15 @@ internal sealed partial class FormatAgreement
             yield return $"the HTML report lists other runs with a divergence for {name}";
         JsonElement execution = arm.All("roles").Single(role => role.Text("role") is "execution");
         if (IsSweep || execution.Number("diverged.total") is not > 0) yield break;
+        if (HasNodesPerUpgrade(execution.Number("diverged.events") / arm.Number("runsHalted.total"))) yield break;
         foreach (string line in Missing(Ratio(execution.At("diverged")), terminal)) yield return line;
     }
+
+    private bool HasNodesPerUpgrade(double? nodes) => html.Items("details.blocks")
+        .Where(block => block.Text("title")!.Says("^Diverged execution nodes per upgrade"))
+        .SelectMany(block => block.Items("rows"))
+        .Where(row => terminal.Text.Contains($"{row.Text("label")} {row.Text("value")} "))
+        .Any(row => PrintedNumber.In(row.Text("value")!).Any(number => number.Is(nodes)));
 
     /// <summary>Whether every format must show an estimate: one of the first primary metric in the base case, unless
     /// the tables are about the cases of an upgrade.</summary>
@@ -201,7 +211,7 @@ internal sealed partial class FormatAgreement
         string pattern = one.At("estimate.censoring")?.GetString() switch
         {
             "at-least" => $@"(≥ ?|at least )(\d+/\d+ = )?{number}",
-            "at-most" => $"(≤|at most) {number}",
+            "at-most" => $"(≤ ?|at most ){number}",
             "in-part" => $@"{number}( ?\S+){{0,3}} until",
             _ => number,
         };

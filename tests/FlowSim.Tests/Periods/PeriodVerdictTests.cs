@@ -19,8 +19,8 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Change(P99, "new").Difference!.Value, Is.Positive);
         Assert.That(result.PrimaryMetrics, Is.EqualTo([P99]));
         Assert.That(result.Parts().Answer, Has.Member("Against new:").And.One.StartsWith("  p99 finality during"));
-        Assert.That(result.Titles(),
-            Is.EqualTo(["P99 finality after the recovery", "P99 finality during the disturbance", "Recovery length"]));
+        Assert.That(result.Titles(), Is.EqualTo(
+            ["p99 finality after the recovery", "p99 finality during the disturbance", "Length of the recovery"]));
         Assert.That(ResultText.Of(result).Appendix.Blocks.Select(block => block.Rows[0].Key!.Metric),
             Is.SupersetOf([$"{P99}:before", $"{P99}:recovery", P99]));
         Assert.That(ChangeChart.Of(result)!.Conditions[0].Facets.Single().Curves.Select(curve => curve.Set),
@@ -55,7 +55,8 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Titles(), Has.One.StartsWith("Median finality over"));
         ScenarioResult longer = Result($"{Wide}; {duration}; decides: [{P50}]");
         Assert.That(longer.Periods!.Select(one => one.TooShortRuns), Has.All.Zero);
-        Assert.That(longer.Titles(), Has.Member("Recovery length").And.None.StartsWith("Median finality over"));
+        Assert.That(longer.Titles(),
+            Has.Member("Length of the recovery").And.None.StartsWith("Median finality over"));
     }
 
     [Test]
@@ -113,8 +114,8 @@ public sealed class PeriodVerdictTests
             + "{ change: { switches: {} }, rollout: { roles: [consensus], over: 1m } }; duration: 10m; sets: [ "
             + $"{{ name: control }}, {{ name: wide, upgrade-study: {{ change: {{ {WideLimit} }} }} }} ]")).Scenarios[0];
         Assert.That(result.RankingMetrics, Is.EqualTo([$"{P99}:after", $"{P99}:during"]));
-        Assert.That(result.Titles(), Has.Member("P99 finality after the recovery"));
-        Assert.That(result.Answer, Does.Contain("control").And.Contain("p99 finality after the recovery"));
+        Assert.That(result.Titles(), Has.Member("p99 finality after the recovery"));
+        Assert.That(result.Answer, Does.Contain("control").And.Contain("p99 finality during the disturbance"));
     }
 
     [Test]

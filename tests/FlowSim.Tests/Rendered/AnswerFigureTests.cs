@@ -9,7 +9,8 @@ namespace FlowSim.Tests.Generated;
 public sealed class AnswerFigureTests
 {
     // Seeds of AnyStudy.
-    private const int Stall = 8, OneRun = 13, Map = 18, RareCause = 22, HaltRisk = 26, SlowRelease = 27, Upgrade = 31;
+    private const int Stall = 8, Leader = 10, OneRun = 13, Map = 18, RareCause = 22, HaltRisk = 26;
+    private const int SlowRelease = 27, Upgrade = 31;
 
     private const string Consensus = "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }"
         + "; epoch: { views: 5000, target-view-time: 800ms }; duration: 60s; warmup-views: 5; seeds: 1..8; ";
@@ -43,7 +44,9 @@ public sealed class AnswerFigureTests
         (int code, string output, string error) = tiny.Call(command, "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
         RenderedStudy study = RenderedStudy.Read(tiny.Results, output, output) with { Yaml = yaml };
-        Assert.That(new AnswerFigures(study).Violations(), Is.Empty);
+        LayoutRule[] rules =
+            [LayoutRule.AnswerFigures, LayoutRule.AnswerLists, LayoutRule.GraveProblems, LayoutRule.BlockLayout];
+        Assert.That(rules.SelectMany(rule => rule.Violations(study)), Is.Empty, output);
     }
 
     [TestCase(Stall, @"(?<=latency is \d\.\d)\d", "7")]
@@ -63,12 +66,25 @@ public sealed class AnswerFigureTests
     }
 
     [TestCase(SlowRelease, "block finalization"), TestCase(HaltRisk, "as written")]
-    public void Results_without_a_quoted_column_fails(int seed, string heading)
+    public void Results_without_a_quoted_block_or_column_fails(int seed, string heading)
     {
         RenderedStudy study = Study(seed);
         KeyTable table = study.Parts.Results!;
-        table = table with { Columns = [.. table.Columns.Where(column => !column.Heading.Says(heading))] };
+        table = table with
+        {
+            Blocks = [.. table.Blocks.Where(block => !block.Title.Says(heading))],
+            Columns = [.. table.Columns.Where(column => !column.Heading.Says(heading))],
+        };
+        study = study with { DetailBlocks = [], DetailCells = [] };
         AssertFails(study, study.Parts with { Results = table }, "is in no table");
+    }
+
+    [Test]
+    public void A_cost_that_the_details_lack_fails()
+    {
+        RenderedStudy study = Study(Leader) with { DetailBlocks = [], Details = "" };
+        Assert.That(new AnswerFigures(study).Violations(),
+            Has.Some.Contains("in no table: sealing lag").And.Some.EndsWith("more blocks to execute"));
     }
 
     [TestCase(Upgrade, "Halted runs: 100% with rolling.")]

@@ -4,7 +4,8 @@ using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>Each figure of the Answer is in Results or Problems, and no sentence repeats another's fact.</summary>
+/// <summary>Each figure of the Answer is in Results, Problems or the details, and no line repeats another's fact.
+/// </summary>
 /// <remarks>Names, the user's inputs and numbers of seeds are no figures. Bounds counts as a part of Problems.
 /// </remarks>
 internal sealed class AnswerFigures(RenderedStudy study)
@@ -13,7 +14,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
 
     private const string Quantity = $@"(?<![\w.=]|[a-z]-)(?<digits>(?>{Numeric}))(?<unit>%| pp\b|{Time})?(?!\w)";
 
-    private const string NoFigure = @"[\d,]+ (more )?(seeds?|others?|sets|strategies|conditions|expectations)\b"
+    private const string NoFigure =
+        @"[\d,]+ (more )?(seeds?|others?|sets?|metrics?|strategies|conditions|expectations)\b"
         + @"|use at least \d+|or \d+ to show|\d+% CI|\d+ of (?=\d+ expectations)|\S+=\S+| -\d{3}\b(?![.%])";
 
     private const string LackOfSeeds = @"seeds? (cannot|may not|can tell)|too few seeds|with \d+ seeds?\b";
@@ -26,7 +28,16 @@ internal sealed class AnswerFigures(RenderedStudy study)
         .. study.Parts.Bounds.Select(row => row.Text),
     ];
 
+    /// <summary>Of the details' sentences, only a cost in blocks counts. Others may just repeat the Answer.</summary>
+    private string[] Detailed => field ??=
+    [
+        .. study.DetailBlocks.SelectMany(TextsOf), .. study.DetailCells.Select(cell => cell.Text),
+        .. Pattern(@"\S+\s+more\s+blocks").Matches(study.Details.Split("\nDetails\n")[^1]).Select(one => one.Value),
+    ];
+
     private Amount[] ShownAmounts => field ??= [.. Shown.SelectMany(AmountsIn)];
+
+    private Amount[] DetailedAmounts => field ??= [.. Detailed.SelectMany(AmountsIn)];
 
     private int[] NumbersOfRuns =>
         [.. data.Samples.Select(sample => sample.Runs.Length), data.Samples.Sum(sample => sample.Runs.Length)];
@@ -39,7 +50,11 @@ internal sealed class AnswerFigures(RenderedStudy study)
         table.Caption, .. table.Sentences, .. table.Notes, .. table.Rows.Select(row => row.Label),
         .. table.Columns.SelectMany(column =>
             column.Cells.Select(cell => cell.Text).Concat([column.Group, column.Heading])),
+        .. table.Blocks.SelectMany(TextsOf),
     ];
+
+    private static IEnumerable<string> TextsOf(ResultBlock block) =>
+        [block.Title, .. block.Notes, .. block.Rows.SelectMany(row => row.Cells.Prepend(row.Label))];
 
     private static IEnumerable<Amount> AmountsIn(string text) =>
         from found in Pattern(Quantity).Matches(Pattern(@"\d+% CI").Replace(text, ""))
@@ -54,7 +69,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
         IEnumerable<string> counts =
             Pattern(Ratio).Matches(text).Where(one => !IsCounted(one)).Select(one => one.Value);
         IEnumerable<string> values = AmountsIn(Pattern(Ratio).Replace(text, ""))
-            .Where(one => !ShownAmounts.Any(one.Matches) && !IsInput(one)).Select(one => one.Text);
+            .Where(one => !ShownAmounts.Concat(DetailedAmounts).Any(one.Matches) && !IsInput(one))
+            .Select(one => one.Text);
         return counts.Concat(values).Select(figure => $"'{figure}' is in no table: {sentence}");
     }
 
@@ -63,7 +79,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
     private bool IsCounted(Match ratio)
     {
         (string count, string total) = (ratio.Groups["n"].Value, ratio.Groups["m"].Value);
-        if (Shown.Any(text => text.Says($@"(?<![\d.]){count}( of |/){total}\b"))) return true;
+        if (Shown.Concat(Detailed).Any(text => text.Says($@"(?<![\d.]){count}( of |/){total}\b"))) return true;
         if (count is "0" && NumbersOfRuns.Contains(ratio.Whole("m"))) return true;
         if (study.HasTimeline) return Shown.Any(text => text.Names(count));
         return ShownCell.In(study.Parts.Results).Concat(ShownCell.In(ProblemCounts.Upright(study.Parts.Problems!)))
@@ -97,6 +113,13 @@ internal sealed class AnswerFigures(RenderedStudy study)
         yield return sentence;
         if (sentence.Says(LackOfSeeds)) yield return "too few seeds";
         if (sentence.Says("expectation.*(not met|missed)|missed the expectation")) yield return "a missed expectation";
+        if (study.Items.Any(item => item.Heading.Says("nodes diverged") && Same(item.Text, sentence)))
+        {
+            DataScope scope = data.NamedBy(sentence)[0].Scope;
+            yield return $"divergence in {scope}";
+            if (sentence.Says("runs? halted")) yield return $"halt in {scope}";
+        }
+
         if (!sentence.Says(@"in (at least )?\d+ of \d+ (run|upgrade)|% of runs|halted runs")) yield break;
         if (sentence.Says("expectation")) yield break;
         IEnumerable<KnownHarm> harms = KnownHarm.All.Where(harm => sentence.Says(harm.Words));
@@ -109,10 +132,17 @@ internal sealed class AnswerFigures(RenderedStudy study)
 
     /// <summary>Finds the measured values that more sentences quote than the tables have.</summary>
     private IEnumerable<string> RepeatedValues() =>
-        from same in study.Sentences.SelectMany(one => AmountsIn(FiguresOf(one)).Distinct()).CountBy(amount => amount)
+        from same in study.Sentences.Select(WithoutRival).SelectMany(one => AmountsIn(FiguresOf(one)).Distinct())
+            .CountBy(amount => amount)
         where same.Value > 1 && same.Key.Unit is not "" && !IsInput(same.Key)
-        where same.Value > ShownAmounts.Count(same.Key.Matches)
+        where same.Value > Math.Max(ShownAmounts.Count(same.Key.Matches), InDetailBlocks(same.Key))
         select $"'{same.Key.Text}' is repeated";
+
+    /// <summary>Several sets may be compared with one value of the baseline.</summary>
+    private static string WithoutRival(string line) => line.Split(", vs ")[0];
+
+    private int InDetailBlocks(Amount amount) => study.DetailBlocks.SelectMany(block => block.Rows)
+        .SelectMany(row => AmountsIn(row.Value)).Count(amount.Matches);
 
     /// <summary>A number without its sign, which a sentence may give in words.</summary>
     /// <param name="Unit">Empty if it has none, or shares that of a neighbour or heading.</param>

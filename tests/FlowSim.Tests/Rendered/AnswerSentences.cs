@@ -24,11 +24,13 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     private readonly StudyData data = study.Data;
 
+    /// <summary><see cref="AnswerLists"/> checks the other lines.</summary>
+    private IEnumerable<string> Unlisted => study.Sentences.Except(study.Items.Select(item => item.Text));
+
     public IEnumerable<string> Violations() =>
     [
         .. Repetitions(), .. Praised().Distinct().SelectMany(GravestProblem), .. Counts(),
-        .. study.Sentences.SelectMany(Estimates), .. study.Sentences.SelectMany(Changes), .. Unlabelled(),
-        .. Leads(),
+        .. Unlisted.SelectMany(Estimates), .. Unlisted.SelectMany(Changes), .. Unlabelled(),
     ];
 
     private IEnumerable<string> Repetitions()
@@ -58,7 +60,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
         IEnumerable<string> named =
             from sentence in study.Sentences
             from praise in Pattern(@"\S+( \([^)]*\))? (leads|wins|remains|beats|ranks first|is (best|better|ahead))"
-                + @"|\S+( \([^)]*\))? (has (the|a|fewer) |\w+ (in )?significantly)|none (of .*?)?with .*")
+                + @"|\S+( \([^)]*\))? (has (the|a|fewer) |\w+ (in )?significantly)|none (of .*?)?with .*"
+                + "|^For .*:$|trade-off between .*|.* share the lead|^No node diverged with .*")
                 .Matches(sentence)
             from sample in data.Samples
             where sample.Words.All(praise.Value.Names)
@@ -78,7 +81,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
     }
 
     private IEnumerable<string> Counts() =>
-        from sentence in study.Sentences
+        from sentence in Unlisted
         where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ")
         from harm in KnownHarm.All.Where(one => sentence.Says(one.Words)).Take(1)
         from clause in sentence.Split("; ")
@@ -107,8 +110,9 @@ internal sealed class AnswerSentences(RenderedStudy study)
             from metric in data.Metrics
             where sentence.Names(metric.Called) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
             let name = Regex.Escape(metric.Called)
+            let part = sentence.Says("calculated") ? ":calculated" : ""
             select ($"{name}(?: is| are|:)? (?<value>{Quantity})|(?<value>{Quantity}) {name}",
-                PeriodMetrics.IsLatency(metric.Name) ? metric.Name + PeriodIn(sentence) : metric.Name));
+                PeriodMetrics.IsLatency(metric.Name) ? metric.Name + PeriodIn(sentence) : metric.Name + part));
         foreach ((string pattern, string metric) in patterns)
         {
             Match first = Pattern(pattern).Match(sentence);
@@ -122,28 +126,6 @@ internal sealed class AnswerSentences(RenderedStudy study)
             bool holds = IsEstimate(values, metric, [rest[0], .. subject, "base case"])
                 && rest.Skip(1).Chunk(2).All(other => IsEstimate(other[0], metric, [other[1]]));
             if (!holds) yield return $"wrong {metric}: {sentence}";
-        }
-    }
-
-    /// <summary>Checks the values of a leader and of the set that it beats.</summary>
-    private IEnumerable<string> Leads()
-    {
-        string leader = "";
-        foreach (string sentence in study.Sentences)
-        {
-            Match told = Pattern($@"^(?<set>.*) has (the \w+|a \w+|fewer|more) (?<what>.*?): (?<own>{Quantity})"
-                + $"(?<where>.*?), vs (?<other>{Quantity})(?<rival>.*)").Match(sentence);
-            if (!told.Success || sentence.Says("absolute")) continue;
-            if (Part("set") is not "It also") leader = Part("set");
-            string metric =
-                data.Metrics.Where(one => Part("what").Names(one.Called)).MaxBy(one => one.Called.Length)!.Name;
-            string where = Part("where").Says("base case|under") ? Part("where") : ConditionIn(Part("what"));
-            string rival = Part("what").Split(" than ") is [_, var named] ? named : Part("rival").Split(" and ")[0];
-            if (!IsEstimate(Part("own"), metric, [leader, where, "base case"])
-                || !IsEstimate(Part("other"), metric, [where, rival, "base case"]))
-                yield return $"wrong value: {sentence}";
-
-            string Part(string name) => told.Groups[name].Value;
         }
     }
 

@@ -15,7 +15,7 @@ internal sealed record Datum(params double?[] Numbers)
     public static Datum Of(CsvRow row) =>
         new(row.FindNumber("value"), row.FindNumber("low"), row.FindNumber("high")) { Qualifiers = row["qualifiers"] };
 
-    public static Datum Of(JsonElement? estimate, int scale = 1) =>
+    public static Datum Of(JsonElement? estimate, double scale = 1) =>
         new([.. new[] { "value", "low", "high" }.Select(part => scale * estimate?.Number(part))])
         {
             Qualifiers = estimate?.Word("censoring") switch
@@ -25,6 +25,14 @@ internal sealed record Datum(params double?[] Numbers)
                 _ => "",
             },
         };
+
+    /// <summary>The ways to print a row of estimates.csv: as a value, as a count with its rate, or as a count.
+    /// </summary>
+    public static Datum[] FormsOf(CsvRow row) =>
+    [
+        Of(row), Of(row).After(row.FindNumber("events"), row.FindNumber("total")),
+        Of(row) with { Numbers = [.. new[] { "events", "total", "low", "high" }.Select(row.FindNumber)] },
+    ];
 
     /// <summary>The same after the counts of its rate.</summary>
     public Datum After(double? events, double? total) => this with { Numbers = [events, total, .. Numbers] };
@@ -63,7 +71,6 @@ internal sealed class CellData(StudyData data)
         ("^(recovery length|settled in)$", "recovery-length"),
         ("^median sealing latency(,|$)", ArrivalObserver.SealedP50.Name),
         ("^median block finalization time(,|$)", "finality-p50"),
-        ("^paused$", WindowMetrics.Paused.Name), ("^operator$", WindowMetrics.Actions.Name),
         (@"^median finality( over| \(|,|$)", "wait-to-finality-p50"),
         (@"^p99 finality( over| \(|,|$)", "wait-to-finality-p99"),
     ];
@@ -77,6 +84,7 @@ internal sealed class CellData(StudyData data)
     /// <summary>The ways to print a cell of Results; none if the data do not have it.</summary>
     public IEnumerable<Datum> OfResults(ShownCell cell)
     {
+        if (cell.InBlock is not null) return OfMetric(cell, MetricOf(cell) ?? "");
         if (result.At("map") is not null) return OfMap(cell);
         if (cell.Caption.Says("^total risk")) return OfTotalRisk(cell);
         if (cell.Row.Says("^per upgrade:")) return OfStratum(cell);
@@ -88,20 +96,14 @@ internal sealed class CellData(StudyData data)
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
-        if (ChangeIn(cell) is { } change) return data.Estimates[change].Select(Datum.Of);
-        if (IsKindOfStart(cell)) return OfKindOfStart(cell);
         return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(one => $"{one}").FirstOrDefault(""));
     }
 
     public IEnumerable<Datum> OfMetric(ShownCell cell, string metric)
     {
-        metric = cell.InPeriod(metric);
-        if (cell.Heading is "vs base case")
-        {
-            return Own(result.Items("estimates"), cell).Where(one => Same(one.Text("metric"), metric))
-                .Select(one => Datum.Of(one.At("versusBaseCase.difference") ?? one.At("versusBaseCase")));
-        }
-
+        if (IsKindOfStart(cell)) return OfKindOfStart(cell);
+        if (cell.Heading.Says("^epoch schedule")) return OfSchedule(cell);
+        metric = ChangeIn(cell) ?? cell.InPeriod(metric);
         if (cell.Heading.Says("paired|^vs "))
         {
             return Own(data.Contrasts, cell with { Heading = "" }).Where(one => Same(one.Text("metric"), metric))
@@ -109,23 +111,20 @@ internal sealed class CellData(StudyData data)
         }
 
         if (cell.Heading.Says("^absolute")) return OfAbsolute(cell, metric);
-        return SamplesOf(cell).SelectMany(sample => data.EstimatesOf(metric, sample)).SelectMany(Forms);
-
-        static Datum[] Forms(CsvRow row) =>
-        [
-            Datum.Of(row), Datum.Of(row).After(row.FindNumber("events"), row.FindNumber("total")),
-            Datum.Of(row) with { Numbers = [.. new[] { "events", "total", "low", "high" }.Select(row.FindNumber)] },
-        ];
+        return SamplesOf(cell).SelectMany(sample => data.EstimatesOf(metric, sample)).SelectMany(Datum.FormsOf);
     }
 
     /// <summary>The metric that a cell's heading, row or caption names; null for none.</summary>
-    public string? MetricOf(ShownCell cell) => Named(cell.Heading) ?? Named(cell.Row)
-        ?? data.Metrics.FirstOrDefault(one =>
+    public string? MetricOf(ShownCell cell)
+    {
+        if (cell.InBlock is not null) return BlockMetrics.Of(cell.Heading, data);
+        return Named(cell.Heading) ?? Named(cell.Row) ?? data.Metrics.FirstOrDefault(one =>
             cell.Caption.Says($"^{Regex.Escape(one.Called)}([:,]| by | in the | over )"))?.Name;
+    }
 
     /// <summary>The name in estimates.csv of a change from before a rollout; null for another cell.</summary>
-    public string? ChangeIn(ShownCell cell) =>
-        Pattern(@"\w+(?= minus before)").Match(cell.Row) is { Success: true } period
+    private string? ChangeIn(ShownCell cell) =>
+        Pattern(@"\w+(?= minus before)").Match(cell.Heading) is { Success: true } period
             ? $"{MetricOf(cell)}:{period}:vs-before"
             : null;
 
@@ -184,6 +183,21 @@ internal sealed class CellData(StudyData data)
         return sizes.Select((low, rank) => new Datum(median, low, sizes[^(rank + 1)]));
     }
 
+    /// <summary>The pooled drift, or the runs in some state.</summary>
+    private IEnumerable<Datum> OfSchedule(ShownCell cell)
+    {
+        DataSample sample = SamplesOf(cell)[0];
+        double? drift = data.EstimatesOf("schedule-drift:pooled", sample).FirstOrDefault()?.FindNumber("value");
+        if (cell.Text.Says("%")) return [new Datum(cell.Text.Says("early") ? -drift : drift)];
+        int runs = cell.Text.Split(' ')[0] switch
+        {
+            "halts" => sample.RunsWith("symptom-halt"),
+            "unrecovered" => sample.RunsWith(Recovery.Unrecovered.Name),
+            _ => sample.RunsWith("symptom-off-schedule", "schedule-drift"),
+        };
+        return [new Datum(runs, sample.Runs.Length)];
+    }
+
     private IEnumerable<Datum> OfSensitivity(ShownCell cell) =>
         from answer in result.Items("sensitivity.answers").Take(1)
         from one in answer.Items("variants").Append(answer.GetProperty("assumed"))
@@ -228,10 +242,10 @@ internal sealed class CellData(StudyData data)
         double? runs = exposure.Number("divergedPerUpgrade.runs");
         double? listed = kinds.Sum(kind => kind.Number("divergedNodes")) / runs;
         if (cell.Row is "other starts") return [new Datum(exposure.Number("divergedPerUpgrade.value") - listed)];
-        return kinds.Where(kind => cell.Row.Says(kind.Text("kind")!)).Select(kind => cell.Heading.Split(' ')[0] switch
+        return kinds.Where(kind => cell.Row.Says(kind.Text("kind")!)).Select(kind => MetricOf(cell) switch
         {
-            "diverged" => new Datum(kind.Number("divergedNodes") / runs),
-            "exposed" => new Datum(kind.Number("risk.total") / runs),
+            "diverged-per-upgrade" => new Datum(kind.Number("divergedNodes") / runs),
+            "exposed-starts" => new Datum(kind.Number("risk.total") / runs),
             _ => new Datum(kind.Number("risk.events"), kind.Number("risk.total")),
         });
     }

@@ -15,7 +15,7 @@ public sealed class EditedTourTests
         Answered answer = Delayed($"duration: {duration}", "seeds: 1..10", "sets: [{ name: slow }, { name: same }, "
             + "{ name: fast, epoch: { target-view-time: 600ms }, cruise-ctl-max-view-duration: 710ms }]");
 
-        Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast has the lowest" : "Inconclusive"));
+        Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast is best" : "No verdict"));
         Assert.That(answer.Parts.Answer, Has.Exactly(hasRecovered ? 0 : 1).Match("too early.*after the recovery"));
         Assert.That(answer.Text.Names("compare means"), Is.EqualTo(hasRecovered));
         Assert.That(Schedules(answer), Is.All.EqualTo(hasRecovered ? "on time" : "unrecovered in 10 of 10"));
@@ -64,7 +64,7 @@ public sealed class EditedTourTests
             + "{ name: halts, upgrade-study: { strategies: [rolling], change: { chunks-affected: 100% } } }]");
 
         Assert.That(answer.Parts.Answer, Has.One.Match("crashed.*3 of 3 runs with often.*seldom"));
-        Assert.That(answer.Table.Caption, Does.Not.Contain("mean"));
+        Assert.That(answer.Table.Blocks.Single(block => block.Title.Says("^sealing")).Statistic, Is.EqualTo("median"));
     }
 
     [Test]
@@ -90,6 +90,5 @@ public sealed class EditedTourTests
     ]));
 
     private static string[] Schedules(Answered answer) =>
-        [.. answer.Table.Columns.Single(column => column.Heading is "schedule").Cells.Select(cell => cell.Text)
-            .Where(text => text is not "")];
+        [.. ResultText.Of(answer.Result).Appendix.Blocks.RowsOf("schedule-drift").Select(row => row.Value)];
 }

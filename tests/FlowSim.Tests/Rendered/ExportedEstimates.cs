@@ -53,7 +53,6 @@ internal sealed class ExportedEstimates(RenderedStudy study)
             return $"risk:{(heading is "halted" ? "halt" : Hyphenated(heading))}:total";
         if (data.Result.At("rareCause") is not null)
             return cell.Row.Says("without") ? "risk:.*:without-cause" : "risk:.*:with-cause";
-        if (cells.ChangeIn(cell) is { } change) return change;
         if (heading.Says("^as written")) return "halt-risk:as-written";
         if (data.IsOfOrderings) return cell.Row.Says("paused") ? ".*:as-planned" : $"orderings:{FirstWord(cell.Row)}";
         if (cell.Caption.Says("criterion")) return $"criterion:{Regex.Escape(cell.Row)}";
@@ -66,8 +65,6 @@ internal sealed class ExportedEstimates(RenderedStudy study)
             return $"{metric}(:vs-baseline)?:{Hyphenated(cell.Row)}{(heading.Says("shift") ? ":shift" : "")}";
         if (heading is "cases lost") return "cases-lost";
         if (heading is "worst case") return $"{metric}:worst-case(:halted)?";
-        if (CellData.IsKindOfStart(cell)) return $"{metric}:{cell.Row[..4]}.*";
-        if (heading.Says("paired")) return $"{metric}:vs-baseline";
         return heading.Says("^absolute") ? $"{metric}:absolute" : $"{metric}(:mean|:runs-with-any|:pooled)?";
     }
 

@@ -77,10 +77,9 @@ public sealed class FigureCaseTests
         Assert.That(plot.Figure.Text, Does.StartWith("What happens? tiny: 4 nodes, 3 sets x 6 seeds")
             .And.Contain("absolute epoch end error (s), log scale").And.Contain("early: breaks limit")
             .And.Contain("gentle: KI 0.06 early: cruise-ctl-max-view-duration 600ms Shaded: within the limit."));
-        int column = Array.FindIndex(
-            plot.Page.Items("parts.results.columns"), one => one.Text("heading")!.Says("epoch end error"));
-        IEnumerable<string> printed = plot.Page.Items("parts.results.rows")
-            .Select(row => row.Items("cells")[column].Text("text")!.Split(" (")[0]);
+        IEnumerable<string?> printed = plot.Page.Items("parts.results.blocks")
+            .Single(block => block.Text("title")!.Says("epoch end error")).Items("rows")
+            .Select(row => row.Text("value"));
         Assert.That(figures["decides"].Figure.Text, Does.Contain(string.Join(' ', printed)));
 
         foreach ((string right, string wrong) in new[] { ("gentle", "x"), ("\"2.25", "\"2"), ("\"2.75", "\"2") })

@@ -17,39 +17,25 @@ internal sealed class FigureCaveats(RenderedStudy study)
     private IEnumerable<ShownCell> DetailFigures =>
         from cell in study.DetailCells
         where cell.Text.Says(@"^[≥≤ +-]*\d") && !cell.Row.Says("absolute|^Estimated|^Runs with a")
-            && !cell.Heading.Says("margin|cases lost|worst case|absolute|shift|difference| minus ")
+            && !cell.Heading.Says("margin|cases lost|worst case|absolute|shift|difference")
             && !CellData.IsKindOfStart(cell)
         // This row counts one role, and the metric of that name counts all.
         where !cell.Row.Says("nodes: stuck nodes")
-        where cells.MetricOf(cell) is { } metric && data.Estimates.Contains(metric)
+        where cells.MetricOf(cell) is { } metric && (data.Estimates.Contains(metric) || cell.Heading.Says(" minus "))
         select cell;
 
     public IEnumerable<string> Violations() =>
     [
         .. study.Figures.SelectMany(cell => Value(cell, cells.OfResults(cell)).Concat(Caveats(cell))),
         .. DetailFigures.SelectMany(cell => Value(cell, cells.OfMetric(cell, cells.MetricOf(cell)!))),
-        .. study.Figures.Where(cell => cell.Change is not "" && !HasItsChange(cell))
-            .Select(cell => $"not the change from the baseline: {cell}"),
+        .. study.DetailBlocks.SelectMany(ShownCell.In).Where(cell => cell.Text.Any(char.IsDigit))
+            .SelectMany(cell => Value(cell, cells.OfResults(cell))),
         .. new StallFigures(study).Violations(),
         .. new ExportedEstimates(study).Violations(),
     ];
 
-    private bool HasItsChange(ShownCell cell)
-    {
-        DataSample own = cells.SamplesOf(cell)[0];
-        DataSample baseline = data.Samples.First(one => Same(one.Set, data.Result.Texts("sets").First())
-            && Same(one.Scope.Condition, own.Scope.Condition));
-        string metric = cell.InPeriod(cells.MetricOf(cell) ?? data.Result.Texts("keyMetrics").First());
-        if (data.Estimates.Contains($"{metric}:absolute")) metric += ":absolute";
-        double? change =
-            cell.Heading.Says("paired") ? cells.OfResults(cell).FirstOrDefault()?.Numbers[0]
-                : ValueOf(own) - ValueOf(baseline);
-        return PrintedNumber.In(cell.Change)[0].Is(cell.Change.Says("%") ? change / ValueOf(baseline) : change);
-
-        double? ValueOf(DataSample sample) => data.EstimatesOf(metric, sample).First().FindNumber("value");
-    }
-
-    private static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)
+    /// <summary>Whether the numbers and the bound of a text are those of some datum.</summary>
+    public static IEnumerable<string> Value(ShownCell cell, IEnumerable<Datum> measured)
     {
         // Other statistics may follow the estimate.
         string text = Pattern(@"[;,] (?![\d+-]+\S*\])| \(n=| \([≥≤ ]*[+-][^ ]*\)").Split(cell.Text)[0];
@@ -72,7 +58,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
         // The Answer is enough if flow-go has none of the sets.
         JsonElement[] arms = data.Result.Items("arms");
         bool isOfAll = arms is [] ? data.Result.Items("sets") is [_] : !arms.Any(arm => arm.Is("isInFlowGo"));
-        bool isMarked = study.Parts.Answer.Where(_ => isOfAll).Append(labels).Any(text => text.Says("not in flow-go"));
+        bool isMarked = study.Parts.Answer.Where(_ => isOfAll).Append(labels).Any(text => text.Says("not in flow-go"))
+            || labels.Contains('°');
         bool isProposal = qualifiers.Names("not-in-flow-go")
             || arms.Any(arm => Same(arm.Text("set"), sample.Set) && !arm.Is("isInFlowGo"));
         if (isProposal && !isMarked) yield return $"no 'not in flow-go': {cell}";
@@ -83,7 +70,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
     }
 
     private static bool HasPeriod(string labels, double seconds) =>
-        Pattern($@"(of|over) [\d.]+( to [\d.]+)?{PrintedNumber.Time}").Matches(labels)
+        Pattern($@"(of|over|observed for) [\d.]+( to [\d.]+)?{PrintedNumber.Time}").Matches(labels)
             .Select(period => PrintedNumber.In(period.Value))
             .Any(ends => ends[0].Least <= seconds && seconds <= ends[^1].Most);
 

@@ -34,7 +34,7 @@ public sealed class HaltCountTests
     {
         string counted = Choices.Text(Study.Value.Arm("rolling").RunsHalted.Events);
         Assert.That(string.Join(' ', Study.Value.Parts.Answer),
-            Does.Contain($"halted in {counted} of 4 runs with rolling").And.Not.Contain("halted in 4")
+            Does.Match($"rolling: [^:]*{counted} of 4 runs halted").And.Not.Match("halted in 4|4 of 4 runs halted")
                 .And.Contain("After the counted period, finalization halted with every set."));
     }
 

@@ -9,7 +9,8 @@ internal sealed record KnownHarm(string Code, string Words, params string[] Colu
     public static readonly KnownHarm[] All =
     [
         new("fork", "forked", "symptom-fork"),
-        new("incorrect-seal", "incorrect result was sealed", "symptom-incorrect-seal", "incorrect-seal"),
+        new("incorrect-seal", "incorrect result was sealed|sealed an incorrect result",
+            "symptom-incorrect-seal", "incorrect-seal"),
         new("halt", "halted|stalled (beyond|until the end(?!,))", "symptom-halt", "halted", "recovered-outages"),
         new("outage", "(finalization|execution|sealing) (stall|lost its quorum)",
             "symptom-finalization-stall", "symptom-execution-stall", "symptom-sealing-stall"),
@@ -26,7 +27,7 @@ internal sealed record KnownHarm(string Code, string Words, params string[] Colu
         new("off-schedule", "epoch ran", "symptom-off-schedule"),
         new("divergence", "diverged?(?! uncounted)"),
         new("not-activated", "did not complete"),
-        new("wrong-rules", "wrong rules"),
+        new("wrong-rules", "wrong rules|by chance"),
     ];
 
     public static KnownHarm? Of(string code) => Array.Find(All, one => TextSearch.Same(one.Code, code));

@@ -32,7 +32,7 @@ public sealed class LayoutCaseTests
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
                 .Union(["halt", "unsealed-transactions", "divergence"])));
-        Assert.That(parts.Results!.Columns[1].Cells[1].Text, Does.StartWith("≥"));
+        Assert.That(parts.Results!.Blocks.RowsOf("diverged-execution-share")[1].Value, Does.StartWith("≥"));
         Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
     }
@@ -75,8 +75,8 @@ public sealed class LayoutCaseTests
 
         Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|has|halts in|diverges)"));
-        Assert.That(answer.Parts.Answer, Has.One.Match("today's flow-go, 3 seeds cannot separate hcu and rolling"));
+        Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|is best|diverges)|For rolling"));
+        Assert.That(answer.Parts.Answer, Has.One.StartsWith("No verdict").And.One.EndsWith("1 of 3 runs halted"));
     }
 
     [Test]
@@ -90,18 +90,16 @@ public sealed class LayoutCaseTests
         Assert.That(answer.Result.Contrasts.Select(one => one.Metric), Has.Member("diverged-per-rejoin"));
         Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
             Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
-        Assert.That(answer.Table.Columns.Single(column => column.Heading.Says("^divergence per rejoin")).Cells[^1].Text,
-            Is.Not.Empty);
+        Assert.That(answer.Table.Blocks.RowsOf("diverged-per-rejoin")[^1].Value, Does.Match(@"\d of \d"));
     }
 
     [Test]
-    public void The_sets_standings_do_not_split_a_table_of_three_rows()
+    public void Each_set_has_one_line_in_each_block()
     {
         using StringWriter output = new();
-        new KeyTableWriter(Rejoins.Value.Table, 100).Write(output);
+        BlockWriter.Write(output, Rejoins.Value.Table.Blocks, 80);
 
-        Assert.That(Rejoins.Value.Table.Columns, Has.Count.EqualTo(4));
-        Assert.That(output.ToString().Split('\n'), Has.One.StartsWith("  rolling"));
+        Assert.That(output.ToString().Split('\n'), Has.Exactly(3).Match(@"^    rolling .*\d of \d"));
     }
 
     [Test]
@@ -112,8 +110,8 @@ public sealed class LayoutCaseTests
             "sets: [{ name: steady }, { name: fast, cruise-ctl-enabled: false }]");
 
         Assert.That(answer.Result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.TradeOff));
-        foreach (MetricDefinition metric in answer.Result.PrimaryMetrics.Select(MetricCatalogue.Named))
-            Assert.That(TextSearch.Pattern(metric.Called).Count(string.Concat(answer.Parts.Answer)), Is.EqualTo(1));
+        foreach (string metric in (string[])["median finality", "epoch end error|epochs end"])
+            Assert.That(answer.Parts.Answer, Has.One.Match(metric));
     }
 
     [Test]
@@ -124,7 +122,7 @@ public sealed class LayoutCaseTests
             + "effect: random-result, of: { role: execution } } } }");
 
         Assert.That(Cells(answer, "[divergence]"), Is.EqualTo((string[])["2"]));
-        Assert.That(answer.Table.Columns.Select(column => column.Heading), Has.None.EqualTo(ExposureTable.RiskHeading));
+        Assert.That(answer.Table.Blocks.Metrics(), Is.Not.Empty.And.No.Member("diverged-per-exposed-start"));
     }
 
     [Test]
@@ -132,10 +130,10 @@ public sealed class LayoutCaseTests
     {
         Answered answer = Run(Pipeline, Epoch, "seeds: [1]", "duration: 90s", "decides: [tx-seal-p50]",
             "sets: [{ name: shipped }, { name: quick, flags: --hotstuff-proposal-duration=100ms }]");
-        KeyColumn finality = answer.Table.Columns.Single(column => column.Heading.Names("finality"));
+        ResultBlock finality = Details(answer).Blocks.First(block => block.Title.Names("finality"));
         double?[] measured = [.. answer.Result.Samples.Select(sample => sample.Runs.Single()["tx-finality-p50"])];
 
-        Assert.That(finality.Cells.Select(cell => cell.Figure!.Value), Is.EqualTo(measured));
+        Assert.That(finality.Rows.Select(row => row.Bar!.Value), Is.EqualTo(measured));
         Assert.That(measured[1], Is.LessThan(measured[0]!.Value));
     }
 
@@ -151,18 +149,18 @@ public sealed class LayoutCaseTests
 
         Assert.That(lost, Is.InRange(0.1, 0.2));
         Assert.That(PrintedNumber.In(Label(answer, "[unsealed-transactions]"))[0].Is(lost));
-        Assert.That(PrintedNumber.In(answer.Parts.Answer[0]).Any(number => number.Is(lost)));
+        Assert.That(answer.Parts.Answer.SelectMany(PrintedNumber.In).Any(number => number.Is(lost)));
     }
 
     [Test]
-    public void Results_and_details_have_all_twelve_sets()
+    public void Results_has_ten_of_twelve_sets_and_the_details_have_all()
     {
         Answered answer = Run(Consensus, Epoch, "seeds: [1]", "duration: 30s", "warmup-views: 5",
             "decides: [wait-to-finality-p50]", "sweep: { target-view-time: "
             + Choices.List([.. Enumerable.Range(70, 12).Select(tens => $"{Choices.Text(tens)}0ms")]) + " }");
 
-        Assert.That(answer.Table.Rows, Has.Count.EqualTo(12));
-        Assert.That(Details(answer).Tables[0].Rows.Select(row => row[0]), Is.EquivalentTo(answer.Result.Sets));
+        Assert.That(answer.Table.Blocks[0].Rows, Has.Count.EqualTo(10));
+        Assert.That(Details(answer).Blocks[0].Rows.Select(row => row.Key!.Set), Is.EquivalentTo(answer.Result.Sets));
     }
 
     [Test]
@@ -201,10 +199,10 @@ public sealed class LayoutCaseTests
     {
         Answered answer = Run(Pipeline, Epoch, "seeds: 2..3", "duration: 60s",
             "pipeline: { workload: { rate: 2, steps: [{ rate: 20, during: 20s..30s }] } }");
-        KeyCell lag = answer.Table.Columns.Single(column => column.Heading.Names("sealing lag")).Cells[0];
+        BlockRow lag = answer.Table.Blocks.Single(block => block.Title.Names("sealing lag")).Rows[0];
 
-        Assert.That(lag.Figure!.Value % 1, Is.EqualTo(0.5));
-        Assert.That(answer.Parts.Answer, Has.Some.Contains($"{lag.Text} blocks"));
+        Assert.That(lag.Bar!.Value % 1, Is.EqualTo(0.5));
+        Assert.That(answer.Parts.Answer, Has.Some.Contains($"{lag.Value} blocks"));
     }
 
     [Test]

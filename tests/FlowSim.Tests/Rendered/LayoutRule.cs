@@ -8,11 +8,19 @@ internal enum LayoutRule
     MarkLegends,
     AnswerSentences,
     AnswerFigures,
+    AnswerLists,
+    GraveProblems,
+    BlockFigures,
+    BlockLayout,
     SameCells,
 }
 
 internal static class LayoutRules
 {
+    /// <summary>A line for each way in which an answer breaks any rule.</summary>
+    public static string[] Violations(RenderedStudy study) => [.. Enum.GetValues<LayoutRule>()
+        .SelectMany(rule => rule.Violations(study), (rule, violation) => $"{rule}: {violation}")];
+
     /// <summary>A line for each way in which an answer breaks a rule.</summary>
     public static IEnumerable<string> Violations(this LayoutRule rule, RenderedStudy study) => rule switch
     {
@@ -21,6 +29,10 @@ internal static class LayoutRules
         LayoutRule.MarkLegends => MarkLegends.Violations(study),
         LayoutRule.AnswerSentences => new AnswerSentences(study).Violations(),
         LayoutRule.AnswerFigures => new AnswerFigures(study).Violations(),
+        LayoutRule.AnswerLists => new AnswerLists(study).Violations(),
+        LayoutRule.GraveProblems => GraveProblems.Violations(study.Data.Result, study.Parts.Answer),
+        LayoutRule.BlockFigures => new BlockFigures(study).Violations(),
+        LayoutRule.BlockLayout => BlockLayout.Violations(study),
         _ => SameCells.Violations(study),
     };
 }

@@ -15,7 +15,7 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
             return [new(1 / Of(odds.Value, "").Value, 0.05 / Of(odds.Value, "").Value)];
         MatchCollection all = TextSearch
             .Pattern($@"(?<![\w.%])(?<ratio>(?<=/))?(?<digits>{Numeric})(?<unit>%| pp\b|{Time})?(?<ratio>/)?")
-            .Matches(TextSearch.Pattern(@"(?<=^≥?\d+) of (?=\d)").Replace(text, "/"));
+            .Matches(TextSearch.Pattern(@"(?<=^(≥|at least )?\d+) of (?=\d)").Replace(text, "/"));
         string shared = all.Select(one => one.Groups["unit"].Value).FirstOrDefault(unit => unit is not "", "");
         return [.. all.Select(one => Of(one.Groups["digits"].Value,
             one.Groups["unit"].Success || one.Groups["ratio"].Success ? one.Groups["unit"].Value : shared))];

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
@@ -7,42 +6,52 @@ namespace FlowSim.Tests.Generated;
 /// <summary>A cell of a table, with the words that tell a reader what it is.</summary>
 internal sealed record ShownCell(string Caption, string Row, string Heading, string Text)
 {
-    /// <summary>The change from the baseline that follows the text; empty for none.</summary>
-    public string Change { get; init; } = "";
+    private static readonly (string Words, string Name)[] Periods =
+    [
+        ("before the disturbance", "before"), ("during the disturbance", "during"), ("in the recovery", "recovery"),
+        ("after the recovery", "after"),
+    ];
 
-    /// <summary>All that follows the text.</summary>
-    public string Marks { get; init; } = "";
+    /// <summary>The row whose value and interval are the text; null in a grid. The heading is its block's title.
+    /// </summary>
+    public BlockRow? InBlock { get; init; }
 
-    /// <summary>The cells that have values. The text columns before them complete the labels of their rows.</summary>
-    public static IEnumerable<ShownCell> In(KeyTable? table) =>
-        from row in (table?.Rows ?? []).Index()
-        let labels = table!.Columns.Where(one => one.IsLabel).Select(one => one.Cells[row.Index].Text)
-        let label = table!.Rows.Take(row.Index + 1).LastOrDefault(one => one.Label is not "", row.Item).Label
-        let name = Joined([row.Item.Group, label, .. labels])
-        from column in table!.Columns
-        where !column.IsLabel
-        let heading = column.Group is "whole run" ? column.Heading : Joined(column.Group, column.Heading)
-        let parts = Pattern(@"^(?<value>.*?)((?<=\d.*) (?<change>[+-][\d.]+(%| \w+)?))?( \*)?$")
-            .Match(column.Cells[row.Index].Text)
-        select new ShownCell(table!.Caption, name, heading, parts.Groups["value"].Value)
-        {
-            Change = parts.Groups["change"].Value,
-            Marks = parts.Value[parts.Groups["value"].Length..],
-        };
+    public static ShownCell Of(string title, BlockRow row) =>
+        new("", row.Label, title, row.Interval is "" ? row.Value : $"{row.Value} ({row.Interval})") { InBlock = row };
+
+    public static IEnumerable<ShownCell> In(ResultBlock block) => block.Rows.Select(row => Of(block.Title, row));
+
+    /// <summary>The cells that have values.</summary>
+    public static IEnumerable<ShownCell> In(KeyTable? table) => table is null ? []
+        : table.Blocks.SelectMany(In).Select(cell => cell with { Caption = table.Caption }).Concat(InGrid(table));
 
     /// <summary>A latency's name in the period that the row or the heading names; any other metric's own.</summary>
     public string InPeriod(string metric)
     {
-        Match period = Pattern("(?m)(^|, )(?<name>before|during|recovery|after)§?$").Match($"{Row}\n{Heading}");
-        return period.Success && PeriodMetrics.IsLatency(metric) ? $"{metric}:{period.Groups["name"].Value}" : metric;
+        string? period =
+            Array.Find(Periods, one => $"{Row}\n{Heading}".Says($"(?m){one.Words}|(^|, ){one.Name}$")).Name;
+        return period is not null && PeriodMetrics.IsLatency(metric) ? $"{metric}:{period}" : metric;
     }
+
+    public override string ToString() =>
+        string.Join(" | ", [Caption, Heading, Row, Text, .. InBlock?.Cells[2..] ?? []]);
+
+    /// <summary>The text columns complete the labels of their rows.</summary>
+    private static IEnumerable<ShownCell> InGrid(KeyTable table) =>
+        from row in table.Rows.Index()
+        let labels = table.Columns.Where(one => one.IsLabel).Select(one => one.Cells[row.Index].Text)
+        let label = table.Rows.Take(row.Index + 1).LastOrDefault(one => one.Label is not "", row.Item).Label
+        let name = Joined([row.Item.Group, label, .. labels])
+        from column in table.Columns
+        where !column.IsLabel
+        select new ShownCell(table.Caption, name, Joined(column.Group, column.Heading), column.Cells[row.Index].Text);
 
     private static string Joined(params string[] labels) => string.Join(", ", labels.Where(label => label is not ""));
 }
 
 /// <summary>All that a command printed and wrote about one scenario.</summary>
 /// <param name="Parts">The first tab of the HTML report, read back from its data.</param>
-/// <param name="DetailCells">The tables of its last tab.</param>
+/// <param name="DetailCells">The tables of its last tab, without the blocks.</param>
 /// <param name="Terminal">The default output.</param>
 /// <param name="Details">The output with <c>--details</c>.</param>
 internal sealed record RenderedStudy(
@@ -53,14 +62,29 @@ internal sealed record RenderedStudy(
     /// <summary>The scenario file.</summary>
     public string Yaml { get; init; } = "";
 
+    public IReadOnlyList<ResultBlock> DetailBlocks { get; init; } = [];
+
+    public IReadOnlyList<ResultBlock> Blocks => Parts.Results?.Blocks ?? [];
+
+    /// <summary>The rows of the blocks in Results and in the details.</summary>
+    public IEnumerable<ShownCell> BlockCells => Blocks.Concat(DetailBlocks).SelectMany(ShownCell.In);
+
     public bool HasTimeline => Parts.Results?.Caption is Timeline;
 
     /// <summary>The cells of Results that have a number, unless it is a timeline.</summary>
     public IEnumerable<ShownCell> Figures =>
         ShownCell.In(Parts.Results).Where(cell => !HasTimeline && cell.Text.Any(char.IsDigit));
 
-    /// <summary>The sentences of the Answer.</summary>
-    public IEnumerable<string> Sentences => Parts.Answer.SelectMany(text => Regex.Split(text, @"(?<=\.) "));
+    /// <summary>The lines of the Answer.</summary>
+    public IEnumerable<string> Sentences => Parts.Answer.Select(line => line.Trim());
+
+    /// <summary>The items under For, Against, Range and the counts of divergence. An only item may share its heading's
+    /// line.</summary>
+    public IEnumerable<(string Heading, string Text)> Items =>
+        from list in Pattern(@"(?m)^(?<heading>(For|Against|(.*, )?nodes diverged with) [^:\n]*|Range):"
+            + @"((\n )? (?<item>.*))+").Matches(string.Join('\n', Parts.Answer))
+        from item in list.Groups["item"].Captures
+        select (list.Groups["heading"].Value, item.Value);
 
     /// <param name="results">The results folder of the scenario <c>tiny</c> in <c>s.yaml</c>.</param>
     public static RenderedStudy Read(string results, string terminal, string details)
@@ -82,8 +106,12 @@ internal sealed record RenderedStudy(
         // Beside the file that is named after the kind of study, divergence.md answers only how often nodes diverge.
         string markdown = new[] { data.Result.Text("kind"), "summary", "limitations", "divergence" }
             .Select(name => Path.Combine(folder, $"{name}.md")).First(File.Exists);
-        return new RenderedStudy(data, answer, [.. cells], terminal, details, File.ReadAllText(markdown));
+        return new RenderedStudy(data, answer, [.. cells], terminal, details, File.ReadAllText(markdown))
+        { DetailBlocks = BlocksOf(page.Items("details.blocks")) };
     }
+
+    private static ResultBlock[] BlocksOf(JsonElement[] blocks) =>
+        [.. blocks.Select(block => block.Deserialize<ResultBlock>(JsonSerializerOptions.Web)!)];
 
     private static LabelledLine[] LinesOf(JsonElement[] rows) =>
         [.. rows.Select(row => new LabelledLine(row.Text("label")!, row.Text("text")!))];
@@ -106,6 +134,7 @@ internal sealed record RenderedStudy(
         {
             Corner = table.Text("corner")!,
             Sentences = table.Texts("sentences"),
+            Blocks = BlocksOf(table.Items("blocks")),
         };
     }
 }

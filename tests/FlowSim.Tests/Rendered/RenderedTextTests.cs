@@ -18,8 +18,7 @@ public sealed class RenderedTextTests
         try
         {
             RenderedStudy study = SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
-            string[] broken = [.. Enum.GetValues<LayoutRule>()
-                .SelectMany(rule => rule.Violations(study), (rule, violation) => $"{rule}: {violation}")];
+            string[] broken = LayoutRules.Violations(study);
             if (broken is []) return;
             failure = string.Join('\n', [.. broken, study.Terminal]);
         }

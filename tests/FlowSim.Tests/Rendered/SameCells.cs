@@ -3,7 +3,8 @@ using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>The terminal at every width, Markdown and the report's first tab have the same parts and cells.</summary>
+/// <summary>The terminal at every width, Markdown and the report's first tab have the same parts and cells, and
+/// result.json has their Answer.</summary>
 /// <remarks>Each format is reduced to a list of texts: one for each part, and one for each column of its table.
 /// </remarks>
 internal static class SameCells
@@ -16,16 +17,29 @@ internal static class SameCells
         List<string> violations =
         [
             .. Differences("the terminal", study.Parts, OfTerminal(answer, study.Parts)),
-            .. Differences("Markdown", study.Parts, OfMarkdown(study.Markdown)),
+            .. Differences("Markdown", study.Parts, OfMarkdown(study.Markdown, study.Parts)),
             .. Widths.SelectMany(width => AtWidth(study.Parts, width)),
         ];
         if (!FromQuestion(study.Details).StartsWith($"{answer}\n\nDetails\n", StringComparison.Ordinal))
             violations.Add("--details does not begin with the default answer");
-        return violations;
+        if (!study.Data.Result.Text("answer")!.Equals(string.Join('\n', study.Parts.Answer), StringComparison.Ordinal))
+            violations.Add($"result.json has another Answer: {study.Data.Result.Text("answer")}");
+        return violations.Concat(InDetails(study));
     }
 
     /// <summary>A text without what differs by layout: white space, and the colons after labels.</summary>
     public static string Bare(string text) => string.Concat(text.Where(one => !char.IsWhiteSpace(one) && one != ':'));
+
+    private static IEnumerable<string> InDetails(RenderedStudy study)
+    {
+        string blocks = Bare(BlockText.Of(study.DetailBlocks));
+        if (!Bare(BlockText.OfTerminal(study.Details.Split("\nDetails\n")[^1])).Contains(blocks))
+            yield return "the details have other blocks in the terminal than in the report";
+        if (!Bare(BlockText.OfMarkdown(WithoutMarkup(study.Markdown.Split("\n## Details")[^1]))).Contains(blocks))
+            yield return "the details have other blocks in Markdown than in the report";
+    }
+
+    private static string WithoutMarkup(string markdown) => Regex.Replace(markdown, @"(?m)^- |\*\*|\\(.)", "$1");
 
     private static IEnumerable<string> AtWidth(AnswerParts parts, int width)
     {
@@ -57,7 +71,8 @@ internal static class SameCells
     private static string[] OfPage(string name, KeyTable? table)
     {
         if (table is null) return [];
-        string prose = table.Heading(name) + string.Concat(table.Sentences.Concat(table.Notes));
+        string prose =
+            table.Heading(name) + BlockText.Of(table.Blocks) + string.Concat(table.Sentences.Concat(table.Notes));
         if (table.Rows is []) return [prose];
         return
         [
@@ -72,12 +87,18 @@ internal static class SameCells
     private static string WithoutPaths(string commands) =>
         Pattern(@"(?<=flowsim \w+ ).*?(?= --scenario)| --out .*?(?= --|\n|$)").Replace(commands, "");
 
-    private static IEnumerable<string> OfMarkdown(string file)
+    private static IEnumerable<string> OfMarkdown(string file, AnswerParts page)
     {
         foreach (string part in file.Split("\n## Details")[0].Split("\n## "))
         {
+            if (part.Says("^Results") && page.Results is { Blocks: [_, ..] })
+            {
+                yield return BlockText.OfMarkdown(WithoutMarkup(part));
+                continue;
+            }
+
             ILookup<bool, string> isRow = part.Split('\n').ToLookup(line => line.StartsWith('|'));
-            string prose = Regex.Replace(string.Join('\n', isRow[false]), @"(?m)^- |\*\*|\\(.)", "$1");
+            string prose = WithoutMarkup(string.Join('\n', isRow[false]));
             yield return part.Says("^Next") ? WithoutPaths(prose) : prose;
             string[][] rows = [.. isRow[true].Where((_, i) => i != 1).Select(line => line.Split('|')[1..^1])];
             foreach (int column in Enumerable.Range(0, rows.FirstOrDefault([]).Length))
@@ -95,6 +116,7 @@ internal static class SameCells
     private static IEnumerable<string> OfTerminal(string output, AnswerParts page) => TerminalParts(output)
         .SelectMany(part => Pattern(@"^\w+").Match(part).Value switch
         {
+            "Results" when page.Results is { Blocks: [_, ..] } => [BlockText.OfTerminal(part)],
             "Results" when page.Results is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Results"),
             "Problems" when page.Problems is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Problems"),
             "Next" => [WithoutPaths(part)],

@@ -69,14 +69,9 @@ internal sealed class TerminalTable(string part, KeyTable outline)
             if (row.Group is not "" && IndentOf(lines.Peek()) == Margin) group = lines.Dequeue();
             string line = lines.Dequeue();
             yield return (IndentOf(line) == Indented || row is { Label: "", Group: not "" } ? group : "",
-                [line, .. Take(next => IndentOf(next) is not (0 or Margin or Indented) && !BeginsPeriod(next))]);
+                [line, .. Take(next => IndentOf(next) is not (0 or Margin or Indented))]);
         }
     }
-
-    /// <summary>Only the first of a set's periods has the set's label.</summary>
-    private bool BeginsPeriod(string line) => outline.Columns.Any(column => column.Heading is "period")
-        && Pieces([line]).Any(piece =>
-            piece.Value.Says("^((during|after)( minus( before)?)?|recovery|after§|whole( run)?)$"));
 
     private List<string> Take(Func<string, bool> belongs)
     {
