@@ -128,8 +128,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private string Baseline()
     {
         if (result.Sets.Count == 1) return "the base case";
-        if (result.Curve is { Levels: [_, ..] } || result.Committees is not null) return "the first set at each level";
-        return sets.Name(result.Sets[0]);
+        if (result.Curve is { Levels: [_, ..] }) return "the first set at each level";
+        return result.Committees is null ? sets.Name(result.Sets[0]) : SweepLabels.InFull(result, result.Sets[0]);
     }
 
     private IEnumerable<string> MethodNotes(ResultBlock[] blocks)

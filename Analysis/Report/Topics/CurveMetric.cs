@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -36,7 +37,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
 
     private string[] Measuring => field ??=
-        [.. result.Conditions.Where(there => result.Sets.Any(set => cells.Of(shown, set, there) is not null))];
+        [.. result.Conditions.Where(there => result.Sets.Any(set => Measures(set, there)))];
 
     public IEnumerable<Prose> Sentences()
     {
@@ -45,6 +46,14 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
             return [Digits.Capitalized(tally.Event) + " in no run within the observed period."];
         if (result.Decides is []) return [Prose.Say($"No run measured {MetricCatalogue.Named(shown).Called}.")];
         return [Digits.Capitalized(DecisionText.NotMeasured(shown)) + "."];
+    }
+
+    /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>
+    private bool Measures(string set, string condition)
+    {
+        if (cells.Of(shown, set, condition) is null) return false;
+        return PeriodMetrics.Find(metric)?.Period is not Period.During
+            || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
     }
 
     /// <summary>Harms are counted under every condition. Other values are of the first that measures them, and of the

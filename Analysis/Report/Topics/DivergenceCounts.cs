@@ -34,7 +34,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     {
         get
         {
-            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Gravity)];
+            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Gravity).ThenByDescending(HighestRisk)];
             int room = MostSets - Math.Min(FewestSpared, Sets.Length - worstFirst.Length);
             DivergenceArm[] byInterest =
                 [worstFirst[0], worstFirst[^1], .. worstFirst.OrderBy(arm => !Preferred.Contains(arm.Set))];
@@ -141,6 +141,9 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return ((double)arm.RunsWithDivergence.Events / arm.Runs, nodes / arm.Runs,
             HasDiverged(arm) ? arm.RunsHarmed : 0, IsOpen(arm), IsLucky(arm));
     }
+
+    /// <summary>It orders the sets whose counts are equal.</summary>
+    private double? HighestRisk(DivergenceArm arm) => Starts.Max(tally => arm.CalculatedRisk(tally.Rate!)?.Value);
 
     private static bool Occurs(Tally tally, DivergenceArm arm) => tally.In(arm)?.Events > 0;
 

@@ -102,9 +102,19 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private IEnumerable<MetricLead> Ranged()
     {
         if (Quoted is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
-        return leads.Where(lead => !IsCounted(lead.Metric)).GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
+        // Beside a gain that the counts of divergence tell, a tie gets no line.
+        bool hasGain = leads.SelectMany(GainsIn).Any();
+        return leads.Where(lead => !IsCounted(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
+            .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
             .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MostLines);
     }
+
+    /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
+    private bool IsLoss(MetricLead lead) => leaders is [var only] && Tally.Of(lead.Metric) is null
+        && result.Drawbacks.Any(one => one.Kind is DrawbackKind.Worse
+            && (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition) == (only, lead.Metric, lead.Condition));
+
+    private static bool IsTied(MetricLead lead) => lead.All.All(one => one.Higher + one.Lower == 0);
 
     private static bool IsAhead(MetricLead lead) => lead.All.Any(one => one.MedianGain > 0) || lead.Wins.Any();
 
