@@ -17,6 +17,8 @@ internal sealed class BlockChoice(ScenarioResult result)
     private readonly ILookup<string, SamplePeriods> disturbed =
         (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
 
+    private string[] Causes => field ??= ShownMetrics.Causes(result, asked);
+
     /// <summary>The blocks that rank, then the disturbance and its recovery, missed bounds, and what explains them.
     /// </summary>
     public BlockSubject[] OfResults()
@@ -27,7 +29,8 @@ internal sealed class BlockChoice(ScenarioResult result)
             .. Each(asked, InDisturbance),
             .. RecoveryLengths(),
             .. MissedBounds(),
-            .. Each(ShownMetrics.Causes(result, asked), InRankingPeriods),
+            .. Each(Causes, InRankingPeriods),
+            .. Each(Causes, InDisturbance),
         ];
         return WithoutRepeats(all);
     }
@@ -40,6 +43,7 @@ internal sealed class BlockChoice(ScenarioResult result)
         [
             .. OfResults(),
             .. Each(asked, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
+            .. Each(Causes, InAllPeriods),
             .. Each(ShownMetrics.Related(result, asked), InRankingPeriods),
             .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
             .. result.Bounds.Select(SubjectOf),

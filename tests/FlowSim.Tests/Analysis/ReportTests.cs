@@ -122,7 +122,7 @@ public sealed class ReportTests
         };
         SummaryTable table = AnswerTable.Of(
             JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>(StringComparer.Ordinal));
-        Assert.That(table.Rows[0][0], Does.StartWith(MetricCatalogue.Named(first).Called));
+        Assert.That(table.Rows[0][0], Does.StartWith(MetricCatalogue.Named(first).Called).IgnoreCase);
     }
 
     [Test]

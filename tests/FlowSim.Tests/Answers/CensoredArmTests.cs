@@ -25,9 +25,8 @@ public sealed class CensoredArmTests
         string output = tiny.Run().Output;
         Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
             Is.EqualTo(["at-least", "at-least"]));
-        Assert.That(output, Does.Match(@"\na +≥ [\d.]+ s "));
-        Assert.That(tiny.Html().GetProperty("parts").GetProperty("results").All("rows")
-            .SelectMany(row => row.All("cells")).Select(cell => cell.Text("text")), Has.Some.Match(@"^≥ ?[\d.]+ s"));
+        Assert.That(output, Does.Match(@"\n    a +≥[\d.]+ s"));
+        Assert.That(tiny.PartsShown().Results!.Blocks[0].Rows.Select(row => row.Value), Has.All.Match(@"^≥[\d.]+ s"));
     }
 
     /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>

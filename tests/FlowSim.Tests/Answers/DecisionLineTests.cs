@@ -154,6 +154,7 @@ public sealed class DecisionLineTests
         DivergenceResult rates = MadeUpRuns.Result(MadeUpRuns.Run([], set: "today"), MadeUpRuns.Run([]));
         result = result with
         {
+            Scenario = "made-up",
             PrimaryMetrics = [RateMetrics.Rejoin.Metric.Name],
             Divergence = rates with { Arms = [rates.Arms[0], rates.Arms[1] with { Returns = new(true, null) }] },
         };
@@ -164,20 +165,39 @@ public sealed class DecisionLineTests
     [Test]
     public void Fewer_diverged_runs_separate_sets_that_the_deciding_metric_does_not()
     {
-        Measurement[] runs = [.. Arm("today", MadeUpRuns.Case(CaseKind.Upgrade, 200, 210)), .. Arm("a")];
+        ScenarioResult result = WithDivergence(runsOfLeader: 0);
+        Assert.That(Line(result, Opened(result)), Is.EqualTo("a diverges in significantly fewer runs than today."));
+    }
+
+    [Test]
+    public void A_winner_whose_nodes_diverge()
+    {
+        ScenarioResult result = WithDivergence(runsOfLeader: 1);
+        Assert.That(Line(result, result.Decision!), Is.EqualTo("a leads, although its nodes diverge."));
+    }
+
+    private static ScenarioResult WithDivergence(int runsOfLeader)
+    {
+        Measurement[] runs = [.. Arm("today", divergedRuns: 20), .. Arm("a", runsOfLeader)];
         JudgedStudy judged = MadeUpArms.Judge(runs);
         ScenarioResult result = SetEvaluation.Of(judged) with
         {
             Arms = [new("today", "today", "hcu"), new("a", "a", "hcu")],
             Divergence = MadeUpRuns.Result(runs),
         };
-        result = result with { DivergedRuns = DivergedRuns.Of(result, judged) };
+        return result with { DivergedRuns = DivergedRuns.Of(result, judged) };
+    }
 
-        Assert.That(Line(result, Opened(result)), Is.EqualTo("a diverges in significantly fewer runs than today."));
-
-        static IEnumerable<Measurement> Arm(string set, params DivergenceCase[] cases) =>
-            MadeUpArms.Arm(set, Enumerable.Repeat((0.01 * cases.Length, 0.0), 20))
-                .Select(run => MadeUpRuns.Run(cases) with { Key = run.Key, Values = run.Values, RuledOut = [] });
+    private static IEnumerable<Measurement> Arm(string set, int divergedRuns)
+    {
+        DivergenceCase[] cases = [MadeUpRuns.Case(CaseKind.Upgrade, 200, 210)];
+        return MadeUpArms.Arm(set, Enumerable.Range(0, 20).Select(i => (i < divergedRuns ? 0.5 : 0, 0.0)))
+            .Select((run, i) => MadeUpRuns.Run(i < divergedRuns ? cases : []) with
+            {
+                Key = run.Key,
+                Values = run.Values,
+                RuledOut = [],
+            });
     }
 
     private static ScenarioResult WithWinner() =>

@@ -162,7 +162,8 @@ public sealed class FirstSentenceTests
     {
         JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
-        Assert.That(OfArms(judged).Answer, Does.Match($"^[^.]* in 2 of 20 runs of safe {where}[.] safe has "));
+        Assert.That(OfArms(judged).Parts.Answer, Has.One.StartWith("safe leads, but has a problem")
+            .And.One.Match($"^Problem: .* in 2 of 20 runs with safe {where}"));
 
         static JudgedStudy Study(bool halts) => JudgedStudy.Of(
         [

@@ -187,7 +187,7 @@ public sealed class KeyTableTests
                 sets: [ { name: a }, { name: b, epoch: { target-view-time: 150ms } } ]
             """);
         string drift = Regex.Match(tiny.Run().Output, @"epochs end (\d+%) late").Groups[1].Value;
-        Assert.That(Answer(tiny, "run"), Does.Match($@"\n  b .* {drift} late \(mean\)"));
+        Assert.That(Answer(tiny, "run"), Does.Match($@"\n    b +{drift} late \(mean\)"));
     }
 
     private static PageAnswer Shown(Tiny tiny, params string[] options)

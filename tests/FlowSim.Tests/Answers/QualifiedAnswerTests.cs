@@ -144,7 +144,8 @@ public sealed partial class QualifiedAnswerTests
     public void Errors_are_compared_and_printed_as_absolute_values()
     {
         using Tiny tiny = Case("signed-medians");
-        Assert.That(Flat(tiny.Run().Output), Does.Contain("absolute epoch end error 0.091 s 0.026 s -0.066 s ("));
+        Assert.That(Flat(tiny.Run().Output),
+            Does.Match(@"Absolute epoch end error \S+ 0\.091 s \S+ \S+ 0\.026 s \S+ -0\.066 s "));
     }
 
     private static Tiny Case(string name) => new(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml"));

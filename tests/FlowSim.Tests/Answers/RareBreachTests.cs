@@ -51,7 +51,7 @@ public sealed class RareBreachTests
     [Test]
     public void The_short_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(
         Short(Limited(P99, 25, null, [.. Set("a", (P99, 5)), .. Set("b", (P99, 9)), .. Set("c", (P99, 40))], P99)),
-        Does.Contain(" c (breaks limit) 40"));
+        Does.Contain(" c (ruled out) 40").And.Contain("Ruled out: c (limit on p99"));
 
     /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]

@@ -45,7 +45,7 @@ public sealed class ShortAnswerTests
             [ResultText.Of(result).Tables[0], StackedTable.Of(judged, _ => true), CompareTable.Of(judged, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
             .Append([MarginRow.Of(judged.Metrics.First(one => one.Metric.Name is P50)).Cells[0].Text]))
-            Assert.That(cells, Has.One.StartsWith("-2.00").And.None.StartsWith("-1.00"));
+            Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
         Assert.That(said, Does.Contain("-33%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));

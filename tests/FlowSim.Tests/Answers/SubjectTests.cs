@@ -45,7 +45,7 @@ public sealed class SubjectTests
 
     [Test, Long]
     public void A_rollout_of_flags_compares_latencies() => Assert.That(Printed(Simulated(Flags, 8)),
-        Does.Match("median .*p99").And.Not.Contain("diverged"));
+        Does.Match("(?s)Median .*p99").And.Not.Contain("diverged"));
 
     [Test, Long]
     public void Late_operators_without_a_phase_are_a_question_of_liveness()

@@ -111,20 +111,21 @@ public sealed class SymptomPageTests
             .And.Contain($"unlike with '{all[0].Name}'"));
     }
 
-    [TestCase(1.5, @"^Vs base, mine lowers median finality latency by 0\.50* s \(2\d%\)\.$", 0)]
-    [TestCase(3, @"^Vs base, mine raises median finality latency by 1\.0+ s \(\d\d%\)\.$", 1)]
-    [TestCase(2, @"^mine is identical to base in median finality latency\.$", 0)]
+    [TestCase(1.5, @"^Vs base, mine lowers median finality latency by 0\.50* s \(2\d%\)\.$")]
+    [TestCase(3, @"^Vs base, mine raises median finality latency by 1\.0+ s \(\d\d%\)\.$",
+        "Against mine:", "  median finality: 3.04 s, vs 2.04 s with base")]
+    [TestCase(2, @"^mine is identical to base in median finality latency\.$")]
     public void The_headline_and_the_drawbacks_describe_the_set_on_the_cards(
-        double latency, string headline, int drawbacks)
+        double latency, string headline, params string[] drawbacks)
     {
         const string Mine = "mine";
         Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), (Mine, latency)])
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
         PageScenario page = About(Mine, sets);
-        Assert.That(page.Answer[0], Does.StartWith("best has the lowest"));
+        Assert.That(page.Answer[0], Does.StartWith("best is best."));
         Assert.That(page.Overview!.Numbers.Select(one => one.Set), Is.Not.Empty.And.All.EqualTo(Mine));
         Assert.That(page.OfSubject!.Headline, Does.Match(headline));
-        Assert.That(page.OfSubject.Drawbacks, Has.Count.EqualTo(drawbacks).And.All.StartWith("Drawback of mine: "));
+        Assert.That(page.OfSubject.Drawbacks, Is.EqualTo(drawbacks));
         Assert.That(((string?[])["best", null]).Select(subject => About(subject, sets).OfSubject), Is.All.Null);
     }
 

@@ -26,8 +26,11 @@ public sealed class TypedAnswerTests
         Statement statement = ResultText.Of(result);
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(statement.Parts.Results!.Blocks[1].Rows[1].Bar!.Value, Is.EqualTo(nodes).Within(1e-9));
-        Assert.That(statement.Appendix.Blocks[1].Rows[1].Bar!.Value, Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(statement.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(statement.Appendix.Blocks), Is.EqualTo(nodes).Within(1e-9));
+
+        static double Shown(IEnumerable<ResultBlock> blocks) =>
+            blocks.RowsOf(WindowMetrics.Diverged.Name)[1].Bar!.Value;
     }
 
     [Test]

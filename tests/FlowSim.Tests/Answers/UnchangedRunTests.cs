@@ -37,7 +37,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(Decides, "seeds: 1..10",
             $"sets: [ {{ name: a }}, {{ name: b }}, {{ name: fast, {Fast} }} ]");
-        Assert.That(result.Answer, Does.StartWith("fast has the lowest"));
+        Assert.That(result.Answer, Does.StartWith("fast is best."));
         Assert.That(Found(result), Is.EqualTo([("b", (string?)null, "cannot-apply")]));
     }
 

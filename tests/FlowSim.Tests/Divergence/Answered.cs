@@ -11,8 +11,8 @@ internal sealed record Answered(ScenarioResult Result, string Output)
 
     public KeyTable Table => Parts.Results!;
 
-    /// <summary>The titles of the blocks of Results, in lower case.</summary>
-    public string[] Titles => [.. Table.Blocks.Select(block => Digits.InLowerCase(block.Title))];
+    /// <summary>The metrics of the blocks of Results.</summary>
+    public string[] Metrics => Answers.ShownParts.Metrics(Table.Blocks);
 
     public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).Appendix;
 

@@ -8,8 +8,6 @@ namespace FlowSim.Tests.Divergence;
 /// <summary>Answers give diverged nodes per upgrade, and split them into exposure and risk where that holds.</summary>
 public sealed class ExposureTests
 {
-    private const string RiskTitle = "exposed starts that diverged";
-
     private const string Network = """
         format: 2
         scenarios:
@@ -54,7 +52,7 @@ public sealed class ExposureTests
         Assert.That(json.GetProperty("riskPerExposedStart").GetProperty("total").GetInt32(),
             Is.EqualTo(exposed.Length));
 
-        Assert.That(answer.Titles, Has.Member(RiskTitle));
+        Assert.That(answer.Metrics, Has.Member(ExposureMetrics.Risk.Metric.Name));
         SummaryTable kinds = answer.Details.Tables.Single(table => table.Header.Contains(ExposureTable.RiskHeading));
         Assert.That(kinds.Rows.Skip(1).Select(row => row[0].Trim()),
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
@@ -90,8 +88,8 @@ public sealed class ExposureTests
     public void A_zero_without_an_exposed_start_has_no_risk_and_is_explained()
     {
         var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "2");
-        Assert.That(answer.Titles,
-            Does.Contain(ExposureTable.StartsHeading).And.Not.Contain(RiskTitle));
+        Assert.That(answer.Metrics,
+            Does.Contain(ExposureMetrics.Starts.Name).And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
         Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
     }
@@ -267,7 +265,7 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
         Assert.That(answer.Parts.Problems!.Rows[0].Label, Does.EndWith("[incorrect-seal]"));
-        Assert.That(answer.Titles, Has.None.EqualTo(RiskTitle));
+        Assert.That(answer.Metrics, Has.None.EqualTo(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Details.Sentences, Has.Some.Contains("The risk under a bug leaves out starts"));
     }
 

@@ -108,17 +108,16 @@ public sealed class AllRunsTests
     }
 
     [Test]
-    public void A_long_sweep_keeps_its_ends_in_the_table_and_labels_sets_by_their_factors()
+    public void A_long_sweep_keeps_every_level_in_the_table_and_labels_sets_by_their_factors()
     {
         using Tiny tiny = new(Head.Replace("1..3", "[1]") + """
                 sweep: { hotstuff-min-timeout: [2s, 3s, 4s, 5s, 6s, 7s, 8s, 9s], processing.persist: [1ms, 2ms, 3ms] }
 
             """);
-        string output = tiny.AsTyped("run", "--workers", "1").Output;
-        string table = output[output.IndexOf("\n  ", StringComparison.Ordinal)..];
-        table = table[..table.IndexOf("more sets.", StringComparison.Ordinal)];
-        Assert.That(table, Does.Match(@"\n  2s +1ms ").And.Match(@"\n  9s +\dms ").And.Contain(" 3ms ")
-            .And.Contain("processing.persist").And.Not.Match(@"s\+\d"));
+        ResultBlock block = Divergence.Answered.Of(tiny).Table.Blocks[0];
+        Assert.That(block.Title, Does.Contain("hotstuff-min-timeout").And.Contain("persist"));
+        Assert.That(block.Rows.Select(row => row.Label).ToArray(),
+            Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\ds, \dms$"));
     }
 
     [Test]

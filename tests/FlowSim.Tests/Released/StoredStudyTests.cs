@@ -87,7 +87,7 @@ public sealed class StoredStudyTests
         foreach (string table in Directory.GetFiles(now, "*.csv").Select(path => Path.GetFileName(path)))
             Assert.That(Column(now, table, "time-compression"), Is.All.EqualTo("144"), table);
         Assert.That(File.ReadLines(Path.Combine(now, "summary.md")).Take(3), Has.Some.Contains("compressed 144-fold"));
-        Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("paused (simulated)"));
+        Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("pause (simulated)"));
         Assert.That(Column(now, "divergence-cases.csv", "run-end [s]")
             .Max(time => double.Parse(time, CultureInfo.InvariantCulture)), Is.GreaterThan(86_400));
     }

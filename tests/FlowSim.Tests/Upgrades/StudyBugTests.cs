@@ -143,11 +143,12 @@ public sealed class StudyBugTests
             """);
         Statement statement = ResultText.Of(result);
 
-        KeyTable table = statement.Parts.Results!;
-        Assert.That(table.Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
-        Assert.That(table.Columns.Select(column => column.Heading), Is.EqualTo(["no bug", "change", "cache"]));
-        Assert.That(table.Columns.Select(column => column.Cells[0].Figure!.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(table.Columns.Select(column => column.Cells[1].Figure!.Value), Is.All.Zero);
+        ResultBlock[] blocks =
+            [.. statement.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];
+        Assert.That(blocks[0].Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
+        Assert.That(blocks.Select(block => block.Title.Split('(', ')')[1]), Is.EqualTo(["no bug", "change", "cache"]));
+        Assert.That(blocks.Select(block => block.Rows[0].Bar!.Value), Is.EqualTo([0, 1, 1]));
+        Assert.That(blocks.Select(block => block.Rows[1].Bar!.Value), Is.All.Zero);
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
             .Select(arm => arm.Exposure!.Diverged.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(new BugOverview(result).Chart.Cells.Select(one => one.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));

@@ -22,8 +22,8 @@ public sealed class CurveTests
         Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(statement.Of(ClaimRank.Conclusion).Single().Content.Figures.Select(one => one.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
-        Assert.That(statement.Parts.Results!.Columns.TakeLast(2)
-            .Select(one => one.Cells.Select(at => at.Figure!.Value)),
+        Assert.That(statement.Parts.Results!.Blocks.TakeLast(2)
+            .Select(one => one.Rows.Select(at => at.Bar!.Value)),
             Is.EqualTo([Values("publication-delay-p50"), Values("finality-p50")]));
 
         double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
@@ -66,7 +66,8 @@ public sealed class CurveTests
         ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
         string lowest = result.Sets.MinBy(set => result.Find("wait-to-finality-p50", set)!.Estimate!.Value)!;
         Assert.That((result.Lowest!.Cell.Set, result.Lowest.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
-        Assert.That(ResultText.Of(result).Parts.Answer[0], Does.Contain(lowest).And.Contain("own values"));
+        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
+        Assert.That(ResultText.Of(result).Appendix.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
         Curves chart = new FigureCharts(result, null).Sweep[0];
         Assert.That(chart.Facets.Select(one => (one.Title, one.Marks.Count())), Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
         Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!

@@ -14,11 +14,11 @@ public sealed class SweepAnswerTests
     [TestCase($"sweep: {{ {Views}, KD: [1, 2, 3, 4] }}")]
     [TestCase($"{Asked}, sweep: {{ {Views}, KD: [1, 2, 3, 4] }}")]
     [TestCase($"{Asked}, seeds: 1..8, sweep: {{ target-view-time: [900ms, 800ms, 700ms] }}")]
-    public void Each_latency_is_told_once_and_as_Results_prints_it(string keys)
+    public void Each_latency_is_told_once_and_as_its_block_prints_it(string keys)
     {
-        AnswerParts parts = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]).Parts;
-        string[] printed =
-            [.. Latencies(parts.Results!.Columns.SelectMany(column => column.Cells, (_, cell) => cell.Text))];
+        Statement said = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]);
+        AnswerParts parts = said.Parts;
+        string[] printed = [.. Latencies(said.Appendix.Blocks[0].Rows.Select(row => row.Value))];
         Assert.That(Latencies(parts.Answer).ToArray(), Is.Not.Empty.And.Unique.And.SubsetOf(printed));
         Assert.That(Regex.Count(string.Join(' ', parts.Answer), "lowest"), Is.AtMost(1));
     }

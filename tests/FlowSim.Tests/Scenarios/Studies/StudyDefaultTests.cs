@@ -73,7 +73,7 @@ public sealed class StudyDefaultTests
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
         Assert.That(result.Premises.Single(one => one.Label is "release").Text, Does.Contain("no execution result"));
-        Assert.That(result.Answer, Does.StartWith("No node diverged"));
+        Assert.That(result.Answer, Does.Contain("No node diverged."));
     }
 
     private static string Habits(string study, params string[] keys) =>
