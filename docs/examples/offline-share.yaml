@@ -1,5 +1,5 @@
 # The README's figure is sweep.png of: flowsim run docs/examples/offline-share.yaml --figures
-# It takes about three CPU-minutes.
+# It takes about two CPU-minutes.
 format: 2
 scenarios:
   - name: offline-share
@@ -7,7 +7,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
     faults: [{ crash: { role: consensus, share: 10% }, during: 0s.. }]
-    sweep: { faults.crash.share: [0%, 5%, 10%, 15%, 20%, 25%] }
+    sweep: { faults.crash.share: [0%, 5%, 10%, 15%] }
     seeds: 1..10
     duration: 6m
     decides: [wait-to-finality-p50, wait-to-finality-p99]
