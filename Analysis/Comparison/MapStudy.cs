@@ -65,4 +65,17 @@ public sealed record MapStudy(
 {
     /// <summary>The names of the factors without their units.</summary>
     public (string X, string Y) Factors { get; init; } = (XName, YName);
+
+    /// <summary>What each level simulated, where whole nodes cannot give the written share.</summary>
+    internal MapLabels Labels { get; init; } = MapLabels.None;
+}
+
+/// <summary>The labels that answers and charts give a map's written levels. Data files keep the written ones.</summary>
+internal sealed record MapLabels(IReadOnlyDictionary<string, string> Xs, IReadOnlyDictionary<string, string> Ys)
+{
+    public static readonly MapLabels None = new(new Dictionary<string, string>(), new Dictionary<string, string>());
+
+    public string X(string written) => Xs.GetValueOrDefault(written, written);
+
+    public string Y(string written) => Ys.GetValueOrDefault(written, written);
 }

@@ -17,13 +17,23 @@ public sealed record MapResult(
     /// <summary>Whether the second factor's levels are parameter sets.</summary>
     public bool IsYSets { get; init; }
 
+    /// <summary>The map with the levels that were simulated.</summary>
+    internal MapResult Shown => this with
+    {
+        Cells = [.. Cells.Select(cell => cell with { X = Labels.X(cell.X), Y = Labels.Y(cell.Y) })],
+        Labels = MapLabels.None,
+    };
+
+    private MapLabels Labels { get; init; } = MapLabels.None;
+
     public static MapResult Of(MapStudy map) => new(
         map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
                 new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
                 cell.Unmeasured, cell.LeftOut) { Set = cell.Set }),
-        ]);
+        ])
+    { Labels = map.Labels };
 }
 
 /// <summary>One cell of a two-factor map.</summary>

@@ -20,7 +20,7 @@ internal sealed class BlockSets(ScenarioResult result)
         get
         {
             string[] factors = [.. result.Sets.SelectMany(LevelsIn).Where(level => level.Kind is not FactorKind.Series)
-                .Select(level => Digits.InLowerCase(level.Label)).Distinct()];
+                .Select(SweepLabels.Axis).Distinct()];
             return factors is [] ? "" : $", by {Strings.Joined(factors, "and")}";
         }
     }
@@ -48,7 +48,8 @@ internal sealed class BlockSets(ScenarioResult result)
 
     public string Name(string set)
     {
-        if (LevelsIn(set).Any()) return SweepLabels.Of(result, set)!.Values;
+        IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
+        if (LevelsIn(set).Any()) return string.Join(", ", series.Concat(LevelsIn(set).Select(SweepLabels.Brief)));
         if (result.Arms is [] && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)
             return arm.Name;
         return SweepLabels.InFull(result, set);

@@ -65,7 +65,8 @@ public sealed record Map(string Outcome, string Measured, string XName, string Y
     /// <summary>Builds the heat map.</summary>
     /// <param name="sets">The cells' set names, for commands.</param>
     public static Map Of(MapStudy map, IReadOnlyList<string> sets) => new(
-        map.Outcome.Text, map.Outcome.MeasuredText, map.XName, map.YName, map.Xs, map.Ys,
+        map.Outcome.Text, map.Outcome.MeasuredText, map.XName, map.YName,
+        [.. map.Xs.Select(map.Labels.X)], [.. map.Ys.Select(map.Labels.Y)],
         [.. map.Cells.Select((cell, i) => MapPlace.Of(map, cell, sets[i]))])
     {
         Title = LimitText.Outcome(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max),

@@ -16,7 +16,7 @@ internal static class MapText
 
     public static Claims Of(ScenarioResult result)
     {
-        MapResult map = result.Map!;
+        MapResult map = result.Map!.Shown;
         SummaryTable table = Table(map);
         Claims tables = new(Topic.Study) { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
@@ -20,6 +21,36 @@ internal static class SimulatedLevels
 
         FactorLevel? Simulated(string set, FactorLevel level) =>
             periods.Contains(level.Factor) ? AsLength(level) : AsNodes(scenario, sets[set].FirstOrDefault(), level);
+    }
+
+    /// <summary>The labels of a map's shares that whole nodes cannot give.</summary>
+    public static MapLabels Of(Scenario scenario, WrittenMap map) => new(
+        Labels(scenario, map.X, x => map.Y.Levels.Select(y => ScenarioMap.CellOf(x, y))),
+        Labels(scenario, map.Y, y => map.X.Levels.Select(x => ScenarioMap.CellOf(x, y))));
+
+    private static Dictionary<string, string> Labels(
+        Scenario scenario, WrittenAxis axis, Func<WrittenLevel, IEnumerable<string>> cellsOf)
+    {
+        Dictionary<string, string> labels = [];
+        foreach (WrittenLevel level in axis.Levels)
+        {
+            string written = level.Label.Replace(" %", "%");
+            NodeShare[] shares = [.. scenario.Sets.IntersectBy(cellsOf(level), set => set.Name)
+                .Select(cell => ShareIn(scenario, cell, axis, level)).OfType<NodeShare>().Distinct()];
+            if (shares.All(share => share.Percent == written)) continue;
+            string label = shares is [var only] ? only.Text() : $"up to {written}";
+            labels[level.Label] = labels.ContainsValue(label) ? $"{label} for {written}" : label;
+        }
+
+        return labels;
+    }
+
+    private static NodeShare? ShareIn(Scenario scenario, ParameterSet cell, WrittenAxis axis, WrittenLevel level)
+    {
+        if (axis.ValueAt(level) is [var (key, value)])
+            return AsNodes(scenario, cell, SweepFactors.LevelOf(new YamlEntry(key, value)))?.Nodes;
+        if (level.Liar is { } liar) return NodeSelection.ShareOf(liar.Who, scenario.In(cell), isByzantine: true);
+        return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
     }
 
     private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.Arms is []

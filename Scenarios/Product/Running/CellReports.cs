@@ -85,6 +85,6 @@ public static class MapReport
         return new MapStudy(on.Scenario.Name, map.Text.X.Title, map.Text.Y.Title,
             [.. map.Text.X.Levels.Select(level => level.Label)], [.. map.Text.Y.Levels.Select(level => level.Label)],
             map.Text.Outcome, cells)
-        { Factors = (map.Text.X.Name, map.Text.Y.Name) };
+        { Factors = (map.Text.X.Name, map.Text.Y.Name), Labels = SimulatedLevels.Of(on.Scenario, map.Text) };
     }
 }

@@ -39,6 +39,17 @@ public sealed class SimulatedLevelTests
             Is.EqualTo(levels.Split('|')));
     }
 
+    [TestCase("share: [0%, 19%, 34%], fault: { crash: { role: consensus }, during: 0s.. }", "faults: []")]
+    [TestCase("input: crash.share, values: [0%, 19%, 34%]", Crashes)]
+    public void A_map_shows_whole_nodes_and_stores_the_written_shares(string axis, string faults)
+    {
+        ScenarioResult result = Run(Ten, faults, "sets: [{ name: base }]", $"map: {{ x: {{ name: offline, {axis} }}, "
+            + "y: { name: set, sets: [base] }, outcome: { metric: lost-views, max: 0 } }");
+        Assert.That(ResultText.Of(result).Parts.Results!.Columns.Skip(1).Select(column => column.Heading),
+            Is.EqualTo(["1 of 10 nodes (10%)", "3 of 10 nodes (30%)"]));
+        Assert.That(result.Map!.Cells[^1].X, Does.StartWith("34"));
+    }
+
     [Test]
     public void Outages_are_ordered_by_their_lengths()
     {
