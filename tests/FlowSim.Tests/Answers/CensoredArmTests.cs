@@ -26,7 +26,8 @@ public sealed class CensoredArmTests
         Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
             Is.EqualTo(["at-least", "at-least"]));
         Assert.That(output, Does.Match(@"\n    a +≥[\d.]+ s"));
-        Assert.That(tiny.PartsShown().Results!.Blocks[0].Rows.Select(row => row.Value), Has.All.Match(@"^≥[\d.]+ s"));
+        ResultBlock wholeRun = tiny.PartsShown().Results!.Blocks.Single(block => block.Title.Contains("whole run"));
+        Assert.That(wholeRun.Rows.Select(row => row.Value), Has.Exactly(2).Match(@"^≥[\d.]+ s"));
     }
 
     /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>

@@ -115,7 +115,7 @@ public sealed class AllRunsTests
 
             """);
         ResultBlock block = Divergence.Answered.Of(tiny).Table.Blocks[0];
-        Assert.That(block.Title, Does.Contain("hotstuff-min-timeout").And.Contain("persist"));
+        Assert.That(block.Title, Does.Contain("by min timeout").And.Contain("persist"));
         Assert.That(block.Rows.Select(row => row.Label).ToArray(),
             Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\ds, \dms$"));
     }
