@@ -93,6 +93,9 @@ const drawSummary = (list, scenario) => {
     ...errors.map(text => element('p', { class: 'bad' }, text)), element('div', { class: 'said' }, ...paragraphs));
   list.append(element('li', { class: 'card' }, words, figure));
   drawSummaryFigure(figure, scenario);
+  // The legend of tall blocks takes the free room under the Answer.
+  const legend = figure.querySelector('.blocks ~ :last-child');
+  if (legend && figure.offsetHeight - words.offsetHeight > 2 * legend.clientHeight) words.append(legend);
   const shorter = figure.offsetHeight < words.offsetHeight ? figure : words;
   shorter.append(summaryFoot(scenario));
 };

@@ -29,6 +29,9 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         List<Prose> lines = [];
         if (ReadoutLeads.CountsRuns(result))
             lines.Add(counts?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
+        // Without a divergence, only the calculated risk says how often to expect one.
+        if (counts is null)
+            lines.AddRange(result.Decides.Select(new ReadoutCounts(result, Names).CalculatedRisk).OfType<Prose>());
         if (!FollowsFrom(counts)) lines.Add(verdict.Text());
         lines.AddRange(gains.Lists(Names));
         return claims with

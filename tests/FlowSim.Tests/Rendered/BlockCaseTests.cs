@@ -123,7 +123,7 @@ public sealed class BlockCaseTests
 
         Assert.That(lines[0], Does.StartWith("Nodes diverged with 4 sets"));
         Assert.That(lines[1..4].Select(line => line.Split(" (")[0]),
-            Is.EqualTo(["  set-d: 3 of 3 rejoins", "  set-f: 2 of 3 rejoins", "  set-g: 3 of 3 rejoins"]));
+            Is.EqualTo(["  set-e: 3 of 3 rejoins", "  set-f: 2 of 3 rejoins", "  set-g: 3 of 3 rejoins"]));
         Assert.That(lines[4], Does.Match("^No node diverged with set-a, set-b.* or 1 more set, in 3 runs each"));
         Assert.That(Rejoins.Blocks[0].Rows, Has.Count.EqualTo(7));
     }
