@@ -23,7 +23,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
             Note("Runs that measured this", MeasuringRuns),
             Note("Runs that never settle, and count their later half", UnsteadyRuns),
         ];
-        if (isDetailed) notes.AddRange([Note("Divergence", FollowUp), Note("No verdict yet", SeedsNeeded)]);
+        if (isDetailed) notes.AddRange([Note("Divergence", FollowUp), Note("Seeds for a verdict", SeedsNeeded)]);
         return [.. notes.OfType<string>()];
     }
 
@@ -98,7 +98,9 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     private string? SeedsNeeded(EstimateKey key)
     {
         if (!result.RankingMetrics.Contains(result.RankedAs(key.Metric))) return null;
-        if (Find(key)?.VersusBaseline is not { IsPooled: false } change) return null;
-        return InconclusiveText.Hint(change)?.Replace(';', ',');
+        if (Find(key)?.VersusBaseline is not { IsPooled: false, IsOpenOffZero: true } change) return null;
+        string margin = $"(margin {InconclusiveText.MarginOf(change)})";
+        if (change.SeedsNeeded is not { } seeds) return Invariant($"over {Statistics.SeedsNeeded.Most} {margin}");
+        return Invariant($"about {Math.Max(seeds, change.Pairs + 1)} {margin}");
     }
 }

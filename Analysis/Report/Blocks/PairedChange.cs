@@ -10,7 +10,7 @@ internal static class PairedChange
     public const string Likely = "likely", Small = "small";
 
     /// <summary>A change of more times the baseline says nothing in percent.</summary>
-    private const int MostTimes = 100;
+    private const int MostTimes = 10;
 
     /// <summary>In percent of the baseline. A share changes by points, and a baseline that is censored or near 0 in
     /// its own unit.</summary>
@@ -19,7 +19,7 @@ internal static class PairedChange
         Figure absolute = Absolute(change).WithInterval(false);
         if (change.Unit is "share" || change.Compared.Reference is not { Censoring: Bound.None } baseline)
             return absolute;
-        if (Math.Abs(absolute.Value) >= MostTimes * baseline.Value) return absolute;
+        if (baseline.Value <= change.Margin || Math.Abs(absolute.Value) >= MostTimes * baseline.Value) return absolute;
         return absolute.Times(1 / baseline.Value, Notation.Share);
     }
 

@@ -9,22 +9,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Formats the outages and recoveries of an upgrade study, as table rows and sentences.</summary>
 internal static class RecoveryText
 {
-    private const string Repaired = "nodes repaired", Downtime = "mean downtime";
-
     /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
     public static IEnumerable<(string Label, Func<DivergenceArm, Prose> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
             new Func<DivergenceArm, Prose>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
-
-    /// <summary>The same figures with a row for each of many arms; no table without a recovery runbook.</summary>
-    public static SummaryTable[] Table(DivergenceResult result)
-    {
-        if (Figures(result.Arms).ToArray() is not [_, ..] columns) return [];
-        IEnumerable<Prose[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
-            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
-        string[] header = ["", .. columns.Select(column => column.Heading)];
-        return [new SummaryTable("Outages and recoveries", header, [.. rows], Legend(result.Arms))];
-    }
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the
     /// outages.</summary>
@@ -64,14 +52,14 @@ internal static class RecoveryText
         ? Say($"down for {Figure.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}")
         : null;
 
-    private static IEnumerable<(string Heading, Func<ArmRecovery, Prose> Cell)> Figures(
+    public static IEnumerable<(string Heading, Func<ArmRecovery, Prose> Cell)> Figures(
         IEnumerable<DivergenceArm> arms)
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
         if (all.Any(one => one.Outages.Count > 0))
             yield return ("mean outage", one => one.MeanOutage is { } mean ? Figure.Duration(mean).Words : "-");
-        if (all.Length > 0) yield return (Downtime, one => Figure.Duration(one.MeanDowntime).Words);
-        if (all.Any(one => one.RepairedNodes > 0)) yield return (Repaired, one => Invariant($"{one.RepairedNodes}"));
+        if (all.Length > 0) yield return ("mean downtime", one => Figure.Duration(one.MeanDowntime).Words);
+        if (all.Any(one => one.RepairedNodes > 0)) yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
         if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));
         if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => Of(one.CalledOff, one));
 

@@ -57,6 +57,16 @@ internal static class DowntimeTable
             ]);
     }
 
+    /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
+    public static SummaryTable[] Recoveries(DivergenceResult result)
+    {
+        if (RecoveryText.Figures(result.Arms).ToArray() is not [_, ..] columns) return [];
+        IEnumerable<Prose[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
+            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
+        string[] header = ["", .. columns.Select(column => column.Heading)];
+        return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(result.Arms))];
+    }
+
     private static string Where(ConditionChance one) =>
         one.Condition is JudgedThere.Calm ? "as planned" : $"if {one.Condition}";
 

@@ -185,7 +185,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.Downtime is not null) yield return DowntimeTable.Of(result);
         yield return ResultBlocks.Details(result);
         if (hasRates) yield break;
-        foreach (SummaryTable table in RecoveryText.Table(divergence)) yield return table;
+        foreach (SummaryTable table in DowntimeTable.Recoveries(divergence)) yield return table;
     }
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);

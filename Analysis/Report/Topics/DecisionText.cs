@@ -28,7 +28,9 @@ internal static class DecisionText
         if (decision is null && asked is null) return claims with { Conclusion = Undecided(result) };
         if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
-        asked ??= result.HasDefaultMetric ? LimitText.Answer(marked, marked.Decision!) : null;
+        // If only one set meets the limits, the decision says that.
+        bool hasChoice = decision.Ranking.Count(set => set.IsEligible) > 1;
+        asked ??= result.HasDefaultMetric && hasChoice ? LimitText.Answer(marked, marked.Decision!) : null;
         Readout readout = new(result, decision);
         claims = asked is null ? readout.AddedTo(claims)
             : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };

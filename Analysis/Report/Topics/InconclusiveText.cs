@@ -102,7 +102,7 @@ internal static class InconclusiveText
         return result.Divergence is null ? "they ended first; lengthen 'duration'" : "they ended first";
     }
 
-    private static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
+    public static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
 
     private static string MarginOf(string metric, double? margin) =>
         new Digits(metric, [], margin).Step(margin ?? 0).Text;

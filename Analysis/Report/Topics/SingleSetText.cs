@@ -52,8 +52,9 @@ internal static class SingleSetText
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
         Digits amounts = new(main.Metric, [main.Estimate?.Value]);
+        string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
         if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
-            return $"As a result, {amounts.Called} cannot be estimated.";
+            return $"Because of the {cause}, {amounts.Called} cannot be estimated.";
         Prose value = $"{amounts.Subject} {amounts.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
             : Digits.Capitalized(value);
