@@ -38,6 +38,9 @@ internal enum UnknownCause : byte
 
     /// <summary>A rate whose denominator is 0.</summary>
     NoCase,
+
+    /// <summary>Longer runs may take a high quantile beyond its limit.</summary>
+    ShortTail,
     FewSeeds,
 
     /// <summary>The confidence interval includes the bound.</summary>

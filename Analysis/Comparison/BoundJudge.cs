@@ -51,9 +51,20 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (check.Cause is UnknownCause.Censored && !IsExpectation && statistic.PointRange is var (low, high)
             && bound.Limit.VerdictOn(low, high) is not BoundVerdict.Unknown)
             check = check with { Cause = OfInterval(check) };
+        if (!IsExpectation && HasShortTail(check, estimate))
+            check = check with { Verdict = BoundVerdict.Unknown, Cause = UnknownCause.ShortTail };
         // The measured runs alone could look as if they settled it.
         bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
         return misleads ? check : check with { Estimate = estimate };
+    }
+
+    /// <summary>Whether no number of seeds could confirm an upper limit with runs of this length.</summary>
+    private static bool HasShortTail(SetCheck check, Estimate estimate)
+    {
+        if (check.Verdict is not BoundVerdict.Met && check.Cause is not UnknownCause.WideInterval) return false;
+        if (check.Bound is not { Than: null, Limit: { Max: { } most, Metric.Name: var metric } }) return false;
+        Measurement[] runs = [.. check.Runs.Select(one => one.Run).OfType<Measurement>()];
+        return ShortTail.Of(metric, runs)?.MayExceed(estimate.Value, most) is true;
     }
 
     /// <summary>Any percentage of 0 is 0, so no rise is allowed. A rise has no size in percent.</summary>

@@ -22,6 +22,9 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     /// <summary>Whether any upgrade is a script. A study plans the length of its runs, and has its own rules.</summary>
     internal bool IsScripted { get; init; }
 
+    /// <summary>Each set's inputs other than its environment and node counts; null if no set varies those.</summary>
+    internal IReadOnlyDictionary<string, string>? Choices { get; init; }
+
     /// <summary>The primary metrics with any <c>:run</c> that the scenario gives them.</summary>
     internal IReadOnlyList<string> Written { get; init; } = [];
 
@@ -38,6 +41,10 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
 
     /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
+
+    /// <summary>Whether two sets differ in nothing but what the network meets, and its node counts.</summary>
+    internal bool DifferOnlyInEnvironment(string set, string other) =>
+        Choices?.GetValueOrDefault(set) is { } own && own == Choices.GetValueOrDefault(other);
 
     private NetworkSize? SizeOf(string set) =>
         Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.Nodes;

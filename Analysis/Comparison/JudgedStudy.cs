@@ -42,6 +42,13 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     /// <summary>Whether it compares the times during two different disturbances, and so ranks neither set.</summary>
     internal bool IsCostOfChange { get; init; }
 
+    /// <summary>Whether the slower of two networks has the lower latency, which ranks neither set.</summary>
+    internal bool FavoursSlower { get; init; }
+
+    /// <summary>Whether the typical difference favours a set whose harm the metric hides: one that stalled longer, or
+    /// whose rollout was cut short.</summary>
+    internal bool HidesHarm { get; init; }
+
     internal WorstCaseLead AtWorst { get; init; }
 }
 
@@ -94,6 +101,15 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
                 or Claim.Differs => 0,
             var claim => throw new InvalidOperationException($"{claim} has no order"),
         };
+
+    /// <summary>Whether a set has a lower value than another, and is the slower network.</summary>
+    internal bool IsLowerBySlowness(int set, int other)
+    {
+        (int first, int later) = (Math.Min(set, other), Math.Max(set, other));
+        if (first < 0 || first == later || first >= Against.Count) return false;
+        return Against[first][later - first - 1] is { FavoursSlower: true, Difference.Value: var change }
+            && (set == later ? change < 0 : change > 0);
+    }
 
     /// <summary>The verdict on a later set versus an earlier one. Non-primary metrics are tested against the baseline
     /// only, so their other pairs are undecided.</summary>
@@ -310,41 +326,6 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     private static bool AreUnranked(SetOfRuns set, SetOfRuns other, MetricDefinition metric) =>
         TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
-
-    private static JudgedMetric[] Reserved(JudgedMetric[] judged, Study study, SetOfRuns[] sets, Criteria criteria)
-    {
-        MetricComparison waits = study.Metrics.Single(metric => metric.Metric == Standstill.Tells);
-        int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
-            .Select(against => against.Select(Standstill.Longer).ToArray())];
-        bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
-        return
-        [
-            .. judged.Select(metric => metric with
-            {
-                Against = [.. metric.Against.Select((others, i) => others.Select((set, k) => set with
-                {
-                    Claim = CutRollouts.Reserved(
-                        Standstill.Reserved(ShortPeriods.Reserved(set, metric, sets[i + 1 + k], sets[i]),
-                            PeriodChoice.WithStalls(metric.Metric, sets[i], sets[i + 1 + k]), longer[i][k]),
-                        metric.Metric, isCut[i + 1 + k], isCut[i]),
-                    IsCostOfChange = !criteria.IsPrimary(metric.Metric.Name)
-                        && PeriodChoice.IsCostOfChange(metric.Metric, sets[i], sets[i + 1 + k]),
-                    IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
-                    IsUnpaired = set.IsUnpaired || AreUnranked(sets[i], sets[i + 1 + k], metric.Metric),
-                    AreTwins = AreTwins(i, i + 1 + k),
-                    CannotDiffer = CannotDiffer(metric.Metric, i, i + 1 + k),
-                    SeedsNeeded = CannotDiffer(metric.Metric, i, i + 1 + k) ? null : set.SeedsNeeded,
-                }).ToArray())],
-            }),
-        ];
-
-        bool CannotDiffer(MetricDefinition metric, int set, int other) =>
-            AreTwins(set, other) || (sets[set].RulesOut(metric) && sets[other].RulesOut(metric));
-
-        bool AreTwins(int set, int other) => FirstOf(sets[set]) == FirstOf(sets[other]);
-
-        static string FirstOf(SetOfRuns set) => set.Runs.First().Twin ?? set.Name;
-    }
 
     private static JudgedMetric Judge(
         MetricComparison metric, Differences[][] differences, Family family, Criteria criteria) =>

@@ -24,7 +24,7 @@ internal sealed class ScheduleSettling
     private const int FirstViews = 10;
 
     /// <summary>A network that loses a larger share of its views is knocked off schedule again and again.</summary>
-    private const double LostShare = 0.02;
+    public const double LostShare = 0.02;
 
     private readonly double start;
     private readonly ViewRow[] views;

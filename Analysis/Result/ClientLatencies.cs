@@ -9,6 +9,9 @@ internal static class ClientLatencies
     /// <summary>The finality that an answer shows beside any of them.</summary>
     public static MetricDefinition Finality => MetricCatalogue.Named("tx-finality-p50");
 
+    /// <summary>What rises on a slower network, although the finality latency may fall.</summary>
+    public static MetricDefinition[] BesideFinality => [PublicationDelays.ProtocolRuntime, Finality];
+
     public static bool Has(string metric) => metric.Split('-') is ["tx" or "client", ..]
         && MetricCatalogue.Named(metric).Unit is "s";
 }

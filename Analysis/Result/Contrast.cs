@@ -29,6 +29,19 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <inheritdoc cref="Judged.IsCostOfChange"/>
     internal bool IsCostOfChange { get; init; }
 
+    /// <inheritdoc cref="Judged.FavoursSlower"/>
+    internal bool FavoursSlower { get; init; }
+
+    /// <inheritdoc cref="Judged.HidesHarm"/>
+    internal bool HidesHarm { get; init; }
+
+    /// <summary>Whether the slower network's latency is lower beyond the margin, so that more seeds would show neither
+    /// a winner nor equivalence.</summary>
+    internal bool IsDueToSlowness => FavoursSlower && (IsSignificant || Math.Abs(Difference!.Value) > Margin);
+
+    /// <summary>Whether one direction of this difference is better.</summary>
+    internal bool IsDirected => Sign != 0;
+
     public double? SetValue { get; init; }
 
     public double? ReferenceValue { get; init; }
@@ -134,7 +147,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         ? Math.Max(Math.Abs(Difference?.Value ?? 0), Math.Abs(MeanDifference ?? 0)) / margin
         : 0;
 
-    private int Sign => IsHigherBetter switch { null => 0, true => 1, false => -1 };
+    private int Sign => FavoursSlower ? 0 : IsHigherBetter switch { null => 0, true => 1, false => -1 };
 
     /// <summary>This comparison in a metric that is a multiple of its own, such as a count for a share.</summary>
     internal Contrast Times(int factor, Measures.MetricDefinition metric)
@@ -214,6 +227,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             IsOfWindow = judged.IsOfWindow,
             IsPooled = metric.IsPooled,
             IsCostOfChange = judged.IsCostOfChange,
+            FavoursSlower = judged.FavoursSlower,
+            HidesHarm = judged.HidesHarm,
             IsMeanUnknown = judged.IsMeanUnknown,
             IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not Bound.None },
             AreTwins = judged.AreTwins,

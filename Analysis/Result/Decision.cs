@@ -23,7 +23,8 @@ public enum DecisionOutcome
     /// <summary>Every set breaks a limit or halts.</summary>
     NoneEligible,
 
-    /// <summary>The sets differ only in primary metrics without a preferred direction.</summary>
+    /// <summary>The sets differ only in primary metrics without a preferred direction, or in a latency that is lower on
+    /// the slower network.</summary>
     Unranked,
 }
 
@@ -121,6 +122,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>The sets whose rollout the end of a run cut short. They beat no other.</summary>
     internal IReadOnlyList<string> Unfinished { get; init; } = [];
+
+    /// <summary>The latencies that unbeaten sets lower by being slower, the largest difference first.</summary>
+    internal IReadOnlyList<Contrast> FalseGains { get; init; } = [];
 
     /// <summary>The leader in each deciding metric under each condition. Only reports need them.</summary>
     internal Lazy<MetricLead[]> Leads { get; init; } = new([]);

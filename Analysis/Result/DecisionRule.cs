@@ -39,7 +39,7 @@ internal sealed class DecisionRule
         harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
-            .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(RunsWithSymptoms)];
+            .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(CountFaster).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => other != set && !IsUntested(other))]))];
@@ -113,6 +113,7 @@ internal sealed class DecisionRule
                    from harm in sets.SelectMany(other => harms.FailsMore(set, other)).Distinct()
                    select (set, harm),
             ],
+            FalseGains = [.. FalseGains(front, eligible).OrderByDescending(aim => aim.Size)],
             FewestSeeds = worlds[0].Judged.FewestSeeds,
             Leads = new(() => [.. Leads(ranking)]),
         };
@@ -132,6 +133,7 @@ internal sealed class DecisionRule
         return from there in worlds
                from metric in there.Judged.Deciding
                let ordered = able.OrderBy(set => (Lacks(there, metric, set), Behind(there, metric, set)))
+                   .ThenBy(set => Faster(there, metric, set).Count())
                select MetricLead.Of([.. ordered], ruledOut, Baseline,
                    (set, other) => Contrast.Between([there], set, other, _ => [metric]).FirstOrDefault()) into lead
                where lead is not null
@@ -152,17 +154,32 @@ internal sealed class DecisionRule
         }
 
         if (Unmeasured().Any() || front.Intersect(unfinished).Any()) return DecisionOutcome.Inconclusive;
-        if (front.Length == 1) return DecisionOutcome.Winner;
+        Contrast[] falseGains = [.. FalseGains(front, eligible)];
+        if (front.Length == 1 && falseGains is []) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
+        if (falseGains is not []) return WithoutWinner(falseGains, pairs);
         if (front.All(set => eligible.Any(other => beats.Contains((set, other))))) return DecisionOutcome.Winner;
         if (front.Any(set => worlds.Any(there => there.Judged.LacksPeriod(set)))) return DecisionOutcome.Inconclusive;
         if (pairs.All(AreEqual)) return DecisionOutcome.Equivalent;
-        return pairs.Any(aims => aims.Any(IsUndirected))
-            && pairs.All(aims => aims.All(aim => aim.IsEqual || aim.IsHigherBetter is null))
+        return WithoutWinner(pairs.SelectMany(aims => aims), pairs);
+    }
+
+    private static DecisionOutcome WithoutWinner(IEnumerable<Contrast> differences, Contrast[][] pairs) =>
+        differences.Any(aim => aim is { Verdict: Claim.Differs, IsDirected: false })
+        && pairs.All(aims => aims.All(aim => aim.IsEqual || !aim.IsDirected))
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
-    }
+
+    /// <summary>A set with any of these cannot win, as its lead over a third set may have the same cause.</summary>
+    private IEnumerable<Contrast> FalseGains(string[] front, string[] eligible) =>
+        from set in front
+        where CountFaster(set) > 0
+        from other in eligible
+        where !beats.Contains((set, other))
+        from aim in Aims(set, other)
+        where aim is { IsDueToSlowness: true, Difference.Value: < 0 }
+        select aim;
 
     /// <summary>
     /// A set's standing, lowered if the set would break a limit or be beaten when its censored runs get worst-case
@@ -205,7 +222,7 @@ internal sealed class DecisionRule
     /// need hundreds of seeds.
     /// </summary>
     private int? SeedsToSeparate(string set, string first) => Aims(set, first)
-        .Where(aim => aim is { Verdict: Claim.Undecided, CannotDiffer: false }
+        .Where(aim => aim is { Verdict: Claim.Undecided, CannotDiffer: false, IsDueToSlowness: false }
             && !(aim.Metric == WindowMetrics.Halted.Name && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
         .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 
@@ -227,14 +244,14 @@ internal sealed class DecisionRule
 
     private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
 
-    private static bool IsUndirected(Contrast aim) => aim is { Verdict: Claim.Differs, IsHigherBetter: null };
-
     /// <summary>The pair of unbeaten sets that shows best why there is no winner.</summary>
     private (string, string) MostTelling((string Set, string Other, Contrast[] Aims)[] pairs)
     {
         (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
             .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
             .ThenByDescending(pair => pair.Other == Baseline).First();
+        bool isSlower = aims.Any(aim => aim is { IsDueToSlowness: true, Difference.Value: < 0 });
+        if (isSlower && !IsOneSided(aims)) return (other, set);
         return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
     }
 
@@ -281,7 +298,7 @@ internal sealed class DecisionRule
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange)).Sum(metric => Behind(there, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
-    /// others.</summary>
+    /// others. A slower network with a lower latency ties with the faster one.</summary>
     private static double Behind(JudgedThere there, JudgedMetric metric, string set)
     {
         if (Ranked(set) is not { } estimate)
@@ -293,11 +310,23 @@ internal sealed class DecisionRule
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
         if (estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
+        value = Faster(there, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
 
         Estimate? Ranked(string one) =>
             there.Judged.IsUnranked(one, metric) ? null : there.Judged.FigureOf(metric, one)?.Estimate;
     }
+
+    /// <summary>The faster networks that have a higher latency than a set.</summary>
+    private static IEnumerable<string> Faster(JudgedThere there, JudgedMetric metric, string set)
+    {
+        if (there.Judged.Criteria.Choices is null) return [];
+        int at = there.Judged.IndexOf(set);
+        return there.Judged.Study.Sets.Where((_, other) => metric.IsLowerBySlowness(at, other));
+    }
+
+    private int CountFaster(string set) =>
+        worlds.Sum(there => there.Judged.Deciding.Sum(metric => Faster(there, metric, set).Count()));
 
     /// <summary>Whether no primary metric ranks a set.</summary>
     private bool IsUnranked(string set) => worlds.All(there =>

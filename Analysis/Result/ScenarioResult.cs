@@ -295,8 +295,11 @@ public sealed record ScenarioResult
 
     internal LowestCell? Lowest { get; init; }
 
-    /// <summary>The parts of the finality latency, if the network or the processing times vary.</summary>
+    /// <summary>What explains the finality latency, if the speed of the network varies.</summary>
     internal IReadOnlyList<MetricEstimate> Causes { get; init; } = [];
+
+    /// <inheritdoc cref="Comparison.SlowerNetworks.LoweredIn"/>
+    internal IReadOnlyList<string> LoweredBySlowness { get; init; } = [];
 
     /// <summary>What the scenario assumes, and what each condition means; empty without its file.</summary>
     internal IReadOnlyList<Premise> Premises { get; init; } = [];

@@ -142,6 +142,7 @@ internal sealed class ArmLabels
         Reference = OfAny(decision.Reference),
         Gains = Of(decision.Gains),
         Costs = Of(decision.Costs),
+        FalseGains = Of(decision.FalseGains),
         Open = Of(decision.Open),
         Leads = new(() => [.. decision.Leads.Value.Select(one =>
             one with { Set = Of(one.Set), Rivals = Of(one.Rivals), RuledOut = Of(one.RuledOut) })]),

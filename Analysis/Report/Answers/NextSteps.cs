@@ -15,7 +15,10 @@ internal static class NextSteps
             result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
-        if (NeededDuration.PrecedesSeeds(result) && NeededDuration.Of(result) is { } duration)
+        string? duration = NeededDuration.PrecedesSeeds(result) ? NeededDuration.Of(result) : null;
+        if (duration is null && ShortTailText.Advice(result) is { } advice)
+            yield return new LabelledLine("lengthen", advice);
+        if (duration is not null)
         {
             yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
         }

@@ -35,6 +35,7 @@ internal static class TopicCatalogue
             study,
             LowestCellText.Of(result),
             CurveText.OfStudy(result),
+            SlownessText.Of(result),
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),

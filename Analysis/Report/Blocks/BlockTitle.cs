@@ -24,6 +24,8 @@ internal static class BlockTitle
         bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;
         // Beside a client's time to finality, the short name would be ambiguous.
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
+        bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
+        if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
         Digits names = new(ExposureFigures.Shown(result, metric), []);
         return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
     }

@@ -40,8 +40,8 @@ internal static class PairedChange
 
     private static string Direction(Contrast change) => change switch
     {
-        { MedianGain: > 0 } => "better",
-        { MedianGain: < 0 } => "worse",
+        { HidesHarm: false, MedianGain: > 0 } => "better",
+        { HidesHarm: false, MedianGain: < 0 } => "worse",
         { Difference.Value: > 0 } => "higher",
         _ => "lower",
     };

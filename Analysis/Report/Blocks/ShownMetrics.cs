@@ -35,12 +35,13 @@ internal static class ShownMetrics
         return [.. key.Union(LatenciesBeside(asked).Intersect(Estimated(result)))];
     }
 
-    /// <summary>Those that explain a finality latency among the shown ones, if delays vary.</summary>
+    /// <summary>Those that explain a finality latency among the shown ones, if the network's speed varies.</summary>
     public static string[] Causes(ScenarioResult result, string[] shown)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
         if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
-        return [.. result.Causes.Select(one => PeriodMetrics.Plain(one.Metric)).Except(shown)];
+        IEnumerable<string> measured = result.Causes.Where(one => one.Estimate is not null).Select(one => one.Metric);
+        return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
     /// <summary>The counts of diverged runs and starts, the deciding metrics, and what explains diverged nodes.

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -90,7 +89,6 @@ internal sealed class CurveText(ScenarioResult result)
         {
             Qualifiers = [problems.Text()],
             ToldOnsets = problems.Told,
-            Details = [Cause()],
             Drawbacks = curve.Levels.SelectMany(level =>
                 DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
             Caveats = [("levels", Rounding()), ("levels", Pairing(curve))],
@@ -131,28 +129,4 @@ internal sealed class CurveText(ScenarioResult result)
             $"Significance also allows for all other pairs of sets ({InconclusiveText.Hint(change)}).",
         _ => InconclusiveText.Advice(change),
     };
-
-    /// <summary>Explains a finality latency that is lower at a harsher level; null if the runs show no such cause.
-    /// </summary>
-    public Prose? Cause()
-    {
-        string[] waits = [.. metrics.Where(name => name.StartsWith("wait-to-finality", StringComparison.Ordinal))];
-        if (result.Causes is []) return null;
-        bool isExplained = lines.Any(line => line.Points.Skip(1).Any(point => point.Level.Shown.Value is not null
-            && waits.Any(metric => Falls(metric, line.Points[0].Set, point.Set)
-                && Falls(DelayBeside(metric), line.Points[0].Set, point.Set))));
-        return !isExplained ? null : "A lower latency at a slower level is no gain: cruise control lets leaders hold "
-            + "their blocks for less time (the publication delay), and this latency ends at the first node that "
-            + "finalizes.";
-    }
-
-    /// <summary>The publication delay in the same period as a latency.</summary>
-    private static string DelayBeside(string latency) => PeriodMetrics.Find(latency) is { } part
-        ? PeriodMetrics.In(PublicationDelays.P50.Name, part.Period).Name
-        : PublicationDelays.P50.Name;
-
-    private bool Falls(string metric, string from, string to) =>
-        result.Find(metric, from)?.Estimate is { Censoring: Bound.None } start
-        && result.Find(metric, to)?.Estimate is { Censoring: Bound.None } end
-        && (end.High ?? end.Value) < (start.Low ?? start.Value);
 }

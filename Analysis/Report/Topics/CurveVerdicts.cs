@@ -50,6 +50,8 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             DecisionOutcome.Equivalent => $"{Named(decision.At(SetPlace.Unbeaten))} are equivalent in "
                 + Joined(level.Result.PrimaryMetrics.Select(name => MetricCatalogue.Named(name).Called), "and"),
             DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
+            DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
+                $"no set wins, as {Named([gain.Set])} has a lower latency on a slower network",
             DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",
             _ => "the runs do not show which set is best"
                 + (decision.At(SetPlace.Beaten) is [_, ..] beaten ? $", but it is not {Named(beaten, "or")}" : ""),

@@ -30,6 +30,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         {
             DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
             DecisionOutcome.Equivalent => $"{Scope}{names.Sets(leaders)} are equivalent.",
+            DecisionOutcome.Unranked when Slower() is { } slower => Sentence($"no set wins: {slower}"),
             DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
             _ => NoVerdict(Reason()),
         };
@@ -95,14 +96,22 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision is { Open: [], Gains: [] }) return "no deciding metric can compare the sets";
         if (decision.Open.FirstOrDefault(IsCensored) is { } censored)
             return $"the runs cannot separate {Rivals()}, because {InconclusiveText.WhyIncomplete(result, censored)}";
-        if (decision.Open.FirstOrDefault(one => one is { IsSignificant: true, MedianGain: not 0 }) is { } stalling)
+        if (decision.Open.FirstOrDefault(IsAheadByStalls) is { } stalling)
             return $"{Ahead(stalling, "ahead of")}, but stalls for longer";
         if (decision.Gains is [var gain, ..]) return $"{Ahead(gain, "ahead of")}, but {Doubt()}";
         if (decision.Open.All(one => one.CannotDiffer)) return $"{Pair()} cannot differ in the deciding metrics";
         if (Likely() is { } likely) return $"{Ahead(likely, "likely better than")}, but that needs more seeds";
+        if (Slower() is { } slower) return slower;
         if (decision.Open.All(one => one.IsSmall)) return $"{Pair()} so far differ by less than the equivalence margin";
         return $"{Count(result.Seeds, "seed")} cannot separate {Rivals()}";
     }
+
+    private string? Slower() => decision.FalseGains is [var gain, ..]
+        ? $"{names.Set(gain.Set)} has a lower latency than {names.Set(gain.Reference)}, but is the slower network"
+        : null;
+
+    private static bool IsAheadByStalls(Contrast one) =>
+        one.MedianGain != 0 && (one.IsSignificant || one is { IsLikely: true, HidesHarm: true });
 
     private static bool IsCensored(Contrast one) => one.Verdict is Claim.Incomplete
         || one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None };

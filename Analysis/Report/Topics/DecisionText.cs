@@ -60,7 +60,8 @@ internal static class DecisionText
     [
         .. Recommended(result, decision),
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
-            i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive),
+            i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
+            .Except(decision.FalseGains.Select(gain => gain.Set)),
     ];
 
     /// <summary>
@@ -104,7 +105,7 @@ internal static class DecisionText
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
     private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
-        .Any(one => one.VersusBaseline is { Verdict: Claim.Differs, IsHigherBetter: not null, IsMixed: false })
+        .Any(one => one.VersusBaseline is { Verdict: Claim.Differs, IsDirected: true, IsMixed: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 

@@ -28,8 +28,8 @@ internal static class InconclusiveText
     public static string? Advice(ScenarioResult result, Decision decision)
     {
         if (decision.Outcome is not DecisionOutcome.Inconclusive || Obstacle(result, decision) is not null) return null;
-        if (decision.Open.Where(one => one.Verdict is Claim.Undecided).ToArray() is not [var largest, ..] open)
-            return null;
+        Contrast[] open = [.. decision.Open.Where(one => one is { Verdict: Claim.Undecided, IsDueToSlowness: false })];
+        if (open is not [var largest, ..]) return null;
         if (result.Seeds < decision.FewestSeeds)
         {
             return Invariant($"A difference needs at least {decision.FewestSeeds} seeds, and equivalence ")

@@ -83,6 +83,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         HashSet<string> rivals = [.. decision.Ranking.Select(one => one.Set)];
         return lead.All.Concat(tested).SelectMany(one => (Contrast[])[one, one.Reversed])
             .Where(one => leaders.Contains(one.Set) && rivals.Contains(one.Reference))
+            .Where(one => !decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (one.Set, one.Metric))
+                || decision.Outcome is DecisionOutcome.TradeOff)
             .Where(one => one.Prevails && !(one.IsMixed && one.MedianGain < 0));
     }
 

@@ -17,7 +17,8 @@ internal static class NeededDuration
         double? planned = WindowEnd(result);
         // A run can only guess how long its rollout would have taken, whereas the plan knows.
         double? periods = ShortRuns.Of(result).Concat(Unfinished(result))
-            .Where(one => planned is null || !one.HasUnfinishedRollout).Max(one => one.NeededSeconds);
+            .Where(one => planned is null || !one.HasUnfinishedRollout).Select(one => one.NeededSeconds)
+            .Append(ShortTailText.NeededSeconds(result)).Max();
         double?[] needs =
         [
             planned, periods * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1),

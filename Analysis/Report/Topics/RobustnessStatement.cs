@@ -63,11 +63,11 @@ internal static class RobustnessStatement
         }
 
         if (decision is null) return Worst(robustness);
-        if (decision.Leader is null) return "Inconclusive: no set is shown to meet the limits with the assumed model.";
-        if (decision.Unmeasured is [var metric, ..]) return $"Inconclusive: {DecisionText.NotMeasured(metric)}.";
+        if (decision.Leader is null) return "No verdict: no set is shown to meet the limits with the assumed model.";
+        if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(metric)}.";
         if (seeds < decision.FewestSeeds)
         {
-            return $"Inconclusive: {Count(seeds, "seed")} cannot show that one set beats another; use at least "
+            return $"No verdict: {Count(seeds, "seed")} cannot show that one set beats another; use at least "
                 + Invariant($"{decision.FewestSeeds}.");
         }
 
@@ -75,7 +75,7 @@ internal static class RobustnessStatement
         string names = Capped(sets, "and");
         if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
         {
-            return Invariant($"Inconclusive: not every set is tested in {Count(untested, "case")}. ")
+            return Invariant($"No verdict: not every set is tested in {Count(untested, "case")}. ")
                 + $"No set beats {sets[0]} in the rest.";
         }
 

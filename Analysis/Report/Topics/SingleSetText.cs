@@ -37,7 +37,7 @@ internal static class SingleSetText
             return $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result, unmet.Metric)}.";
         if (!result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt)) return null;
         if (unmet is not null)
-            return $"Inconclusive: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
+            return $"No verdict: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
         return LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { } rare
             ? Invariant($"{rare.Set} meets the limits in typical runs, but breaks one in {rare.Runs} of {rare.OfRuns} ")
                 + $"runs{Digits.Under(rare.Condition, result)}."

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
@@ -53,6 +54,7 @@ internal sealed class SizeVerdicts(ScenarioResult result, IReadOnlyList<Committe
 
     private string WhyUnconfirmed(string set)
     {
+        if (result.Bounds.Any(one => one.Set == set && one.Cause is UnknownCause.ShortTail)) return "runs too short";
         bool isMeasured = LimitText.Of(result, set)
             .Any(limit => limit is { State: LimitState.Unconfirmed, Estimate.Censoring: Bound.None });
         if (!isMeasured) return "censored or unmeasured";

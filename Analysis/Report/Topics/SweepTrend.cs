@@ -33,7 +33,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
         if (trend.BetweenSets() is { } gap) return [gap.Set, gap.Reference];
         if (trend.Steepest is not { Difference.Value: not 0 } ends)
             return [.. trend.lines.SelectMany(line => new[] { line.Points[0].Set, line.Points[^1].Set })];
-        if (!ends.IsSignificant) return [ends.Set, ends.Reference];
+        if (!ends.IsSignificant || ends.FavoursSlower) return [ends.Set, ends.Reference];
         return [ends.MeanGain > 0 ? ends.Set : ends.Reference];
     }
 

@@ -122,7 +122,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 TuneAdvice.Keep => $"Keep today's values. {Nothing(choice, "set")}",
                 TuneAdvice.NoneEligible =>
                     "No recommendation: today's values and every set found break a limit or halt.",
-                _ => $"Inconclusive: {Unconfirmed(choice)}.",
+                _ => $"No verdict: {Unconfirmed(choice)}.",
             };
         }
 
@@ -161,7 +161,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
                 + (cost is null ? "not both typically and on average." : Say($"{Effect(cost, false)}{Where(cost)}.")),
-            _ => $"Inconclusive: {name} {Doubt(choice, gain)}",
+            _ => $"No verdict: {name} {Doubt(choice, gain)}",
         };
 
         string Where(Contrast aim) => Digits.Under(aim.Condition, result);
@@ -178,6 +178,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         SetPlace.MissingRuns => "lacks runs; repeat the command.",
         _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
         _ when gain is { Verdict: Claim.Incomplete } => "is ahead, but runs ended too early; lengthen 'duration'.",
+        _ when gain is { IsDueToSlowness: true } => "changes the latency only by changing the network's speed.",
         _ when gain is { Verdict: Claim.Differs } => "is ahead, but stalls for longer.",
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };

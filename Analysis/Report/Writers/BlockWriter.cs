@@ -25,10 +25,12 @@ internal sealed class BlockWriter
     /// <summary>The headings recur only where the statistic changes.</summary>
     public static void Write(TextWriter text, IReadOnlyList<ResultBlock> blocks, int width)
     {
+        int[] filled = ResultBlock.FilledColumns(blocks);
         for (int first = 0; first < blocks.Count;)
         {
             string[] headings = blocks[first].Headings;
-            ResultBlock[] alike = [.. blocks.Skip(first).TakeWhile(block => block.Headings.SequenceEqual(headings))];
+            ResultBlock[] alike = [.. blocks.Skip(first).TakeWhile(block =>
+                filled.All(at => block.Headings[at] == headings[at]))];
             BlockWriter writer = new(text, alike, width);
             writer.WriteRow("", headings, Tone.Plain);
             foreach (ResultBlock block in alike) writer.WriteBlock(block);

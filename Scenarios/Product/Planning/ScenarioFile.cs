@@ -311,6 +311,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             {
                 Committees = committees,
                 IsScripted = text.Expanded is null,
+                Choices = SetChoices.Of(sets),
                 Timings = sets.DistinctBy(set => set.Name).ToDictionary(
                     set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },

@@ -146,7 +146,8 @@ internal sealed class FigureFiles
             notes.Add($"Limits: {string.Join("; ", limits.Select(TextOf))}.");
         if (result is { Decision.Outcome: DecisionOutcome.Inconclusive, Levels: [] })
             notes.Add("The runs do not show which set is best.");
-        if (result.Curve is not null && new CurveText(result).Cause() is { } cause) notes.Add(cause.Text);
+        if (SlownessText.IsInAnswer(result)) notes.Add(SlownessText.Sentence);
+        if (ShortTailText.Caption(result) is { } tooShort) notes.Add(tooShort);
         if (result.HaltRisk?.Estimated is [_, ..] estimated) notes.Add(HaltRiskText.Assumptions(estimated));
         if (CompressionText.Hidden(result, WindowMetrics.FinalizationStall.Name) is { } hidden)
             notes.Add($"{Digits.Capitalized(hidden)}.");

@@ -14,17 +14,31 @@ internal static class SweepEvaluation
     public static ScenarioResult AddedTo(ScenarioResult result, OnRecord on, JudgedStudy judged)
     {
         Scenario scenario = on.Scenario;
-        if (VariesDelays(on)) result = result with { Causes = [.. Causes(judged)] };
+        result = WithCauses(result, on, judged);
         if (SweepCurve.Of(result, judged) is { } curve)
             return SweepRules.IsRanked(scenario) ? result with { Curve = curve } : curve.Unranked(result);
         return result is not { Committees: null, Arms: [] } ? result
             : result with { Lowest = LowestCell.Of(result, judged, scenario.OwnCell, scenario.Sets[0].Name) };
     }
 
-    /// <summary>The parts of the finality latency, also in each period. They only explain, so none is tested.</summary>
-    private static IEnumerable<MetricEstimate> Causes(JudgedStudy judged)
+    private static ScenarioResult WithCauses(ScenarioResult result, OnRecord on, JudgedStudy judged)
     {
-        MetricDefinition[] parts = [PublicationDelays.P50, FinalityTimes.P50];
+        string[] lowered = [.. judged.Worlds.SelectMany(there => SlowerNetworks.LoweredIn(there.Judged)).Distinct()];
+        bool variesDelays = VariesDelays(on);
+        bool variesSize = judged.Committees.DistinctBy(one => one.ConsensusNodes).Skip(1).Any();
+        bool isLowered = SweepCurve.MetricsOf(result).Select(PeriodMetrics.Plain).Intersect(lowered).Any();
+        if (!variesDelays && !variesSize && !isLowered) return result;
+        MetricDefinition[] onlyInFiles = variesDelays ? [PublicationDelays.P50, FinalityTimes.P50] : [];
+        return result with
+        {
+            Causes = [.. Estimates(judged, onlyInFiles), .. Estimates(judged, ClientLatencies.BesideFinality)],
+            LoweredBySlowness = lowered,
+        };
+    }
+
+    /// <summary>Some metrics, also in each period. They only explain, so none is tested.</summary>
+    private static IEnumerable<MetricEstimate> Estimates(JudgedStudy judged, MetricDefinition[] parts)
+    {
         Measurement[] disturbed =
             [.. judged.Worlds.SelectMany(there => there.Judged.Runs).Where(run => run.IsDisturbed)];
         IEnumerable<MetricDefinition> byPeriod = PeriodMetrics.Quantiles.Where(one => parts.Contains(one.Latency))

@@ -128,7 +128,8 @@ public sealed class FirstSentenceTests
         Assert.That(said.Answer, Does.StartWith("No verdict: 10 seeds cannot separate the sets."));
         Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
             Does.Contain("0.050 s margin").And.Contain(seeds));
-        Assert.That(said.Appendix.Blocks[0].Notes, Has.Member($"No verdict yet: margin 0.050 s, {seeds} with a"));
+        Assert.That(said.Appendix.Blocks[0].Notes,
+            Has.Some.EndsWith($" {open.SeedsNeeded ?? 500} (margin 0.050 s) with a"));
         Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
 

@@ -180,7 +180,7 @@ public sealed class OverrideTests
 
     [Long]
     [TestCase("sensitivity", Assumed, "as assumed; persist=0.5ms is not tested")]
-    [TestCase("robustness", Assumed, "Inconclusive: not every set is tested in 3 cases")]
+    [TestCase("robustness", Assumed, "No verdict: not every set is tested in 3 cases")]
     [TestCase("compare", "conditions: [ { name: c, processing: { persist: 150ms } } ]", "No verdict: 'c' does not")]
     [TestCase("run", "conditions: [ { name: c, processing: { persist: 150ms } } ]\n"
         + "    tune: { runs: 1200, ranges: { KI: [0.2, 0.6] } }", "No verdict: 'c' does not")]

@@ -77,11 +77,10 @@ public sealed class CurveLevelTests
 
         static double?[] Delay(string duration)
         {
-            Statement said = ResultText.Of(Run($"duration: {duration}", "sweep: { slow-link.extra: [1ms, 200ms] }",
-                "faults: [{ slow-link: { extra: 50ms }, during: 1m..2m }]"));
+            ScenarioResult result = Run($"duration: {duration}", "sweep: { slow-link.extra: [1ms, 200ms] }",
+                "faults: [{ slow-link: { extra: 50ms }, during: 1m..2m }]");
             string metric = PeriodMetrics.In("publication-delay-p50", Period.During).Name;
-            return [.. said.Parts.Results!.Blocks.SelectMany(block => block.Rows)
-                .Where(row => row.Key!.Metric == metric).Select(row => row.Bar?.Value)];
+            return [.. result.Sets.Select(set => result.Find(metric, set)?.Estimate?.Value)];
         }
     }
 

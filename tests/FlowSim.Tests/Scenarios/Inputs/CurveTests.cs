@@ -10,11 +10,11 @@ public sealed class CurveTests
     private const string Study = "upgrade-study: { strategies: [protocol-version, rolling], rollout: { over: 1m } }";
 
     [Test]
-    public void A_slower_disk_is_not_better_but_keeps_its_released_decision()
+    public void A_slower_disk_is_not_better_in_the_answer_or_the_decision()
     {
         ScenarioResult result = Run(Asked, "sweep: { processing.persist: [2ms, 80ms] }");
-        Assert.That(result.Decision!.Winners, Is.EqualTo(["80ms"]));
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.EqualTo(["80ms"]));
+        Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Unranked));
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.EqualTo(["2ms"]));
 
         Statement statement = ResultText.Of(result);
         Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,
@@ -22,9 +22,8 @@ public sealed class CurveTests
         Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(statement.Of(ClaimRank.Conclusion).Single().Content.Figures.Select(one => one.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
-        Assert.That(statement.Parts.Results!.Blocks.TakeLast(2)
-            .Select(one => one.Rows.Select(at => at.Bar!.Value)),
-            Is.EqualTo([Values("publication-delay-p50"), Values("finality-p50")]));
+        Assert.That(statement.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
+            Is.EqualTo(Values("protocol-runtime")));
 
         double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
     }
@@ -106,10 +105,10 @@ public sealed class CurveTests
     [TestCase($"{AllRoles}, {Study}, sweep: {{ persist: [2ms, 80ms] }}", true)]
     public void Varied_delays_show_their_causes_in_results_and_estimates(string keys, bool areShown)
     {
-        string[] causes = ["publication-delay-p50", "finality-p50"];
+        string[] causes = ["publication-delay-p50", "finality-p50"], runtime = ["protocol-runtime"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
         Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(one => one.Rows[0].Key!.Metric)
-            .Select(PeriodMetrics.Plain).Intersect(causes), Is.EqualTo(areShown ? causes : []));
+            .Select(PeriodMetrics.Plain).Intersect([.. causes, .. runtime]), Is.EqualTo(areShown ? runtime : []));
         if (!areShown) return;
         using StringWriter csv = new();
         EstimatesCsv.Write(csv, result, []);

@@ -1,0 +1,57 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The waits beyond a high quantile in a set's typical run, taken to fall off exponentially. A value is NaN if
+/// the runs did not measure what it needs.</summary>
+/// <param name="Period">Null for the whole run.</param>
+internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>The scales from the median to p90 and p99: the natural logarithms of 5 and 50.</summary>
+    private const double ToP90 = 1.609, ToP99 = 3.912;
+
+    /// <summary>In seconds. It is estimated from the distance between the median and the quantile.</summary>
+    public double Scale
+    {
+        get
+        {
+            string high = InPeriod(Quantile.Latency.Name), median = InPeriod($"{Quantile.Latency.Name[..^2]}50");
+            return Typical(run => run[high] - run[median]) / (Quantile.Level > 0.9 ? ToP99 : ToP90);
+        }
+    }
+
+    /// <summary>The length of the period.</summary>
+    public double Seconds => Typical(SecondsOf);
+
+    /// <summary>Null unless the metric is a latency's quantile above the median.</summary>
+    public static LatencyTail? Of(string metric, IReadOnlyList<Measurement> runs)
+    {
+        bool isWhole = PeriodMetrics.IsLatency(metric);
+        string name = isWhole ? PeriodMetrics.In(metric, Measures.Period.After).Name : metric;
+        if (PeriodMetrics.Find(name) is not { Level: > 0.5 } quantile) return null;
+        return new LatencyTail(quantile, isWhole ? null : quantile.Period, runs);
+    }
+
+    /// <summary>The expected number of independent waits beyond the quantile in so many seconds.</summary>
+    public double WaitsIn(double seconds)
+    {
+        // One stall makes about a scale's worth of waits too long. Transactions may be further apart than that.
+        double apart = Quantile.Kind < LatencyKind.TxSubmission ? Scale
+            : Math.Max(Scale, 1 / Typical(run => run[PipelineMetrics.Throughput.Name]));
+        return (1 - Quantile.Level) * seconds / apart;
+    }
+
+    private string InPeriod(string latency) => Period is { } period ? PeriodMetrics.In(latency, period).Name : latency;
+
+    private double? SecondsOf(Measurement run)
+    {
+        if (Period is null || run.Periods is not { IsDisturbed: true } own) return run.Periods?.End.TotalSeconds;
+        if (Period is Measures.Period.After) return (own.End - own.AfterFrom)?.TotalSeconds;
+        return Period is Measures.Period.Before ? own.Disturbances[0].From.TotalSeconds : null;
+    }
+
+    private double Typical(Func<Measurement, double?> value) =>
+        Median.Of([.. Runs.Select(value).OfType<double>()], "")?.Value ?? double.NaN;
+}

@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A high quantile that a set's runs are too short for. In a network that keeps losing views, the long waits
+/// come from rare series of timeouts, which most short runs lack.</summary>
+/// <param name="Waits">The expected number of independent waits beyond the quantile in a run.</param>
+/// <param name="NeededSeconds">A length of the runs that is likely to suffice; null if a run stalled, as longer runs
+/// then have longer stalls.</param>
+internal sealed record ShortTail(double Waits, double? NeededSeconds)
+{
+    /// <summary>Chosen on runs of 2 to 90 min, with 0 to 25% of 20 nodes offline. It marks every p99 there that is over
+    /// 5% below its value at 90 min.</summary>
+    private const double EnoughWaits = 5;
+
+    /// <summary>The factor by which longer runs may raise the quantile, if the short ones expect a wait beyond it.
+    /// </summary>
+    private const double Growth = 2;
+
+    /// <summary>Null if the runs are long enough, or the rule does not apply.</summary>
+    public static ShortTail? Of(string metric, IReadOnlyList<Measurement> runs)
+    {
+        if (LatencyTail.Of(metric, runs) is not { } tail || 2 * runs.Count(KeepsLosingViews) < runs.Count) return null;
+        // A longer run lengthens only its last period.
+        bool isPart = tail.Period is not null && runs.Any(run => run.IsDisturbed);
+        if (isPart && tail.Period is not Period.After) return null;
+        double waits = tail.WaitsIn(tail.Seconds);
+        if (waits is not (> 0 and < EnoughWaits)) return null;
+        if (runs.Any(Stalls)) return new ShortTail(waits, null);
+
+        double missing = tail.Seconds * (Growth * EnoughWaits / waits - 1);
+        // A network that never settles counts only the later half of the added time.
+        return new ShortTail(waits, runs.Max(run => run.Periods?.End.TotalSeconds) + (isPart ? 2 : 1) * missing);
+    }
+
+    /// <summary>Whether longer runs could take a value beyond an upper limit.</summary>
+    public bool MayExceed(double value, double limit) => Waits < 1 || limit < Growth * value;
+
+    private static bool KeepsLosingViews(Measurement run)
+    {
+        if (run.Halted is not null || run.Periods is not { } periods) return false;
+        if (run[FinalizedChain.LostViews.Name] is not > 1000 * ScheduleSettling.LostShare) return false;
+        Disturbance[] disturbances = [.. periods.Disturbances.Where(one => one.IsOfConsensus)];
+        if (disturbances is [] || periods.Settling is Settling.Unsteady) return true;
+        return periods.Settling is Settling.TooShort && !disturbances.Any(one => one.IsTemporary);
+    }
+
+    private static bool Stalls(Measurement run) =>
+        run.Halted is not null || Symptoms.Of(run).Any(one => one.Kind is SymptomKind.FinalizationStall);
+}

@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Finds the finality latencies that are lower because a network is slower.</summary>
+/// <remarks>Cruise control fixes when a block is published. A slower leader fills it later, so its contents wait less.
+/// </remarks>
+internal static class SlowerNetworks
+{
+    private static readonly string[] Lowered =
+    [
+        ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name, FinalityTimes.P50.Name, FinalityTimes.P99.Name,
+        FinalityTimes.FirstMean.Name, FinalityTimes.FirstP50.Name, FinalityTimes.FirstP99.Name,
+    ];
+
+    private static MetricDefinition Runtime => PublicationDelays.ProtocolRuntime;
+
+    /// <summary>The smallest time that the model resolves, in seconds.</summary>
+    private static double Resolution => Runtime.Criterion.Margin.Width;
+
+    public static bool CanLower(string metric) => Lowered.Contains(PeriodMetrics.Plain(metric));
+
+    /// <summary>Takes the direction from a comparison in which the slower network has the lower latency.</summary>
+    public static Judged Reserved(
+        Judged verdict, MetricDefinition metric, SetOfRuns set, SetOfRuns reference, Criteria criteria)
+    {
+        if (!criteria.DifferOnlyInEnvironment(set.Name, reference.Name) || !CanLower(metric.Name)) return verdict;
+        if (verdict is not { Difference.Value: var typical, Sample.Mean: var mean }) return verdict;
+        bool isSignificant = verdict.Claim is Claim.Better or Claim.Worse or Claim.Differs;
+        if (!FavoursSlower(typical) && !(isSignificant && FavoursSlower(mean))) return verdict;
+        return verdict with { FavoursSlower = true, Claim = isSignificant ? Claim.Differs : verdict.Claim };
+
+        bool FavoursSlower(double change) =>
+            change < 0 ? IsSlower(set, reference, metric) : change > 0 && IsSlower(reference, set, metric);
+    }
+
+    /// <summary>The latencies that are visibly lower with some slower set, without their periods.</summary>
+    public static IEnumerable<string> LoweredIn(JudgedStudy study) =>
+        from metric in study.Metrics
+        where CanLower(metric.Metric.Name)
+        where metric.Against.SelectMany(pairs => pairs).Any(IsVisible) || FallsWithSize(study, metric)
+        select PeriodMetrics.Plain(metric.Metric.Name);
+
+    private static bool IsVisible(Judged pair) => pair is { FavoursSlower: true, Difference: { } change }
+        && Math.Abs(change.Value) > Resolution && !(change.HasInterval && change.Low <= 0 && change.High >= 0);
+
+    /// <summary>Networks of different sizes have no pairs of runs, so their medians are compared.</summary>
+    private static bool FallsWithSize(JudgedStudy study, JudgedMetric latency)
+    {
+        if (study.Committees is [] || study.Find(Runtime) is not { } runtime) return false;
+        return study.Study.Sets.Any(set => study.Study.Sets.Any(other =>
+            study.Criteria.DifferOnlyInEnvironment(set, other)
+            && Exceeds(runtime, set, other) && Exceeds(latency, other, set)));
+
+        bool Exceeds(JudgedMetric metric, string set, string other) =>
+            study.FigureOf(metric, set)?.Estimate?.Value - study.FigureOf(metric, other)?.Estimate?.Value > Resolution;
+    }
+
+    private static bool IsSlower(SetOfRuns set, SetOfRuns other, MetricDefinition latency)
+    {
+        Estimate? longer = Change(set, other, Runtime);
+        if (longer?.Value > Resolution || longer is { HasInterval: true, Low: > 0 }) return true;
+        if (PeriodMetrics.Find(latency.Name) is not { Period: var period }) return false;
+
+        // The runtime covers the whole run, which dilutes a disturbance, and mixes it with the time after it.
+        if (period is not Period.After && longer is not { Value: > 0 }) return false;
+        return Change(other, set, PeriodMetrics.In(PublicationDelays.P50.Name, period))?.Value > Resolution;
+    }
+
+    private static Estimate? Change(SetOfRuns set, SetOfRuns other, MetricDefinition metric) =>
+        Median.Of([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)], metric.Unit);
+}

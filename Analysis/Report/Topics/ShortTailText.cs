@@ -1,0 +1,59 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Words on the runs that are too short for a high quantile.</summary>
+internal static class ShortTailText
+{
+    /// <summary>The note under a block; null if its runs are long enough.</summary>
+    /// <param name="nameOf">The words that name a row, such as <c> with hcu</c>.</param>
+    public static string? Note(ScenarioResult result, BlockRow[] rows, Func<BlockRow, string> nameOf)
+    {
+        BlockRow[] marked = Array.FindAll(rows, row => row.Bar is not null && Find(result, row.Key!) is not null);
+        if (marked is []) return null;
+        string which = marked.Length == rows.Length ? "" : string.Join(',', marked.Select(nameOf));
+        return $"Likely too low{which}: the runs are too short for this quantile";
+    }
+
+    /// <summary>The note of a plot; null if all runs are long enough.</summary>
+    public static string? Caption(ScenarioResult result)
+    {
+        string[] sets = [.. InResults(result).Where(key => Find(result, key) is not null).Select(key => key.Set)];
+        if (sets is []) return null;
+        return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
+    }
+
+    /// <summary>What Next says; null if the runs are long enough for Results and the limits.</summary>
+    public static string? Advice(ScenarioResult result)
+    {
+        if (All(result) is []) return null;
+        if (NeededSeconds(result) is null) return "some runs stalled, so longer runs will show longer waits";
+        return $"write {NeededDuration.Of(result)} in the scenario";
+    }
+
+    /// <summary>In simulated time; null if the runs are long enough, or some stalled.</summary>
+    public static double? NeededSeconds(ScenarioResult result)
+    {
+        double?[] needs = [.. All(result).Select(tail => tail.NeededSeconds)];
+        return needs.Contains(null) ? null : needs.Max();
+    }
+
+    private static ShortTail[] All(ScenarioResult result)
+    {
+        IEnumerable<EstimateKey> limited = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)
+            .Select(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));
+        return [.. InResults(result).Union(limited).Select(key => Find(result, key)).OfType<ShortTail>()];
+    }
+
+    private static IEnumerable<EstimateKey> InResults(ScenarioResult result)
+    {
+        if (result is not { Subject: AnswerSubject.Metrics or AnswerSubject.Impact, Estimates.Count: > 0 }) return [];
+        string[] sets = new BlockSets(result).Leading();
+        return new BlockChoice(result).OfResults()
+            .SelectMany(_ => sets, (block, set) => new EstimateKey(block.Metric, set, block.Condition));
+    }
+
+    private static ShortTail? Find(ScenarioResult result, EstimateKey key) =>
+        ShortTail.Of(key.Metric, SamplePeriods.Of(result, key.Set, key.Condition)?.Measured ?? []);
+}

@@ -1,0 +1,39 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds the sets that differ only in the environment or in node counts.</summary>
+internal static class SetChoices
+{
+    /// <summary>A text for each set, which is equal for such sets; null if no set writes such an input.</summary>
+    public static Dictionary<string, string>? Of(IEnumerable<ParameterSet> all)
+    {
+        ParameterSet[] sets = [.. all.Where(set => set.Written is not null).DistinctBy(set => set.Name)];
+        if (sets.Length < 2) return null;
+        ILookup<bool, string> isGiven = sets.SelectMany(WrittenBy).Select(one => one.Path).Distinct().ToLookup(IsGiven);
+        if (!isGiven.Contains(true)) return null;
+        return sets.ToDictionary(set => set.Name,
+            set => string.Join('\n', isGiven[false].Select(path => ValueIn(set, path))));
+    }
+
+    private static bool IsGiven(string path) =>
+        InputList.Called(path) is { IsOfEnvironment: true } or { Count: not null };
+
+    /// <summary>The effective value, so that a set which repeats the scenario's equals one which omits it.</summary>
+    private static string? ValueIn(ParameterSet set, string path)
+    {
+        if (InputList.Called(path) is { Refusal: null } input && input.Path == path) return input.TextIn(set);
+        return WrittenBy(set).Where(one => one.Path == path).Select(one => FlowText.Inner(one.Value)).FirstOrDefault();
+    }
+
+    private static IEnumerable<(string Path, YamlNode Value)> WrittenBy(ParameterSet set) =>
+        set.Written!.Keys.Entries.SelectMany(entry => Leaves(entry.Key.Text, entry.Value));
+
+    private static IEnumerable<(string Path, YamlNode Value)> Leaves(string path, YamlNode value)
+    {
+        if (value.IsNull) return [];
+        if (value is not YamlMapping section || IsGiven(path)) return [(path, value)];
+        return section.Entries.SelectMany(entry => Leaves($"{path}.{entry.Key.Text}", entry.Value));
+    }
+}

@@ -1,0 +1,69 @@
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Runs that are too short for a p99 say so, and confirm no limit near it.</summary>
+public sealed class ShortTailTests
+{
+    private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99";
+
+    private const string Asked = $"seeds: 1..5, duration: 2m, decides: [{P50}, {P99}], "
+        + "nodes: { consensus: 10, collection: 0, execution: 0, verification: 0, access: 0 }";
+
+    private const string Offline = "faults: [{ crash: { role: consensus, count: 1 }, during: 0s.. }]";
+
+    [TestCase(90, 100, 1000, "Unknown")]
+    [TestCase(110, 100, 13, "Unknown")]
+    [TestCase(110, 100, 15, "Met")]
+    [TestCase(490, 100, 8, "Unknown")]
+    [TestCase(510, 100, 8, "Met")]
+    [TestCase(90, 10, 8, "Met")]
+    [TestCase(90, 100, 6, "Missed")]
+    public void A_limit_needs_enough_waits_beyond_its_quantile(int seconds, int lostViews, int most, string verdict)
+    {
+        SetLimit limit = new(new Limit(ArrivalObserver.FinalP99, null, most), null, []);
+        SetCheck check = BoundJudge.OfLimits.Judge(limit, "a", new RunsThere("calm", Sample(seconds, lostViews)));
+        Assert.That(check.Verdict.ToString(), Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void A_stall_leaves_no_duration_to_suggest()
+    {
+        Measurement[] runs = Sample(200, 100);
+        Assert.That(ShortTail.Of(P99, runs)!.NeededSeconds, Is.EqualTo(1000).Within(1));
+        runs[0] = runs[0] with { Halted = new Halt(SimTime.FromSeconds(100), null) };
+        Assert.That(ShortTail.Of(P99, runs)!.NeededSeconds, Is.Null);
+    }
+
+    [Test, Long]
+    public void The_suggested_duration_confirms_the_limit_and_removes_the_note()
+    {
+        const string Bounds = $"limits: [{{ metric: {P99}, max: 11s }}], expect: [{{ metric: {P99}, max: 1m }}]";
+        ScenarioResult result = Run(Offline, Bounds);
+        Assert.That(result.Bounds.Select(one => (one.Key, one.Cause)), Is.EquivalentTo(
+            ((BoundKey, UnknownCause?)[])[(BoundKey.Expect, null), (BoundKey.Limits, UnknownCause.ShortTail)]));
+        Assert.That(Noted(result), Is.EqualTo([P99]));
+
+        string advice = ResultText.Of(result).Parts.Next.Single(line => line.Label is "lengthen").Text;
+        ScenarioResult longer = Run(Offline, Bounds, advice.Split('\'')[1]);
+        Assert.That(longer.Bounds.Select(one => one.Verdict), Is.All.EqualTo(BoundVerdict.Met));
+        Assert.That(Noted(longer), Is.Empty);
+    }
+
+    [TestCase("duration: 1m")]
+    [TestCase("faults: [{ crash: { role: consensus, count: 2 }, during: 30s..80s }]")]
+    public void A_network_that_does_not_keep_losing_views_gets_no_note(string keys) =>
+        Assert.That(Noted(Run(keys)), Is.Empty);
+
+    /// <summary>Runs with a p99 of 7 s and a scale of 1 s, so that 100 s hold one wait beyond it.</summary>
+    private static Measurement[] Sample(int seconds, int lostViews) =>
+    [
+        .. DecisionTests.Set("a", (P50, 7 - Math.Log(50)), (P99, 7), ("lost-views", lostViews))
+            .Select(run => run with { Periods = new([], SimTime.FromSeconds(seconds), Settling.Settled, []) }),
+    ];
+
+    private static IEnumerable<string> Noted(ScenarioResult result) => ResultText.Of(result).Parts.Results!.Blocks
+        .Where(block => block.Notes.Any(note => note.Contains("too short"))).Select(block => block.Rows[0].Key!.Metric);
+
+    private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text([Asked, .. keys])).Scenarios[0];
+}
