@@ -1,7 +1,5 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Chain;
 
 namespace FlowSim.Analysis.Report;
 

@@ -101,7 +101,7 @@ internal sealed class CurveText(ScenarioResult result)
         string[] rounded = [.. result.Levels.Select(one => one.Level)
             .Where(level => level.Shown.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
             .Select(level => $"{level.Text} to {SweepLabels.Brief(level)}").Distinct()];
-        return rounded is [] ? null : $"The shares in set names are rounded down: {Capped(rounded, "and")}.";
+        return rounded is [] ? null : $"The shares in set names are rounded down: {Strings.Capped(rounded, "and")}.";
     }
 
     private string? Pairing(SweepCurve curve)

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Chain;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;

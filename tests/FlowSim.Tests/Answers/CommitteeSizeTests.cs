@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
