@@ -35,7 +35,12 @@ internal static class SetSymptoms
             result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied && !result.AllSetsHave(one));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
-        public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set);
+        public bool MayBeBest(string set) =>
+            !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set) && !result.NeedsMoreUplink(set);
+
+        /// <summary>Whether a set's gossip exceeds its uplink, unlike a rival's. Its latency is then too low.</summary>
+        public bool NeedsMoreUplink(string set) => result.SamplesOf(set).Where(ExceedsUplink).Any(own =>
+            result.Samples.Any(rival => rival.Scope.Condition == own.Scope.Condition && !ExceedsUplink(rival)));
 
         /// <summary>Whether more of a set's transactions are lost than of a rival's, which relieves its later stages.
         /// </summary>
@@ -52,6 +57,8 @@ internal static class SetSymptoms
         { Drops: { } drops } => drops.Share,
         _ => run[LossObserver.Dropped.Name] is null ? null : 0,
     });
+
+    private static bool ExceedsUplink(ScopedRuns sample) => sample.Runs.Any(run => run.ExceededUplink is not null);
 
     private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
         && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns

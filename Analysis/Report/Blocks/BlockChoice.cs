@@ -92,8 +92,14 @@ internal sealed class BlockChoice(ScenarioResult result)
         return [.. periods, .. InWholeRun(metric, condition)];
     }
 
-    private string[] InDisturbance(string metric, string condition) =>
-        IsSplit(metric, condition) ? [PeriodMetrics.In(metric, Period.During).Name] : [];
+    /// <summary>If runs end in their recovery, only that period shows what a lasting fault did.</summary>
+    private string[] InDisturbance(string metric, string condition)
+    {
+        if (!IsSplit(metric, condition)) return [];
+        bool endsInRecovery = disturbed[condition].Any(sample => sample is { LacksAfter: true, HasDuring: false });
+        Period[] periods = endsInRecovery ? [Period.During, Period.Recovery] : [Period.During];
+        return [.. periods.Select(period => PeriodMetrics.In(metric, period).Name)];
+    }
 
     /// <summary>The whole-run latency, if it is judged or quoted, or stands in for a period that runs lack.</summary>
     private string[] InWholeRun(string latency, string condition)

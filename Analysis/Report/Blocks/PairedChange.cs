@@ -9,6 +9,12 @@ internal static class PairedChange
 {
     public const string Likely = "likely", Small = "small";
 
+    public const string Definition =
+        "Paired change: the median of the differences per seed, not the difference of the medians.";
+
+    /// <summary>A reader who divides two medians notices a gap of this share of the baseline.</summary>
+    private const double NoticeableGap = 0.05;
+
     /// <summary>A change of more times the baseline says nothing in percent.</summary>
     private const int MostTimes = 10;
 
@@ -29,6 +35,11 @@ internal static class PairedChange
         if (change.IsOfWindow) return ArmTable.FigureOf(change);
         return new Digits(change).Of(change.Difference!, isSigned: true) with { IsMeanPerRun = false };
     }
+
+    /// <summary>Whether the change would look like an error beside the two values.</summary>
+    public static bool DiffersFromMedians(Contrast change) =>
+        change is { Difference: { Statistic: Statistic.Median } paired, Compared: ({ } own, { Value: > 0 } baseline) }
+        && Math.Abs(own.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
 
     /// <param name="isDeciding">A higher block rate is no gain unless the scenario asks for one.</param>
     public static string Verdict(Contrast change, bool isDeciding = true)

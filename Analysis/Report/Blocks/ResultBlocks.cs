@@ -27,9 +27,14 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         string[] shown = sets.Leading();
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
         ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
-        return new KeyTable(Caption(blocks), [], [], [.. sets.Notes(shown, descriptions).Distinct()])
-        { Blocks = UnderOneHeading(blocks) };
+        List<string> notes = [.. sets.Notes(shown, descriptions).Distinct()];
+        if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Insert(0, PairedChange.Definition);
+        return new KeyTable(Caption(blocks), [], [], notes) { Blocks = UnderOneHeading(blocks) };
     }
+
+    private bool HasSurprisingChange(BlockRow row) => row is { Change: not "", Key: { } key }
+        && result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } change
+        && PairedChange.DiffersFromMedians(change);
 
     /// <summary>Counts and means have intervals of one level, so they can share their headings.</summary>
     private static ResultBlock[] UnderOneHeading(ResultBlock[] blocks)
@@ -138,7 +143,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (medians is not [] && result.Seeds < Median.Fewest)
             yield return $"A confidence interval of a median needs {Count(Median.Fewest, "seed")}.";
         if (medians.SelectMany(block => block.Rows).Any(row => row.Change is not ""))
-            yield return "Paired change: the median of the differences per seed, not the difference of the medians.";
+            yield return PairedChange.Definition;
         string[] metrics = MetricsOf(blocks);
         bool hasWaits = metrics.Any(metric => metric.StartsWith("wait-to-", StringComparison.Ordinal));
         if (hasWaits && metrics.Any(ClientLatencies.Has) && !ResultTables.IsAboutTransactions(result))

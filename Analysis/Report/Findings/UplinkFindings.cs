@@ -19,17 +19,17 @@ internal static class UplinkFindings
         select new Occurrence(sample.Scope, new(rates.Length, sample.Runs.Count) { Value = rates.Max() })
         {
             IsIn = run => run.ExceededUplink is not null,
-            Detail = Need(rates.Max(), rates.Length),
+            Detail = Need(rates.Max()),
         };
 
     public static Prose Say(FindingText text) => text.InRuns(Label) + $" {Consequence}";
 
     /// <summary>The label with the highest rate of some occurrences.</summary>
     public static Prose Sized(Occurrence[] some) => Prose.Say(
-        $"{Label} ({Need((long)some.Max(one => one.Evidence.Value ?? 0), some.Sum(one => one.Evidence.Runs ?? 0))})");
+        $"{Label} ({Need((long)some.Max(one => one.Evidence.Value ?? 0))})");
 
-    public static Prose Need(long bitsPerSecond, int runs) =>
-        (runs > 1 ? "nodes need up to " : "nodes need ") + Megabits.Text(RoundedUp(bitsPerSecond));
+    /// <summary>A lower bound, as a faster uplink lets the network send more.</summary>
+    public static Prose Need(long bitsPerSecond) => "nodes need at least " + Megabits.Text(RoundedUp(bitsPerSecond));
 
     /// <summary>Rounds up to two digits, so that a need never reads as if the uplink met it.</summary>
     private static long RoundedUp(long rate) => rate < 100 ? rate : 10 * RoundedUp((rate + 9) / 10);

@@ -279,7 +279,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
         if (run.ExceededUplink is { } rate)
             yield return new Chapter(rate.Since, ChapterKind.Trouble,
-                $"Gossip exceeds the uplink: {UplinkFindings.Need(rate.BitsPerSecond, runs: 1).Text}.");
+                $"Gossip exceeds the uplink: {UplinkFindings.Need(rate.BitsPerSecond).Text}.");
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
             yield return Sealed(at, wrong, "with an incorrect result");

@@ -12,6 +12,9 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
     /// <summary>Of more lines, the Answer has those of each strategy that end lowest and highest.</summary>
     private const int MostLines = 6;
 
+    /// <summary>A smaller peak or dip, as a share of the higher end, is not told.</summary>
+    private const double LeastTurn = 0.1;
+
     private readonly ResultCells cells = new(result);
 
     /// <summary>The words that follow a line's values.</summary>
@@ -92,15 +95,29 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
         return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
     }
 
-    /// <summary>A line's ends, and between them the peak of an upgrade's harm, which they would hide.</summary>
+    /// <summary>A line's ends, and between them a peak or dip that they would hide.</summary>
     private (string Set, FactorLevel Level)[] Stops(CurveLine line)
     {
         var (start, end) = (line.Points[0], line.Points[^1]);
         if (line.Points.Count == 1) return [start];
-        if (!IsOfUpgrade) return [start, end];
+        if (!IsOfUpgrade)
+        {
+            var turn = line.Points.MaxBy(point => BeyondEnds(line, point.Set));
+            return BeyondEnds(line, turn.Set) > 0 ? [start, turn, end] : [start, end];
+        }
+
         var peak = line.Points.MaxBy(point => ValueOf(point.Set));
         double atEnds = Math.Max(ValueOf(start.Set) ?? 0, ValueOf(end.Set) ?? 0);
         return ValueOf(peak.Set) > atEnds ? [start, peak, end] : [start, end];
+    }
+
+    /// <summary>How far a point's interval lies outside the range of its line's ends, less a tolerance.</summary>
+    private double BeyondEnds(CurveLine line, string set)
+    {
+        if (cells.Of(metric, set, condition)?.Figure is not { } point) return 0;
+        if ((ValueOf(line.Points[0].Set), ValueOf(line.Points[^1].Set)) is not ({ } first, { } last)) return 0;
+        (double low, double high) = (Math.Min(first, last), Math.Max(first, last));
+        return Math.Max(low - (point.High ?? point.Value), (point.Low ?? point.Value) - high) - LeastTurn * high;
     }
 
     private bool IsOfUpgrade => MetricCatalogue.Named(metric).IsOfWindow;

@@ -64,6 +64,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
         if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
         if (!result.MayBeBest(set)) return $"{Scope}{name} leads, but has a problem that another set avoids.";
+        if (SkipsActions(set)) return $"{Scope}{name} leads, but did not complete its plan in every run.";
         if (InconclusiveText.IsLeaderCensored(result, decision))
             return $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
         return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
@@ -72,7 +73,15 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private bool Diverges(string set) => ReadoutLeads.CountsRuns(result)
         && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
-    private string Qualifies() => decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
+    private bool SkipsActions(string set) =>
+        result.Divergence?.Arms.Any(arm => arm.Set == set && arm.RunsWithSkippedAction.Count > 0) is true;
+
+    private string Qualifies()
+    {
+        string verb = decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
+        bool isSlower = decision.Open.Any(one => one is { IsDueToSlowness: true, Difference.Value: < 0 });
+        return isSlower ? $"{verb}, but its latency is lower because it is the slower network" : verb;
+    }
 
     private string AmongEligible()
     {

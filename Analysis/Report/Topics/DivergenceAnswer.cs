@@ -29,6 +29,7 @@ public static class DivergenceAnswer
         return Of(rates) with
         {
             Conclusion = counts?.Text() ?? Conclusion(result, rates),
+            Qualifiers = [Unfinished(result)],
             Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
             Finding = "divergence",
             Praised = FrequencyText.Spared(rates),
@@ -36,6 +37,18 @@ public static class DivergenceAnswer
             MayLead = result.Subject.IsOfUpgrade(),
             Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
         };
+    }
+
+    /// <summary>Names the sets that had no divergence, but whose runs ended before their rollout; null for none.
+    /// </summary>
+    private static string? Unfinished(ScenarioResult result)
+    {
+        if (result is not { Subject: AnswerSubject.Risk, Decision: null, Scoreboard: [] }) return null;
+        string[] cut = [.. SamplePeriods.All(result).Where(one => one is { HasUnfinishedRollout: true, HaltedRuns: 0 })
+            .Select(one => one.Set).Intersect(FrequencyText.Spared(result.Divergence!))];
+        if (cut is []) return null;
+        string whose = result.Sets.Count > 1 ? $" of {OverrideText.Named(cut)}" : "";
+        return $"Runs{whose} ended before the rollout did, so nodes may yet diverge.";
     }
 
     private static Prose? Conclusion(ScenarioResult result, DivergenceResult rates)

@@ -15,7 +15,8 @@ internal static class GravestProblems
         BeaconKeyFindings.Code, DropFindings.Code, UplinkFindings.Code,
     ];
 
-    private static readonly string[] AlwaysTold = ["halt", "incorrect-seal", "missed-expectation"];
+    /// <summary>An exceeded uplink is among them, as it makes every latency too low.</summary>
+    private static readonly string[] AlwaysTold = ["halt", "incorrect-seal", "missed-expectation", UplinkFindings.Code];
 
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {

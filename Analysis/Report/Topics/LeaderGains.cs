@@ -127,7 +127,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
                       where cell is not null
                       orderby cell.Figure?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
                       select (Set: set, cell.Words)).ToArray();
-        if (values is []) return null;
+        if (values.Length < 2) return null;
         var (low, high) = (values[0], values[^1]);
         Prose start = $"{BlockTitle.Of(result, lead.Metric, lead.Condition)}: {low.Words} with ";
         if (values.Any(one => !one.Words.Equals(low.Words)))

@@ -80,7 +80,7 @@ internal static class SymptomClaims
         && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
             ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
                 + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
-                    .FirstOrDefault("lost transactions") + ")."
+                    .FirstOrDefault(result.LosesMore(leader) ? "lost transactions" : "an exceeded uplink") + ")."
             : null;
 
     private static Prose? Planned(ScenarioResult result)

@@ -47,7 +47,7 @@ public sealed class CountReportTests
                 duration: { time: 110s }
             """, out string output);
         // 1 - 0.025^(1/3) = 0.71
-        Assert.That(output, Does.Contain("mean 0; 0/3 runs (95% CI 0 to 71%)"));
+        Assert.That(output, Does.Contain("Runs with any: 0 of 3 (95% CI 0 to 71%)"));
         Assert.That(Report(files, "summary.md"), Does.Match(
             @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 3 \(95% CI 0 to 71%\)"));
     }
@@ -62,7 +62,7 @@ public sealed class CountReportTests
                 seeds: 1..8
                 duration: { time: 110s }
             """, out string output);
-        Assert.That(output, Does.Contain("mean 0.25; 1/8 runs (95% CI 0 to 53%)").And.Contain("runs unless marked"));
+        Assert.That(output, Does.Match(@"mean\n.*\n +base +0\.25\n +Runs with any: 1 of 8 \(95% CI 0 to 53%\)"));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
             .And.Contain("crash loop, so they depend on run length"));
     }

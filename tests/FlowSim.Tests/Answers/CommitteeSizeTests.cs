@@ -80,7 +80,7 @@ public sealed class CommitteeSizeTests
                 limits: [ { metric: mean-view-time, max: 0.7 } ]
             """).Scenarios.Single();
         Assert.That(ResultText.Of(result).At(ClaimRank.Conclusion).Single(), Is.EqualTo(
-            "At 4 and 7 consensus nodes with target-view-time=600ms, the limit mean-view-time ≤ 0.7 s is met.\n"
+            "At 4 and 7 consensus nodes with target-view-time=600ms, the limit mean-view-time ≤ 0.7 s is met. "
             + "At 4 and 7 consensus nodes with target-view-time=800ms, the limit mean-view-time ≤ 0.7 s is broken."));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
@@ -90,7 +90,7 @@ public sealed class CommitteeSizeTests
     [Long]
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
-        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes and \S+ s at 24\.$"));
+        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes and \S+ s at 24\.\n"));
 
     [Test]
     public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()

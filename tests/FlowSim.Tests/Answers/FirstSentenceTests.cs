@@ -155,7 +155,7 @@ public sealed class FirstSentenceTests
         Assert.That(Said(Judged([], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
-        }).Answer, Is.EqualTo("slow meets the limits; fast breaks one."));
+        }).Answer, Is.EqualTo("Only slow qualifies."));
     }
 
     [Test]
