@@ -23,7 +23,6 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
             Note("Runs that measured this", MeasuringRuns),
             Note("Runs that never settle, and count their later half", UnsteadyRuns),
             ShortTailText.Note(result, rows, nameOf),
-            SlownessText.Note(result, rows[0].Key!.Metric),
         ];
         if (isDetailed) notes.AddRange([Note("Divergence", FollowUp), Note("Seeds for a verdict", SeedsNeeded)]);
         return [.. notes.OfType<string>()];

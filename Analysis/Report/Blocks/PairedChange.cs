@@ -45,6 +45,7 @@ internal static class PairedChange
     public static string Verdict(Contrast change, bool isDeciding = true)
     {
         if (!isDeciding && change.Metric == BlockRate.Rate.Name) change = change.Undirected;
+        if (change is { CannotDiffer: true, Verdict: Claim.Undecided, Higher: 0, Lower: 0 }) return "identical";
         if (change.IsLikely) return $"{Likely} {Direction(change)}";
         return change.IsSmall ? Small : ContrastText.Word(change);
     }

@@ -29,6 +29,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
         List<string> notes = [.. sets.Notes(shown, descriptions).Distinct()];
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Insert(0, PairedChange.Definition);
+        if (SlownessText.Note(result) is { } slowness) notes.Add(slowness);
         return new KeyTable(Caption(blocks), [], [], notes) { Blocks = UnderOneHeading(blocks) };
     }
 

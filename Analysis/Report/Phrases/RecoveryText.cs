@@ -59,7 +59,8 @@ internal static class RecoveryText
         if (all.Any(one => one.Outages.Count > 0))
             yield return ("mean outage", one => one.MeanOutage is { } mean ? Figure.Duration(mean).Words : "-");
         if (all.Length > 0) yield return ("mean downtime", one => Figure.Duration(one.MeanDowntime).Words);
-        if (all.Any(one => one.RepairedNodes > 0)) yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
+        if (all.Any(one => one.RepairedNodes > 0))
+            yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
         if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));
         if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => Of(one.CalledOff, one));
 

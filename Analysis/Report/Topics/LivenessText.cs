@@ -35,9 +35,10 @@ internal static class LivenessText
             };
         }
 
+        // A failed epoch comes first, as a first line on finalization alone could sound safe.
         Prose?[] sentences =
         [
-            .. Stalls(result, rows), .. Epochs(rows),
+            .. Epochs(rows), .. Stalls(result, rows),
             rows.Any(row => row.HasSwitchover) && rows.All(row => row.Missed == 0)
                 ? "The next epoch started in every run."
                 : null,

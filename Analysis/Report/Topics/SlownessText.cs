@@ -1,11 +1,10 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Explains why a slower network can have a lower latency: in the Answer if a set has one, and otherwise under
-/// the block of the protocol runtime.</summary>
+/// Results.</summary>
 internal static class SlownessText
 {
     public const string Sentence = "A lower finality latency on a slower network is no gain: leaders fill their blocks "
@@ -17,10 +16,10 @@ internal static class SlownessText
     public static bool IsInAnswer(ScenarioResult result) =>
         result.LoweredBySlowness is not [] && ShownMetrics.Asked(result).Intersect(result.LoweredBySlowness).Any();
 
-    /// <summary>The note under a metric's block; null for none.</summary>
-    public static string? Note(ScenarioResult result, string metric)
+    /// <summary>The note under Results; null for none.</summary>
+    public static string? Note(ScenarioResult result)
     {
-        if (metric != PublicationDelays.ProtocolRuntime.Name || result.Causes is [] || IsInAnswer(result)) return null;
+        if (result.Causes is [] || IsInAnswer(result)) return null;
         return ShownMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? Sentence : null;
     }
 }

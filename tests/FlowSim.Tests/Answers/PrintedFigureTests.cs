@@ -72,8 +72,8 @@ public sealed class PrintedFigureTests
         CsvRow mean =
             CsvRow.Read(tiny.Derived, EstimatesCsv.File).Single(row => row.Has("metric", "finalization-stall"));
         Assert.That(mean.Number("high"), Is.GreaterThan(120), "alone, this end would be in minutes");
-        Assert.That(answer, Does.Contain(FormattableString.Invariant(
-            $" {mean.Number("value"):0} s ({mean.Number("low"):0}-{mean.Number("high"):0})")));
+        Assert.That(answer, Does.Match(FormattableString.Invariant(
+            $" {mean.Number("value"):0} s +{mean.Number("low"):0}-{mean.Number("high"):0}\n")));
     }
 
     private static Tiny Case(string name, string nodes)

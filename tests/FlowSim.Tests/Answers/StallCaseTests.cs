@@ -55,7 +55,7 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("crash-loop-is-healthy");
         Assert.That(result.Claims[0].Code, Is.EqualTo("crash-loop"));
-        Assert.That(result.PartsShown().Answer[0], Does.Contain("crashed"));
+        Assert.That(result.PartsShown().Answer, Has.Some.Contains("crashed"));
         Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
         Assert.That(result.Problems.Single(one => one.Kind is ProblemKind.ExpectationMissed).Status,

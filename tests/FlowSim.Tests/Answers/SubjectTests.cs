@@ -63,7 +63,9 @@ public sealed class SubjectTests
     {
         ScenarioResult result = Simulated(Two + Same + Short + decides, 1);
         Assert.That(result.Decision!.SeedsNeeded, Is.Null);
-        Assert.That(Printed(result), Does.Contain(words).And.Not.Match("at least \\d+ seeds|more seeds|until-decided"));
+        // The legend's seeds concern the blocks that can differ, such as a latency.
+        string said = string.Join('\n', Printed(result).Split('\n').Where(line => !line.Contains("inconclusive: ")));
+        Assert.That(said, Does.Contain(words).And.Not.Match("at least \\d+ seeds|more seeds|until-decided"));
     }
 
     [TestCase("when: cold", "sweep: { bug-memory: [1, 2, 5, 200] }",

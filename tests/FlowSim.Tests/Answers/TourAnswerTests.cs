@@ -80,7 +80,7 @@ public sealed class TourAnswerTests
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
         Printed(SomeStudy.Text("strategies: [hcu, protocol-version], change: { chunks-affected: 100% }, "
             + "verifiers: by-operator, verifier-restarts: { before: 30s, after: 30s }", "seeds: 1..2")),
-        Does.Contain("2 of 2 runs with hcu (only verification nodes)"));
+        Does.Contain("hcu: 2 of 2 runs (only verification nodes)"));
 
     [Test]
     public void A_likely_cost_during_an_outage_has_its_values() => Assert.That(Printed("""

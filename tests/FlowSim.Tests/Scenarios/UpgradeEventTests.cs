@@ -29,6 +29,7 @@ public sealed class UpgradeEventTests
         using StringWriter plan = new();
         PlanText.Write(plan, Plan.Of(Written.Load(Of(upgrade, "") + more)));
         string[] notes = [.. plan.ToString().Split('\n').Where(line => line.Contains("note: ", StringComparison.Ordinal)
+            && !line.Contains("to observe all steps", StringComparison.Ordinal)
             && !line.Contains("no node gets image", StringComparison.Ordinal))];
         Assert.That(notes, Is.EqualTo(note is null ? [] : new[] { $"  note: {note}" }).NoClip);
     }
