@@ -39,6 +39,7 @@ internal static class KeyHints
         if (Enclosing(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any()) return InList(key, list);
         if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
             return $"as for '{outer.Path}', {whole}";
+        if (InInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "");
         if (IsOfQuestion(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
@@ -67,6 +68,12 @@ internal static class KeyHints
         return $"after '{list.Path}' come an entry's name, kind or number, and then one of its keys: "
             + string.Join(", ", list.Field.Shape.EntryForm!.Fields.Select(field => field.Key));
     }
+
+    /// <summary>The key meant by a path that begins inside a script's entry, as <c>bugs.chance</c> does.</summary>
+    private static EntryKey? InInnerList(string path) => InputList.All
+        .Where(list => list.IsScripted && list.Field.Shape.EntryForm?.Fields.Any(inner =>
+            inner.Shape.EntryForm is not null && path.StartsWith($"{inner.Key}.", StringComparison.Ordinal)) is true)
+        .Select(list => EntryPaths.Called($"{list.Path}.{path}")).OfType<EntryKey>().FirstOrDefault();
 
     /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
     private static string OfCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
@@ -122,6 +129,17 @@ internal static class KeyHints
         "restores" => "write it under 'operators'",
         _ => null,
     };
+
+    public static string? InImage(YamlEntry entry) => entry.Key.Text is "chunks-affected" or "sensitivity"
+        ? "for an intended change, write 'behaviours: [ { name: new-rules, sensitivity: "
+            + $"{(entry.Value is YamlScalar { SaysNothing: false } share ? share.Text : "1%")} }} ]'; "
+            + "for an unintended one, 'bugs' with a 'chance'"
+        : null;
+
+    public static string? InSelector(YamlEntry entry) => entry.Key.Text is "by" or "per"
+        ? "'count' and 'share' draw single nodes; select an operator's with 'operator: NAME', or a region's with "
+            + "'region: NAME'"
+        : null;
 
     /// <summary>Hints for an unknown key of a set.</summary>
     public static string? InSet(YamlEntry entry)

@@ -154,7 +154,8 @@ public static class ChoiceFormat
         "This share of the matching nodes, rounded down, drawn at random for each seed.");
 
     public static readonly Section<WrittenChoice> Section = new("a node selector",
-        [Names, RoleField, Region, Operator, Except, Count, Share, Group], Build);
+        [Names, RoleField, Region, Operator, Except, Count, Share, Group], Build)
+    { KeyAdvice = KeyHints.InSelector };
 
     /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
     internal static readonly Shape<WrittenChoice> Replaced =

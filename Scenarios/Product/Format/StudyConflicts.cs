@@ -160,12 +160,14 @@ internal static class StudyConflicts
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
         YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.Called(level.Key.Text)!.IsOfStudy)?.Key;
-        Field? meant = factor is null ? null : InputList.Called(factor.Text)!.Field;
-        if (InputList.All.FirstOrDefault(one => one.IsScripted && one.Field == meant) is { } scripted)
-            throw factor!.At.Error($"'{factor.Text}' is a factor of an 'upgrade-study', and this scenario has none; "
-                + $"for its 'upgrade', write '{scripted.Path}'");
+        InputPath? meant = factor is not null ? InputList.Called(factor.Text)
+            : InputList.All.FirstOrDefault(one => one.IsOfStudy && one.WrittenIn(first.Sections) is YamlScalar);
+        string? samePath = meant?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
+        InputPath? scripted = InputList.All
+            .FirstOrDefault(one => one.IsScripted && (one.Field == meant?.Field || one.Path == samePath));
         throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
-            + " of an 'upgrade-study', and this scenario has none; " + WithoutStudy);
+            + " of an 'upgrade-study', and this scenario has none; "
+            + (scripted is null ? WithoutStudy : $"for its 'upgrade', write '{scripted.Path}'"));
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>

@@ -80,7 +80,7 @@ internal static class StudyRolloutFormat
     { Alias = "together", Label = "Upgraded together", Stops = "1 2" };
 
     private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves,
-        Choices.Of("an order of roles",
+        Choices.Of("one of alongside, verifiers-first and verifiers-last",
         [
             ("alongside", VerifierOrder.Alongside), ("verifiers-first", VerifierOrder.First),
             ("verifiers-last", VerifierOrder.Last),

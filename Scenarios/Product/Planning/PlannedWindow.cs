@@ -68,6 +68,11 @@ internal static class PlannedWindow
         return last;
     }
 
+    /// <summary>When a healthy chain has reached every height or view that a step awaits; zero without one.</summary>
+    public static SimTime EndOfHeights(PlannedRun run) => run.Spec.Upgrade is not { } upgrade ? SimTime.Zero
+        : LateTimeOf(upgrade.Rollouts.Select(one => one.NotBefore?.Value ?? 0).Concat(Activations(run))
+            .DefaultIfEmpty().Max(), run);
+
     /// <summary>The longest that a scripted recovery is planned to take; zero without one.</summary>
     public static SimDuration RecoveryTime(RunSpec spec)
     {

@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -14,6 +16,9 @@ internal static class ScriptLength
 
     /// <summary>Planning needs a length that holds all steps, and a longer one takes more epochs.</summary>
     private static readonly long[] TrialHours = [2, 48, 30 * 24, 366 * 24];
+
+    /// <summary>Time for cruise control to make up the views that restarts cost, and to measure afterwards.</summary>
+    private static readonly SimDuration TimeToSettle = SimDuration.FromSeconds(600);
 
     /// <summary>Gives a script without a <c>duration</c> its default. Any other scenario is unchanged.</summary>
     /// <param name="variant">A model variant that must fit too; null for none.</param>
@@ -31,10 +36,12 @@ internal static class ScriptLength
         ]);
         DivergenceWindow window = PlannedWindow.Of(runs);
         SimTime end = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()))
-            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec));
+            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Of(run, text.At));
         end = SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end);
         end = SimTime.FromSeconds((long)Math.Ceiling(end.TotalSeconds));
-        return text with { Length = new(null, null, end - SimTime.Zero), ScriptWindow = window with { Until = end } };
+        SimDuration length = end - SimTime.Zero;
+        if (runs.Any(NeedsToSettle)) length += TimeToSettle;
+        return text with { Length = new(null, null, length), ScriptWindow = window with { Until = end } };
     }
 
     /// <summary>The base case, as null, and the variants that always run beside it.</summary>
@@ -51,14 +58,24 @@ internal static class ScriptLength
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
-        if (scenario.ScriptWindow is { Until: var derived })
-            return $"duration: {PlannedLength.Format(derived)}, from the planned steps";
+        if (scenario.ScriptWindow is not null)
+            return $"duration: {PlannedLength.Format(sets[0].End)}, from the planned steps";
         if (scenario.Expansion is not null || sets.All(run => run.Spec.Upgrade is null)) return null;
         SimTime end = sets.Min(run => run.End);
         SimTime needed = SimTime.Max(PlannedWindow.Of(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
         if (end >= needed) return null;
         return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
             + $"upgrade; remove 'duration', or write {NeededDuration.Key(needed.TotalSeconds)}";
+    }
+
+    /// <summary>Whether the answer may rest on the recovery from the last step, or on the time after it.</summary>
+    private static bool NeedsToSettle(PlannedRun run)
+    {
+        Criteria criteria = run.Scenario.Criteria;
+        if (criteria.Decides.Count == 0 && run.Spec.MayChangeSpeed) return true;
+        return run.Scenario.NamedMetrics.Any(metric => criteria.RanksByPeriod(metric.Name)
+            || metric.Name is RunPeriods.RecoveryLength
+            || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After });
     }
 
     /// <summary>Plans with the first trial length that is valid.</summary>

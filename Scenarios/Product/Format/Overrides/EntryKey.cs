@@ -41,7 +41,9 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     public bool IsOfTrouble => Troubles.Lists.Contains(Root);
 
-    public bool IsOfEnvironment => IsSize || steps.Any(step => Happenings.Contains(step.Field.Key));
+    public bool IsOfEnvironment => IsSize || IsHappening;
+
+    public bool IsHappening => steps.Any(step => Happenings.Contains(step.Field.Key));
 
     /// <summary>Whether it is the count or share of a node selector.</summary>
     public bool IsSize => Leaf.Key is Count or Share && steps[^2].IsSelector;
@@ -53,13 +55,29 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     public string Label => Analysis.Report.Digits.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
         ? LabelOf(kind) + (number is "" ? "" : $" of entry {number}")
-        : string.Join('.', WordsFrom(Outermost)));
+        : AdoptionLabel ?? string.Join('.', WordsFrom(Outermost)));
+
+    /// <summary>Null unless it says how many nodes take a live change or a rollout.</summary>
+    private string? AdoptionLabel
+    {
+        get
+        {
+            if (!IsSize || steps[Outermost..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
+                return null;
+            if (list.Entry!.Text is "") return Root == SetConfigFormat.InSet ? "adoption" : "rollout size";
+            return $"{(Root == SetConfigFormat.InSet ? "adoption of change" : "size of rollout")} {list.Entry.Text}";
+        }
+    }
 
     private int Outermost => Array.FindIndex(steps, step => step.Entry is not null);
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
     public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
         .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } own, { } theirs) || own.IsLike(theirs));
+
+    /// <summary>Whether one is the count and the other the share of the same selector.</summary>
+    public bool IsOtherSize(string name) =>
+        IsSize && InputList.Called(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
 
     /// <summary>Whether they overlap if they are of the same entries.</summary>
     public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field

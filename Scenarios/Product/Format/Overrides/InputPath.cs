@@ -168,7 +168,8 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>A layer with this input's value; null removes it.</summary>
     public YamlMapping Put(YamlMapping keys, YamlNode? value) =>
         IsRule && value is YamlScalar word ? RulesFormat.Put(keys, Field.Key, word)
-        : keys.Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(one => one.Key)]);
+        : WithoutOtherSize(keys, value)
+            .Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(one => one.Key)]);
 
     /// <summary>The same for a scenario or model variant.</summary>
     public YamlMapping PutInScenario(YamlMapping keys, YamlNode? value)
@@ -178,6 +179,11 @@ internal sealed class InputPath(Field[] chain)
         string section = WorldFormat.Parameters.Key;
         return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
     }
+
+    /// <summary>A selector's share replaces its count, and the reverse.</summary>
+    private YamlMapping WithoutOtherSize(YamlMapping keys, YamlNode? value) =>
+        Entry is null || value is not { IsNull: false } ? keys
+            : keys with { Entries = [.. keys.Entries.Where(one => !Entry.IsOtherSize(one.Key.Text))] };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
         ?? (Entry is { IsOfTrouble: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);

@@ -77,6 +77,35 @@ public sealed class EntryPathTests
             Is.EqualTo([9, 7, 8]));
     }
 
+    [TestCase("set-config.of.share", "Adoption")]
+    [TestCase("rollouts.3.of.share", "Size of rollout 3")]
+    public void Adoption_is_a_choice_whose_sweep_is_a_curve(string path, string label)
+    {
+        Scenario swept = Load(Script, $"sweep: {{ {path}: [0%, 100%] }}").Scenarios[0];
+        Assert.That(swept.Criteria.Choices, Is.Null);
+        FactorLevel level = SweepFactors.LevelsOf(swept.Sets[0]).Single();
+        Assert.That((level.Kind, level.Label), Is.EqualTo((FactorKind.Environment, label)));
+    }
+
+    [Test]
+    public void A_slider_for_a_share_replaces_a_count() => Assert.That(
+        InputList.Called("crash.share")!.Put(Parsed("faults.crash.count: 2"), Yaml.Word("50%")).Entries
+            .Select(entry => entry.Key.Text), Is.EqualTo(["faults.crash.share"]));
+
+    [TestCase("sets: [{ name: a, rollouts.3.of.count: 1, rollouts.3.of.share: 100% }]", "both set how many")]
+    [TestCase("conditions: [{ name: a, set-config.of.share: 40%, set-config.1.of.count: 1 }]", "both set how many")]
+    [TestCase("sets: [{ name: a, operators.downtime: 9s }]", "write 'upgrade.operators.downtime'")]
+    [TestCase("upgrade: { images: [{ name: a, chunks-affected: 10% }] }", "sensitivity: 10% }")]
+    [TestCase("faults: [{ crash: { share: 30%, by: operator }, during: 0s.. }]", "'operator: NAME'")]
+    public void A_mistake_has_its_remedy(string keys, string words) =>
+        Assert.That(() => Load(Script, keys), Throws.TypeOf<ScenarioException>().With.Message.Contains(words));
+
+    [Test]
+    public void A_list_of_roles_gets_the_orders_of_a_study() => Assert.That(
+        () => Load(AllRoles, "upgrade-study: { rollout: { order: [execution, verification] } }"),
+        Throws.Exception.Message.Contains("verifiers-last"));
+
+    [TestCase("bugs.chance: [0.1]", "did you mean 'upgrade.images.bugs.chance'?")]
     [TestCase("rollouts.from: [9s]", "or 'upgrade.rollouts.v1.from' for line")]
     [TestCase("rollouts.v2.from: [9s]", "or 'upgrade.rollouts.3.from' for line")]
     [TestCase("rollouts.0.from: [9s]", "no entry '0' there; write 'upgrade.rollouts.1.from'")]

@@ -7,6 +7,8 @@ namespace FlowSim.Tests.Scenarios.Scripts;
 /// <summary>The default duration of a script, and what follows from one that is too short.</summary>
 public sealed class ScriptLengthTests
 {
+    private static readonly string AtHeight = Upgrade("rollouts: [{ image: v2, from: 9s, not-before-height: 300 }]");
+
     private static readonly string[] Orders =
     [
         Upgrade("rollouts: []"), "seeds: 1..8", "decides: [longest-finality-gap]",
@@ -39,6 +41,31 @@ public sealed class ScriptLengthTests
     public void It_covers_later_events_and_rollouts_that_wait(string rollout, string keys) => Assert.That(
         UntimedRuns(Upgrade($"rollouts: [{{ image: v2, from: 9s, window: 5m }}{rollout}]"), keys)[0].End.TotalSeconds,
         Is.InRange(650, 900));
+
+    [TestCase("decides: [tx-seal-p90]", 600)]
+    [TestCase("expect: [{ metric: 'tx-seal-p90:after', max: 20 }]", 600)]
+    [TestCase("decides: ['tx-seal-p90:during']", 0)]
+    public void A_latency_after_the_recovery_lengthens_it_but_not_the_window(string keys, int seconds)
+    {
+        PlannedRun[] plain = UntimedRuns(Upgrade(Rollback)), runs = UntimedRuns(Upgrade(Rollback), keys);
+        Assert.That((runs[0].End - plain[0].End).TotalSeconds, Is.EqualTo(seconds));
+        Assert.That(PlannedWindow.Of(runs), Is.EqualTo(PlannedWindow.Of(plain)));
+    }
+
+    [TestCase("packet-loss: 28%, during: 0s..100s", 100)]
+    [TestCase("crash: { role: access }, during: 0s..", 0)]
+    public void A_fault_of_consensus_delays_a_height(string fault, int seconds) => Assert.That(
+        (UntimedRuns(AtHeight, $"faults: [{{ {fault} }}]")[0].End - UntimedRuns(AtHeight)[0].End).TotalSeconds,
+        Is.EqualTo(seconds));
+
+    [Test]
+    public void A_height_under_a_lasting_fault_needs_a_written_one()
+    {
+        const string Sets = "sets: [{ name: a }, { name: b, faults: [{ packet-loss: 28%, during: 0s.. }] }]";
+        Assert.That(() => UntimedRuns(AtHeight, Sets), Throws.Exception.Message.Contains("needs a 'duration'"));
+        Assert.That(Runs(AtHeight, Sets, "duration: 20m"), Is.Not.Empty);
+        Assert.That(UntimedRuns(Upgrade(Rollback), Sets), Is.Not.Empty);
+    }
 
     [TestCase("40s", true)]
     [TestCase("5m", false)]

@@ -1,0 +1,41 @@
+using FlowSim.Faults;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>How much later than planned faults let the chain reach the heights that a script awaits.</summary>
+internal static class HeightDelay
+{
+    /// <summary>Assumes that the chain stands still during each fault of consensus nodes.</summary>
+    /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
+    public static SimDuration Of(PlannedRun run, Place scenario)
+    {
+        SimTime planned = PlannedWindow.EndOfHeights(run);
+        SimDuration delay = SimDuration.Zero;
+        foreach (Window fault in OfConsensus(run.Spec).Distinct().OrderBy(one => one.From))
+        {
+            if (fault.From >= planned + delay) break;
+            if (fault.Until == SimTime.Never)
+                throw scenario.Error("this scenario needs a 'duration': a step waits for a height or view, which "
+                    + $"lasting faults of consensus nodes may delay beyond {PlannedLength.Format(planned)} in set "
+                    + $"'{run.Set.Name}'; write an ample one, and check that no run has a 'plan-deviation'");
+            delay += fault.Until - fault.From;
+        }
+
+        return delay;
+    }
+
+    private static IEnumerable<Window> OfConsensus(RunSpec spec)
+    {
+        bool isLasting = spec.Liars.Any(one => HasConsensus(one.Nodes))
+            || (spec.Outages is { } outages && HasConsensus(outages.Nodes));
+        if (isLasting) return [new Window(SimTime.Zero, SimTime.Never)];
+        return spec.LinkFaults.Where(one => HasConsensus(one.Senders) && HasConsensus(one.Receivers))
+            .Select(one => one.During)
+            .Concat(spec.NodeFaults.Where(one => HasConsensus(one.Nodes)).Select(one => one.During));
+
+        bool HasConsensus(NodeSet nodes) =>
+            nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
+    }
+}
