@@ -124,7 +124,7 @@ public sealed class RateMetricTests
             && !row.Has("metric", RateMetrics.Outdated.Metric.Name)))
         {
             Assert.That(output, Does.Contain($"{row["events"]} of {row["total"]}")
-                .And.Contain($"({Percent("low")}-{Percent("high")}%)"));
+                .And.Contain($" {Percent("low")}-{Percent("high")}%"));
 
             string Percent(string heading) => Notation.Rate.Number(row.Number(heading));
         }

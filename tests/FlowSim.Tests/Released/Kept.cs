@@ -68,10 +68,10 @@ internal static class Kept
         };
     }
 
-    /// <summary>Whether one of the <see cref="JsonChanges"/> only gives a finding another message, which is prose.
+    /// <summary>Whether one of the <see cref="JsonChanges"/> only rewords the prose of a finding or problem.
     /// </summary>
     public static bool IsRewording(string change) => Regex.IsMatch(
-        change, """^\S*\.findings\[\d+\]\.message: "[^"]""", RegexOptions.NonBacktracking);
+        change, """^\S*\.(findings\[\d+\]\.message|problems\[\d+\]\.detail): "[^"]""", RegexOptions.NonBacktracking);
 
     /// <summary>Whether a path is of a scenario of 0.8.0 with a 0 for a schedule that was not judged.</summary>
     public static bool HasUnjudgedSchedule(string path) =>

@@ -90,22 +90,8 @@ internal static class OverrideLayer
     {
         YamlNode Changed(YamlNode item) => item is YamlMapping own && own.Find("name") is not null ? change(own) : item;
         if (keys.Find(key) is not { } node) return keys;
-        foreach (YamlMapping layer in node.Each.OfType<YamlMapping>()) RefuseTwoSizes(layer);
         return keys.With(key, node is YamlList list ? list with { Items = [.. list.Items.Select(Changed)] }
             : Changed(node));
-    }
-
-    /// <remarks>A layer may replace a size that it merges from an anchor above it.</remarks>
-    private static void RefuseTwoSizes(YamlMapping layer)
-    {
-        YamlScalar[] own = [.. layer.Entries.Where(entry => !entry.Value.IsNull).Select(entry => entry.Key)
-            .Where(key => (key.At.Line, key.At.Column).CompareTo((layer.At.Line, layer.At.Column)) >= 0)];
-        foreach (YamlScalar key in own)
-        {
-            if (InputList.Called(key.Text)?.Entry is { } size
-                && Array.Find(own, one => size.IsOtherSize(one.Text)) is { } other)
-                throw other.At.Error($"'{key.Text}' and '{other.Text}' both set how many nodes are selected; keep one");
-        }
     }
 
     /// <summary>Replaces a section by its keys.</summary>

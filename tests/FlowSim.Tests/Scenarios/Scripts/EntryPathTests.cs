@@ -92,8 +92,6 @@ public sealed class EntryPathTests
         InputList.Called("crash.share")!.Put(Parsed("faults.crash.count: 2"), Yaml.Word("50%")).Entries
             .Select(entry => entry.Key.Text), Is.EqualTo(["faults.crash.share"]));
 
-    [TestCase("sets: [{ name: a, rollouts.3.of.count: 1, rollouts.3.of.share: 100% }]", "both set how many")]
-    [TestCase("conditions: [{ name: a, set-config.of.share: 40%, set-config.1.of.count: 1 }]", "both set how many")]
     [TestCase("sets: [{ name: a, operators.downtime: 9s }]", "write 'upgrade.operators.downtime'")]
     [TestCase("upgrade: { images: [{ name: a, chunks-affected: 10% }] }", "sensitivity: 10% }")]
     [TestCase("faults: [{ crash: { share: 30%, by: operator }, during: 0s.. }]", "'operator: NAME'")]

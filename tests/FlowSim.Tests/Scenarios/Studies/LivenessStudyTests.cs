@@ -59,8 +59,9 @@ public sealed class LivenessStudyTests
         Statement statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Conclusion, Does.StartWith("Finalization never stalled for a minute. In the DKG phase, "
-            + "the network entered epoch fallback mode (EFM) and the next epoch did not start; otherwise it started."));
+        Assert.That(statement.Conclusion, Does.StartWith("In the DKG phase, "
+            + "the network entered epoch fallback mode (EFM) and the next epoch did not start; otherwise it started. "
+            + "Finalization never stalled for a minute."));
         Assert.That(statement.Key!.Header, Is.EqualTo(["", "phase staking", "phase dkg"]));
         Assert.That(statement.Key.Rows.Single(), Is.EqualTo(["rolling", "no stall", "no stall, EFM"]));
     }
