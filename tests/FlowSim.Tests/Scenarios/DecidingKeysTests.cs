@@ -69,6 +69,9 @@ public sealed class DecidingKeysTests
                 if (key is "scenarios[]/conditions[]/overrides-sets") continue;
                 // Each needs the other, so no single edit adds one; the test below tries them.
                 if (key is "scenarios[]/map/x/input" or "scenarios[]/map/x/values") continue;
+                // A group matters only with a count or share, which the worlds lack here; a test below tries them.
+                if (key is "scenarios[]/faults[]/partition[]/group"
+                    or "scenarios[]/pipeline/switches/emergency-sealing/group") continue;
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
                 (int accepted, bool decides) = Try(worlds, key, isAsking || isSingle ? Enough : int.MaxValue);
@@ -93,6 +96,16 @@ public sealed class DecidingKeysTests
             $"map: {{ x: {{ name: a, {axis} }}, y: {{ name: b, input: KD, values: [1, 2] }}, "
                 + "outcome: { metric: symptoms, max: 0 } }",
         ]))).Select(run => run.Id);
+    }
+
+    [TestCase("faults: [{ partition: [{ group: NAME, role: consensus, count: 2 }, rest], during: 5s..9s }]")]
+    [TestCase("pipeline: { switches: { emergency-sealing: { group: NAME, role: consensus, count: 2 } } }")]
+    public void The_name_of_a_group_decides_its_nodes(string keys)
+    {
+        Assert.That(IdsOf("a"), Is.Not.EqualTo(IdsOf("b")));
+
+        string[] IdsOf(string name) =>
+            Inputs.SomeInputs.Ids(Inputs.SomeInputs.AllRoles, "seeds: 1..5", keys.Replace("NAME", name));
     }
 
     private static bool IsAtOrBelow(string key, string other) => key.StartsWith(other, StringComparison.Ordinal)
