@@ -4,7 +4,7 @@
  * @typedef {{ text: string, tone: number, run: RunKey | null }} KeyCell
  * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
  * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
- *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: Block[] }} KeyTable
+ *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: ResultBlock[] }} KeyTable
  * @typedef {{ label: string, text: string }} LabelledLine
  * @typedef {{ errors: string[], answer: string[], results: KeyTable | null, problems: KeyTable | null,
  *   bounds?: LabelledLine[], assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.

@@ -4,7 +4,7 @@
  * @typedef {{ value: number, low: number | null, high: number | null }} Bar
  * @typedef {{ label: string, value: string, interval: string, change: string, changeInterval: string, verdict: string,
  *   tone: number, bar: Bar | null }} BlockRow
- * @typedef {{ title: string, headings: string[], rows: BlockRow[], notes: string[] }} Block `ResultBlock` in C#.
+ * @typedef {{ title: string, headings: string[], rows: BlockRow[], notes: string[] }} ResultBlock As in C#.
  */
 
 /** The cells of a row, in the order of the headings. */
@@ -30,7 +30,7 @@ const barCells = rows => {
   return rows.map(({ bar }) => element('td', { class: 'barred' }, ...bar ? [barOf(bar, x)] : []));
 };
 
-/** @param {Block} block */
+/** @param {ResultBlock} block */
 const blockOf = ({ title, headings, rows, notes }) => {
   const fields = blockFields.filter(field => rows.some(row => row[field])), bars = barCells(rows);
   const head = element('tr', {}, element('td'), ...bars.slice(0, 1).map(() => element('td', { class: 'barred' })),
@@ -43,7 +43,7 @@ const blockOf = ({ title, headings, rows, notes }) => {
     ...notes.map(text => element('p', { class: 'note' }, text)));
 };
 
-/** The grid of some blocks; nothing without any. @param {Block[]} blocks */
+/** The grid of some blocks; nothing without any. @param {ResultBlock[]} blocks */
 const blocksOf = (blocks = []) =>
   blocks.length === 0 ? [] : [element('div', { class: 'blocks' }, ...blocks.map(blockOf))];
 

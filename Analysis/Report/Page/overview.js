@@ -4,7 +4,7 @@
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
  * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[],
- *   blocks?: Block[] }} Details
+ *   blocks?: ResultBlock[] }} Details
  * @typedef {{ rank: number, findings: number[], isUnexpected?: boolean }} Triage
  */
 

@@ -9,7 +9,7 @@ const withoutIntervals = text => text.replace(intervalPattern, '');
 /** @param {string} text */
 const asSentence = text => text.endsWith('.') ? text : `${text}.`;
 
-/** A block without its intervals and bars. A zero by construction keeps its mark. @param {Block} block */
+/** A block without its intervals and bars. A zero by construction keeps its mark. @param {ResultBlock} block */
 const briefBlock = block => ({
   ...block,
   rows: block.rows.map(row => ({ ...row, interval: row.interval === '†' ? row.interval : '', bar: null })),
