@@ -68,6 +68,8 @@ internal static class Composer
         {
             { Place: < ClaimPlace.Conclusion } => (claim.Place, 0),
             { Code: not null } => (ClaimPlace.Conclusion, 2),
+            // A search's drawbacks can be those of its second proposal, which its details introduce.
+            { Rank: ClaimRank.Outline } when statement.Source?.Tune is not null => (ClaimPlace.Answer, 1),
             { Place: ClaimPlace.Conclusion } or { Rank: ClaimRank.Outline } when claim.Topic == lead =>
                 (ClaimPlace.Conclusion, 0),
             _ => (claim.Place, 1),
