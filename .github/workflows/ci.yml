@@ -51,7 +51,7 @@ jobs:
         with:
           global-json-file: global.json
       - run: dotnet run -c Release --project Scenarios -- run scenarios.yaml
-      - run: dotnet test FlowSim.sln
+      - run: dotnet test FlowSim.sln -c Release
       - run: dotnet pack Scenarios -o packages
       - run: dotnet tool install flowsim --global --add-source packages
       - run: flowsim new compare

@@ -6,7 +6,8 @@ namespace FlowSim.Tests.Tidy;
 /// <summary>Every type says in a sentence what it is.</summary>
 public sealed class SummaryTests
 {
-    [TestCaseSource(typeof(Repository), nameof(Repository.Assemblies))]
+    // CI runs only the long tests in Debug.
+    [TestCaseSource(typeof(Repository), nameof(Repository.Assemblies)), Long]
     public void Every_public_type_has_a_summary(Assembly assembly)
     {
         Assume.That(assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration,
