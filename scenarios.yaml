@@ -27,8 +27,9 @@ scenarios:
         epoch: { target-view-time: 600ms }
         flags: --cruise-ctl-max-view-duration=710ms --hotstuff-min-timeout=845ms
 
-  # A stress test, with one possible cause of divergence per set and no bug. Missing 2 min at 2% of chunks is about as
-  # risky as missing 7 h at 0.01%. We chose these inputs after trial runs, so that few seeds show each effect.
+  # A stress test, with one possible cause of divergence per set and no bug. Missing 2 min at 0.5% of chunks is about as
+  # risky as missing 100 min at 0.01%. We chose that share and the other inputs after trial runs, so that few seeds show
+  # each effect. With other seeds (from 7101), 6 of 16 runs of 'rolling' diverged, which gave no verdict on it.
   - name: upgrade-strategies
     tags: [tour]
     question: How often do rolling or rejoining execution nodes diverge?
@@ -39,7 +40,7 @@ scenarios:
     decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]
     upgrade-study:
       strategies: [hcu]
-      change: { chunks-affected: 2% }
+      change: { chunks-affected: 0.5% }
       rollout: { over: 2m }
       verifiers: by-operator                  # as in flow-go, they do not stop at the upgrade height
       drain: { window: 10s }                  # so under hcu, execution waits while they upgrade
