@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using System.Threading.Tasks;
 using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Documentation;
 
@@ -19,6 +20,9 @@ internal sealed partial class ReaderSession : IDisposable
     private const string PythonVariable = "FLOWSIM_PYTHON";
 
     private readonly Written folder = new();
+
+    /// <summary>The folder has the tour, as a clone does.</summary>
+    public ReaderSession() => folder.With("scenarios.yaml", Repository.Text("scenarios.yaml"));
 
     public string PathOf(string name) => folder.PathOf(name);
 
