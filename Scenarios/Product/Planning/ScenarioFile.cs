@@ -120,7 +120,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             {
                 Seeds = [.. seeds.Union(choice.More)],
                 HasBareSeed = text.HasBareSeed && choice.Count is null,
-                CommaNotes = [.. DecimalCommas.Notes(text.Source!), .. JoinedValues.Notes(text.Source!)],
+                CommaNotes = [.. DecimalCommas.Notes(text.Source!), .. JoinedValues.Notes(text.Source!),
+                    .. SetTable.Notes(text.Source!)],
             };
             List<Scenario> variants = [];
             var idle = search.Add(variants);

@@ -30,7 +30,7 @@ public static class Nearest
     /// </summary>
     public static bool IsSame(string a, string b) =>
         a.Length <= LongestName && b.Length <= LongestName
-        && Letters(a) == Letters(b);
+        && HasLetters(a, Letters(b));
 
     /// <summary>The unique word that matches, ignoring case and punctuation; null if there is none, or
     /// several.</summary>
@@ -39,7 +39,7 @@ public static class Nearest
         if (words.Contains(written)) return written;
         if (written.Length > LongestName) return null;
         string letters = Letters(written);
-        string[] same = [.. words.Where(word => Letters(word) == letters)];
+        string[] same = [.. words.Where(word => HasLetters(word, letters))];
         return letters.Length > 0 && same is [var only] ? only : null;
     }
 
@@ -85,6 +85,19 @@ public static class Nearest
         written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var own
             ? own
             : written.Length;
+
+    /// <summary>Compares without allocating, as each cell of a table may be looked up among all inputs.</summary>
+    private static bool HasLetters(string word, string letters)
+    {
+        int found = 0;
+        foreach (char sign in word)
+        {
+            if (!char.IsLetterOrDigit(sign)) continue;
+            if (found == letters.Length || char.ToLowerInvariant(sign) != letters[found++]) return false;
+        }
+
+        return found == letters.Length;
+    }
 
     private static string Letters(string word) => string.Concat(
         word.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));

@@ -25,6 +25,12 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>The cells that ended in a comment, as they are written.</summary>
     internal IReadOnlyList<YamlScalar> Commented { get; private init; } = [];
 
+    /// <summary>The empty rows that were dropped, each with the index of the row that follows it.</summary>
+    internal IReadOnlyList<(int Before, Place At)> Gaps { get; private init; } = [];
+
+    /// <summary>Whether spaces separate the cells.</summary>
+    internal bool IsAligned => Separator is " " or "  ";
+
     /// <summary>Parses a table.</summary>
     /// <exception cref="ScenarioException">It is empty, or a quote is missing.</exception>
     public static TableText Read(InputFile file) => Read(file, hasComments: true);
@@ -32,26 +38,48 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>
     /// Parses a table. Without <c>hasComments</c>, a trailing <c> # text</c> stays part of the last cell.
     /// </summary>
-    internal static TableText Read(InputFile file, bool hasComments)
+    internal static TableText Read(InputFile file, bool hasComments, int mostColumns = int.MaxValue)
     {
         List<YamlScalar> commented = [];
-        List<List<YamlScalar>> rows;
+        TableRows rows = new(mostColumns);
         string separator = "";
-        if (file.Text.AsSpan().TrimStart() is ['[' or '{', ..]) rows = JsonRows.Of(file);
+        if (file.Text.AsSpan().TrimStart() is ['[' or '{', ..]) new JsonRows(rows).Read(file);
         else if (AroundJson.Replace(file.Text, "") is var bare
             && Regex.IsMatch(bare, """\A\s*(\[\s*)?\{\s*"[^"]*"\s*:"""))
-            rows = JsonRows.Of(file with { Text = bare });
-        else if (file.Text.Contains("NodeInfo(")) rows = CadenceRows.Of(file);
+            new JsonRows(rows).Read(file with { Text = bare });
+        else if (file.Text.Contains("NodeInfo(")) CadenceRows.Of(file).ForEach(rows.Add);
         else
         {
             separator = SeparatorOf(file.Text);
-            rows = new Reader(file, separator, hasComments ? commented : null).Rows();
+            new Reader(file, separator, hasComments ? commented : null).Read(rows);
         }
 
-        if (rows.Count == 0)
+        if (rows.All.Count == 0)
             throw new Place(file.Name, 1, 1).Error("the file is empty; it must begin with a header");
         // Use an array, as callers slice the rows repeatedly.
-        return new TableText(rows.ToArray<IReadOnlyList<YamlScalar>>(), separator) { Commented = commented };
+        return new TableText(rows.All.ToArray(), separator) { Commented = commented, Gaps = rows.Gaps };
+    }
+
+    /// <summary>A row with a cell for each heading that it leaves blank. Aligned text shows those only by spaces.
+    /// </summary>
+    internal IReadOnlyList<YamlScalar> Under(IReadOnlyList<YamlScalar> header, IReadOnlyList<YamlScalar> row)
+    {
+        if (!IsAligned) return row;
+        List<YamlScalar> cells = [];
+        int end = 1, missing = header.Count - row.Count;
+        foreach (YamlScalar cell in row)
+        {
+            // Spaces that merely separate two cells leave nothing out.
+            for (; missing > 0 && cell.At.Column > end + Separator.Length && Skips(header[cells.Count]); missing--)
+                cells.Add(cell with { Text = "", At = cell.At with { Column = header[cells.Count].At.Column } });
+            cells.Add(cell);
+            end = cell.At.Column + cell.Text.Length;
+
+            bool Skips(YamlScalar heading) =>
+                heading.At.Column >= end && heading.At.Column + heading.Text.Length < cell.At.Column;
+        }
+
+        return cells;
     }
 
     /// <summary>The decimal separator of the cells' numbers; unknown if none reveals it.</summary>
@@ -103,18 +131,23 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         private int line = 1;
         private int lineStart;
 
-        public List<List<YamlScalar>> Rows()
+        public void Read(TableRows rows)
         {
-            List<List<YamlScalar>> rows = [];
+            int ruled = 0;
             while (at < text.Length)
             {
+                Place place = At(at);
                 List<YamlScalar> row = separator is "|" or " " or "  " ? Aligned() : Separated();
                 while (row is [.., { Text: "" }]) row.RemoveAt(row.Count - 1);
-                bool isRule = row.TrueForAll(cell => cell.Text.AsSpan().TrimStart(':').TrimStart('-') is "" or ":");
-                if (!isRule && !(rows.Count == 0 && IsSeparatorLine(row))) rows.Add(row);
+                if (!row.TrueForAll(cell => cell.Text.AsSpan().TrimStart(':').TrimStart('-') is "" or ":"))
+                {
+                    if (rows.All.Count > 0 || !IsSeparatorLine(row)) rows.Add(row);
+                }
+                // A single dash is an empty cell, except in the rule below a Markdown header.
+                else if (row.Exists(cell => cell.Text.Length > 1)
+                    || (separator is "|" && row.Count > 0 && ruled < rows.All.Count)) ruled = rows.All.Count;
+                else rows.AddGap(place);
             }
-
-            return rows;
         }
 
         private static bool IsSeparatorLine(List<YamlScalar> row) =>
@@ -242,102 +275,4 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             (line, lineStart) = (line + 1, at);
         }
     }
-}
-
-/// <summary>
-/// Parses printed Cadence structs into table rows: <c>FlowIDTableStaking.NodeInfo(id: "5b2c…", role: 2, …)</c>.
-/// </summary>
-internal static class CadenceRows
-{
-    private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
-
-    private static readonly Regex Field = new(Any);
-    private static readonly Regex Info = new($@"NodeInfo\((?>\s*{Any},?)*");
-
-    /// <summary>A file's rows, under a header with the first structure's field names.</summary>
-    public static List<List<YamlScalar>> Of(InputFile file)
-    {
-        List<List<YamlScalar>> rows = [];
-        (int line, int read) = (1, 0);
-        foreach (Match info in Info.Matches(file.Text).Cast<Match>())
-        {
-            line += file.Text.AsSpan(read, info.Index - read).Count('\n');
-            read = info.Index;
-            var at = new Place(file.Name, line, read - (read == 0 ? -1 : file.Text.LastIndexOf('\n', read - 1)));
-            Match[] fields = [.. Field.Matches(info.Value).Cast<Match>()];
-            if (rows.Count == 0) rows.Add([.. fields.Select(field => Cell(field.Groups[1]))]);
-            rows.Add([.. fields.Select(field => Cell(field.Groups[2].Success ? field.Groups[2] : field.Groups[3]))]);
-
-            YamlScalar Cell(Group text) => new(at, text.Value.Trim(), IsQuoted: false);
-        }
-
-        return rows;
-    }
-}
-
-/// <summary>Converts JSON to consecutive tables: one per list of objects, with their keys as the header.</summary>
-/// <remarks>A nested list becomes its own table, whose rows begin with its parents' scalar fields. For an object of
-/// objects, as in <c>{ "frankfurt": { "tokyo": 226 } }</c>, the keys are the first two cells.</remarks>
-internal static class JsonRows
-{
-    private static readonly string[] Grid = ["from", "to", "ms"];
-
-    public static List<List<YamlScalar>> Of(InputFile file)
-    {
-        List<List<YamlScalar>> rows = [];
-        // JSON is parsed as YAML, which forbids tabs in indentation.
-        Add(rows, YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
-        return rows;
-    }
-
-    private static void Add(List<List<YamlScalar>> rows, YamlNode node, IReadOnlyList<YamlEntry> beside)
-    {
-        YamlMapping[] records = [.. (node as YamlList)?.Items.OfType<YamlMapping>().Select(Plain) ?? []];
-        if (records.Length > 0) AddTable(rows, records, beside);
-        foreach (YamlMapping record in records)
-        {
-            YamlEntry[] own = [.. beside, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
-            foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
-                Add(rows, inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? own : []);
-        }
-
-        if (node is not YamlMapping all) return;
-        YamlEntry[] objects = [.. all.Entries.Where(entry => entry.Value is YamlMapping)];
-        if (objects.Length > 0 && objects.Length == all.Entries.Count && objects.All(entry =>
-            ((YamlMapping)entry.Value).Entries.All(one => one.Value is YamlScalar)))
-        {
-            rows.Add([.. Grid.Select(word => new YamlScalar(all.At, word, false))]);
-            rows.AddRange(objects.SelectMany(from => ((YamlMapping)from.Value).Entries
-                .Select(to => new List<YamlScalar> { from.Key, to.Key, (YamlScalar)to.Value })));
-        }
-        else foreach (YamlEntry entry in all.Entries) Add(rows, entry.Value, []);
-    }
-
-    private static void AddTable(List<List<YamlScalar>> rows, YamlMapping[] records, IReadOnlyList<YamlEntry> beside)
-    {
-        Dictionary<string, int> columns = [];
-        List<YamlScalar> header = [];
-        List<List<YamlScalar>> table = [header];
-        foreach (YamlMapping record in records)
-        {
-            List<YamlScalar> row = [];
-            foreach (YamlEntry entry in beside.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
-            {
-                if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
-                while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", true));
-                row[columns[entry.Key.Text]] = (YamlScalar)entry.Value;
-            }
-
-            if (row.Count > 0) table.Add(row);
-        }
-
-        if (header.Count > 0) rows.AddRange(table);
-    }
-
-    /// <summary>Converts a JSON-Cadence value to a plain object of its fields.</summary>
-    private static YamlMapping Plain(YamlMapping record) =>
-        record.Find("value") is YamlMapping value && value.Find("fields") is YamlList fields
-            ? new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(field => new YamlEntry(
-                (YamlScalar)field.Find("name")!, (field.Find("value") as YamlMapping)?.Find("value") ?? fields))])
-            : record;
 }

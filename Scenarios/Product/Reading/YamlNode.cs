@@ -82,6 +82,9 @@ public sealed record YamlScalar(Place At, string Text, bool IsQuoted, bool IsVer
 /// <summary>A list.</summary>
 public sealed record YamlList(Place At, IReadOnlyList<YamlNode> Items) : YamlNode(At)
 {
+    /// <summary>The notes on the table that this list was read from; null if it is written out.</summary>
+    internal IReadOnlyList<string>? Notes { get; init; }
+
     public override string Found => Items.Count == 0 ? "an empty list" : "a list";
 }
 

@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A column of a <see cref="SetTable"/>.</summary>
+/// <summary>What one heading of a <see cref="SetTable"/> gives each set. If sets are columns, it is a row.</summary>
 /// <param name="Name">The key of a set, or the path of an input, that the heading means.</param>
 /// <param name="Unit">The heading's unit, which applies to the cells without one; empty for none.</param>
 internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, string Unit)
@@ -34,7 +34,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
     {
         const int Longest = 120;
         string text = Keyboard.Typed(heading.Text);
-        if (text.Length > Longest || !text.Any(char.IsLetter)) return null;
+        // No name begins with a digit, and most cells of a table do.
+        if (text.Length > Longest || !char.IsLetter(text.FirstOrDefault(char.IsLetterOrDigit))) return null;
         GroupCollection parts = WithUnit.Match(text).Groups;
         // A region's name may end like a unit, and an input's may not be cut short.
         if (!parts[0].Success || (InputList.Called(text) is not null && !text.AsSpan().ContainsAny(" ([")))
@@ -42,19 +43,26 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
         return Named(heading, parts["name"].Value, parts["unit"].Value.Trim()) ?? Named(heading, text, "");
     }
 
+    public static bool IsInput(YamlScalar heading) => Find(heading) is { Name: not (OfNames or OfDescriptions) };
+
+    /// <summary>The unit in a cell that has only that.</summary>
+    public static string UnitIn(YamlScalar cell) => cell.Text.Trim('(', ')', '[', ']');
+
+    /// <param name="line">What it heads in the file: a column or a row.</param>
     /// <exception cref="ScenarioException">The heading names nothing that a cell can give.</exception>
-    public static SetColumn Of(YamlScalar heading)
+    public static SetColumn Of(YamlScalar heading, string line)
     {
         if (Find(heading) is { } column) return column;
         string name = WithUnit.Match(heading.Text) is { Success: true } cut ? cut.Groups["name"].Value : heading.Text;
-        throw heading.At.Error($"column '{heading.Text}' is neither an input nor 'name', 'description' or 'flags', so "
+        throw heading.At.Error($"{line} '{heading.Text}' is neither an input nor 'name', 'description' or 'flags', so "
             + $"rename or remove it; {InputList.Advice(name)}");
     }
 
     /// <summary>A cell as a scenario would write it.</summary>
     /// <param name="sign">The table's decimal separator.</param>
+    /// <param name="where">The cell's row and column, for a message.</param>
     /// <exception cref="ScenarioException">The input does not take it.</exception>
-    public YamlScalar ValueOf(YamlScalar cell, DecimalSign sign)
+    public YamlScalar ValueOf(YamlScalar cell, DecimalSign sign, string where)
     {
         try
         {
@@ -71,7 +79,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
             string why = wrong is ScenarioException placed ? RoleFlag.ReasonOf(placed) : wrong.Message;
             if (!why.Contains(';'))
                 why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
-            throw cell.At.Error(FormattableString.Invariant($"row {cell.At.Line}, column '{Heading.Text}': {why}"));
+            throw cell.At.Error($"{where}: {why}");
         }
     }
 

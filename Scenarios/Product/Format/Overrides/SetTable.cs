@@ -3,42 +3,29 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads <c>sets: sets.csv</c>: a set in each row, and an input in each column.</summary>
+/// <summary>Reads <c>sets: sets.csv</c>: a set in each row, or in each column.</summary>
 internal sealed class SetTable
 {
+    public const int MostColumns = 1_000;
+
     private const string Key = "sets";
 
-    /// <summary>How many rows of titles and notes may precede the header.</summary>
-    private const int MostTitles = 30;
-
-    private static readonly char[] Brackets = ['(', ')', '[', ']'];
-
-    private readonly IReadOnlyList<YamlScalar> header;
-    private readonly IReadOnlyList<YamlScalar>[] rows;
+    private readonly SetGrid grid;
     private readonly SetColumn?[] columns;
     private readonly DecimalSign sign;
 
     private SetTable(InputFile file)
     {
-        var table = TableText.Read(file);
-        int start = table.Rows.Take(MostTitles).Index()
-            .MaxBy(row => row.Item.Count(cell => SetColumn.Find(cell) is not null)).Index;
-        header = table.Rows[start];
-        rows = [.. table.Rows.Skip(start + 1).Where((row, i) => !IsNote(row, above: table.Rows[start + i]))];
-        columns = ColumnsOf(header);
-        if (rows is [var units, ..] && AreUnits(units))
-        {
-            columns = [.. columns.Select((column, i) => units.ElementAtOrDefault(i) is { Text: not "" } unit
-                && column is not null ? column with { Unit = unit.Text.Trim(Brackets) } : column)];
-            rows = rows[1..];
-        }
-
-        if (rows is []) throw header[0].At.Error("the table has no set; write one in each row below this header");
-        if (rows.Length > SetFormat.Most)
-            throw header[0].At.Error(FormattableString.Invariant(
-                $"the table has {rows.Length} sets; at most {SetFormat.Most} are allowed"));
-        sign = TableText.SignIn(rows.SelectMany(row =>
-            row.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
+        var table = TableText.Read(file, hasComments: true, MostColumns);
+        grid = SetGrid.Of(table);
+        columns = [.. Columns().Select(WithUnit)];
+        Place header = grid.Headings[0].At;
+        if (grid.Sets is []) throw header.Error("the table has no set; write one in each row below this header");
+        if (grid.Sets.Count > SetFormat.Most)
+            throw header.Error(FormattableString.Invariant(
+                $"the table has {grid.Sets.Count} sets; at most {SetFormat.Most} are allowed"));
+        sign = TableText.SignIn(grid.Sets.SelectMany(set =>
+            set.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
         if (sign is DecimalSign.Unknown && table.Separator is not ";") sign = DecimalSign.Typed;
     }
 
@@ -55,67 +42,94 @@ internal sealed class SetTable
         return root.With("scenarios", new YamlList(all.At, [.. all.Each.Select(WithRows)]));
 
         YamlNode WithRows(YamlNode scenario) => PathIn(scenario) is not { } path ? scenario
-            : ((YamlMapping)scenario).With(Key, new YamlList(path.At, [.. new SetTable(files.Include(path)).Sets()]));
+            : ((YamlMapping)scenario).With(Key, new SetTable(files.Include(path)).Sets(path.At));
     }
 
     /// <summary>The table that a scenario names; null if it lists its sets.</summary>
     public static YamlScalar? PathIn(YamlNode scenario) =>
         (scenario as YamlMapping)?.Find(Key) is YamlScalar path && MatrixName.IsPath(path.Text) ? path : null;
 
-    /// <summary>Whether a row has a unit below some input, and no number.</summary>
-    private bool AreUnits(IReadOnlyList<YamlScalar> row) => !row.Any(cell => cell.Text.Any(char.IsAsciiDigit))
-        && row.Zip(columns).Any(cell => cell.Second is { IsText: false }
-            && InputNumber.Of(Yaml.Word($"1{cell.First.Text.Trim(Brackets)}")) is { Unit: not ("" or "x") });
+    /// <summary>The notes on the table from which a scenario has its sets.</summary>
+    public static IReadOnlyList<string> Notes(YamlMapping scenario) => (scenario.Find(Key) as YamlList)?.Notes ?? [];
 
-    private static SetColumn?[] ColumnsOf(IReadOnlyList<YamlScalar> header)
+    public static string NoHeading(YamlScalar cell) =>
+        $"'{cell.Text}' has no heading; add one, or put quotes around a cell that has a comma";
+
+    private SetColumn?[] Columns()
     {
-        SetColumn?[] columns = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell))];
-        if (columns[0] is null && !columns.Any(one => one?.Name is SetColumn.OfNames))
-            columns[0] = SetColumn.Of(header[0] with { Text = SetColumn.OfNames });
-        foreach (var same in columns.OfType<SetColumn>().Where(one => one.Name is not SetColumn.OfDescriptions)
+        IReadOnlyList<YamlScalar> header = grid.Headings;
+        SetColumn?[] all = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.OfInput))];
+        if (all[0] is null && !all.Any(one => one?.Name is SetColumn.OfNames))
+            all[0] = SetColumn.Find(header[0] with { Text = SetColumn.OfNames });
+        foreach (var same in all.OfType<SetColumn>().Where(one => one.Name is not SetColumn.OfDescriptions)
             .GroupBy(one => one.Name))
         {
             if (same.ToArray() is [var first, var second, ..])
-                throw second.Heading.At.Error(
-                    $"the columns '{first.Heading.Text}' and '{second.Heading.Text}' both give {same.Key}; keep one");
+                throw second.Heading.At.Error($"the {grid.OfInput}s '{first.Heading.Text}' and "
+                    + $"'{second.Heading.Text}' both give {same.Key}; keep one");
         }
 
-        return columns;
+        return all;
     }
 
-    /// <summary>Whether a row is a comment, a Markdown fence, the header again,
-    /// or a sentence below an empty line.</summary>
-    private bool IsNote(IReadOnlyList<YamlScalar> row, IReadOnlyList<YamlScalar> above)
+    private SetColumn? WithUnit(SetColumn? column, int place)
     {
-        if (row[0] is { IsQuoted: false, Text: ['#', ..] and not ['#', >= '0' and <= '9', ..] }) return true;
-        if (row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text)))
-            return true;
-        if (row is [{ Text: ['`', ..] }]) return true;
-        if (row is not [var only] || header.Count == 1) return false;
-        bool isApart = only.At.Line > above[^1].At.Line + 1;
-        return isApart && (only.Text.Split(' ').Length > 3 || only.Text.Contains(": "));
+        if (column is null || grid.Units.ElementAtOrDefault(place) is not { } unit) return column;
+        return SetGrid.IsEmpty(unit) ? column : column with { Unit = SetColumn.UnitIn(unit) };
     }
 
-    private IEnumerable<YamlMapping> Sets() => rows.Select(SetOf);
+    private YamlList Sets(Place at) =>
+        new(at, [.. grid.Sets.Select(SetOf)]) { Notes = [.. grid.Notes, .. NoBaseline(), .. NotInherited()] };
 
-    private YamlMapping SetOf(IReadOnlyList<YamlScalar> row, int index)
+    private YamlMapping SetOf(IReadOnlyList<YamlScalar> cells, int index)
     {
-        YamlScalar unnamed = new(row[0].At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
-        YamlMapping set = new(row[0].At, []);
-        if (index > 0 && Nearest.Same(row[0].Text, ["total", "totals", "sum", "average", "mean"]) is not null)
-            throw row[0].At.Error($"'{row[0].Text}' seems to sum up the rows above; remove or rename this row");
-        foreach ((int place, YamlScalar cell) in row.Index())
+        YamlScalar first = cells[0];
+        YamlScalar unnamed = new(first.At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
+        YamlMapping set = new(first.At, []);
+        if (index > 0 && Nearest.Same(first.Text, ["total", "totals", "sum", "average", "mean"]) is not null)
         {
-            if (Keyboard.Typed(cell.Text) is "" or "-") continue;
+            string before = grid.Columns is null ? "rows above" : "columns before it";
+            throw first.At.Error($"'{first.Text}' seems to sum up the {before}; remove or rename this {grid.OfSet}");
+        }
+
+        foreach ((int place, YamlScalar cell) in cells.Index().Where(cell => !SetGrid.IsEmpty(cell.Item)))
+        {
+            string where = grid.Where(index, place);
             if (columns.ElementAtOrDefault(place) is { } column)
-                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, sign));
+                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, sign, where));
             // A first column without a heading numbers the rows.
-            else if (place > 0)
-                throw cell.At.Error(FormattableString.Invariant($"row {cell.At.Line}, column {place + 1}: ")
-                    + $"'{cell.Text}' has no heading; add one, or put quotes around a cell that has a comma");
+            else if (place > 0) throw cell.At.Error($"{where}: {NoHeading(cell)}");
         }
 
         return Yaml.Mapping((SetColumn.OfNames, unnamed)).With(set) with { At = set.At };
+    }
+
+    /// <summary>The note on an empty row or column that may be meant as the scenario's own values.</summary>
+    private IEnumerable<string> NoBaseline()
+    {
+        int names = Array.FindIndex(columns, column => column?.Name is SetColumn.OfNames);
+        bool hasNames = grid.Sets.Any(set => set.ElementAtOrDefault(names) is { } name && !SetGrid.IsEmpty(name));
+        if (hasNames || grid.Gap is not var (at, gap)) yield break;
+        yield return $"{at}: {gap} is empty, so it is no set, and the baseline is the first {grid.OfSet} with values; "
+            + $"to compare with the scenario's values, add a {grid.OfInput} 'name' and name the empty {grid.OfSet}";
+    }
+
+    /// <summary>The note on an empty cell beside a current value, which people read as "unchanged".</summary>
+    private IEnumerable<string> NotInherited()
+    {
+        if (grid.Columns is null) yield break;
+        (int Set, int Place)[] empty =
+        [
+            .. from place in Enumerable.Range(0, columns.Length)
+               where SetColumn.IsInput(grid.Headings[place]) && !SetGrid.IsEmpty(grid.Sets[0][place])
+               from set in Enumerable.Range(0, grid.Sets.Count)
+               where SetGrid.IsEmpty(grid.Sets[set][place])
+               select (set, place),
+        ];
+        if (empty is not [var (first, row), ..]) yield break;
+        string others = empty.Length == 1 ? "" : FormattableString.Invariant($" ({empty.Length} such cells)");
+        yield return $"{grid.Sets[first][row].At}: {grid.Where(first, row)} is empty{others}, so it has the "
+            + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.ColumnOf(0)}; write the value it needs";
     }
 
     private sealed class ListOrPath(ListShape<WrittenSet> list) : Shape<IReadOnlyList<WrittenSet>>

@@ -1,0 +1,117 @@
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.YamlScalar>;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The cells of a <see cref="SetTable"/> without titles and notes, whichever way it is laid out.</summary>
+/// <param name="Headings">What each cell of a set gives: its name, its description or an input.</param>
+/// <param name="Sets">The cells of each set, in the order of the headings. They keep their places in the file.</param>
+internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
+{
+    /// <summary>How many rows of titles and notes may precede the header.</summary>
+    public const int MostTitles = 30;
+
+    /// <summary>The unit of each heading, if the table lists them apart; otherwise empty.</summary>
+    public Line Units { get; init; } = [];
+
+    /// <summary>The number in the file of each set's column, from 1; null if each set is a row.</summary>
+    public IReadOnlyList<int>? Columns { get; init; }
+
+    /// <summary>The empty row or column that precedes the first set; null for none.</summary>
+    public (Place At, string Name)? Gap { get; init; }
+
+    /// <summary>Notes on what the table may mean otherwise.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What an input has in the file: a row or a column.</summary>
+    public string OfInput => Columns is null ? "column" : "row";
+
+    /// <summary>What a set has.</summary>
+    public string OfSet => Columns is null ? "row" : "column";
+
+    /// <summary>Finds the header and the layout of a table. A header of inputs means a set per row.</summary>
+    /// <exception cref="ScenarioException">A cell has no place in the layout.</exception>
+    public static SetGrid Of(TableText table)
+    {
+        int start = table.Rows.Take(MostTitles).Index()
+            .MaxBy(row => row.Item.Count(cell => SetColumn.Find(cell) is not null)).Index;
+        var inColumns = SetsInColumns.Find(table);
+        if (inColumns is null) return InRows(table, start);
+        if (!IsHeader(table, start)) return inColumns.Grid();
+        SetGrid grid = InRows(table, start);
+        return grid with { Notes = [.. grid.Ambiguity()] };
+    }
+
+    /// <summary>Whether a row is a comment, a Markdown fence, the header again, or a sentence below an empty line.
+    /// </summary>
+    public static bool IsNote(Line row, Line above, Line header)
+    {
+        if (IsComment(row) || row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text)))
+            return true;
+        if (row is [{ Text: ['`', ..] }]) return true;
+        return row is [var only] && header.Count > 1 && IsRemark(only, above);
+    }
+
+    public static bool IsComment(Line row) =>
+        row[0] is { IsQuoted: false, Text: ['#', ..] and not ['#', >= '0' and <= '9', ..] };
+
+    /// <summary>Whether a row's first cell is a sentence below an empty line.</summary>
+    public static bool IsRemark(YamlScalar first, Line above) => first.At.Line > above[^1].At.Line + 1
+        && (first.Text.Split(' ').Length > 3 || first.Text.Contains(": "));
+
+    public static bool IsEmpty(YamlScalar cell) => Keyboard.Typed(cell.Text) is "" or "-";
+
+    /// <summary>The row and the column of a set's cell in the file, for messages.</summary>
+    public string Where(int set, int place)
+    {
+        int line = Sets[set][place].At.Line;
+        string heading = Headings.ElementAtOrDefault(place)?.Text ?? "";
+        if (Columns is not null) return Invariant($"row {line} ('{heading}'), {ColumnOf(set)}");
+        return Invariant($"row {line}, column ") + (heading is "" ? Invariant($"{place + 1}") : $"'{heading}'");
+    }
+
+    /// <summary>A set's column by its heading, or else by its number.</summary>
+    public string ColumnOf(int set) => Headings[0].Text is SetColumn.OfNames && Sets[set][0].Text is not ""
+        ? $"column '{Sets[set][0].Text}'"
+        : Invariant($"column {Columns![set]}");
+
+    private static SetGrid InRows(TableText table, int start)
+    {
+        Line header = table.Rows[start];
+        int[] rows = [.. Enumerable.Range(start + 1, table.Rows.Count - start - 1)
+            .Where(i => !IsNote(table.Rows[i], table.Rows[i - 1], header))];
+        Line[] sets = [.. rows.Select(i => table.Under(header, table.Rows[i]))];
+        bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
+        int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
+        Place[] gaps = [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
+        return new SetGrid(header, hasUnits ? sets[1..] : sets)
+        {
+            Units = hasUnits ? sets[0] : [],
+            Gap = gaps is [var at, ..] ? (at, Invariant($"row {at.Line}")) : null,
+        };
+    }
+
+    /// <summary>Whether some cells have a unit for an input, and no number.</summary>
+    public static bool AreUnits(Line cells, Line headings) => !cells.Any(cell => cell.Text.Any(char.IsAsciiDigit))
+        && cells.Zip(headings).Any(cell => SetColumn.Find(cell.Second) is { IsText: false }
+            && InputNumber.Of(Yaml.Word($"1{SetColumn.UnitIn(cell.First)}")) is { Unit: not ("" or "x") });
+
+    /// <summary>Whether a row has only known headings. A single one must not stand above longer rows.</summary>
+    private static bool IsHeader(TableText table, int start)
+    {
+        Line header = table.Rows[start];
+        YamlScalar[] headings = [.. header.Where(cell => cell.Text is not ("" or "#"))];
+        return Array.TrueForAll(headings, cell => SetColumn.Find(cell) is not null)
+            && (headings.Length > 1 || table.Rows.Skip(start).All(row => row.Count <= header.Count || IsComment(row)));
+    }
+
+    /// <summary>The note on a table whose sets are all named like inputs, so that both layouts fit.</summary>
+    private IEnumerable<string> Ambiguity()
+    {
+        if (Headings[0].Text.Contains("set", StringComparison.OrdinalIgnoreCase)) yield break;
+        if (Sets is [] || !Sets.All(set => SetColumn.IsInput(set[0]))) yield break;
+        yield return $"{Headings[0].At}: both the first row and the first column name inputs, and each row is read as "
+            + "a set; write 'parameter' in the first cell if each column is a set, or 'set' to keep the rows";
+    }
+}

@@ -1,0 +1,192 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.YamlScalar>;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>.
+/// </summary>
+internal sealed class SetsInColumns
+{
+    private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    /// <summary>The inputs may follow a few columns, such as a number and a group.</summary>
+    private const int MostLeading = 8;
+
+    /// <summary>How many rows decide the layout.</summary>
+    private const int Sampled = 2 * SetGrid.MostTitles;
+
+    private static readonly Regex OfInputs = new(
+        @"^(# *)?(\w+ )?(param(eter)?s?|inputs?|settings?|keys?|flag|variables?|config)([ _-]names?)?:?\z", AnyCase);
+
+    private static readonly Regex OfUnits = new(@"^units?\z", AnyCase);
+
+    /// <summary>Headings of columns that are about an input, and give no set a value.</summary>
+    private static readonly Regex AboutInputs = new(
+        @"^(#|no\.?|nr\.?|(description|note|comment|remark|reason|source|type|group|section|component)s?"
+        + @"|meaning|purpose|explanation|rationale|why|category)\z", AnyCase);
+
+    /// <summary>Headings of columns that a spreadsheet derives from the sets.</summary>
+    private static readonly Regex Derived = new(@"^\W*(change|diff|difference|delta|Δ|ratio)\W*\z", AnyCase);
+
+    private readonly TableText table;
+
+    /// <summary>The column that names the inputs.</summary>
+    private readonly int key;
+
+    /// <summary>The row that names the sets; -1 for none.</summary>
+    private readonly int start;
+
+    private SetsInColumns(TableText table, int key)
+    {
+        (this.table, this.key) = (table, key);
+        start = HeaderRow();
+    }
+
+    /// <summary>Whether the header says that its column has the inputs.</summary>
+    private bool IsDeclared => start >= 0 && IsOfInputs(table.Rows[start][key]);
+
+    /// <summary>The sets' names. In aligned text, an empty first cell leaves only an indent.</summary>
+    private Line Header => field ??= start < 0 ? [] : IsIndented(start)
+        ? [table.Rows[start][0] with { Text = "" }, .. table.Rows[start]] : table.Rows[start];
+
+    /// <summary>This layout of a table; null if no column names inputs.</summary>
+    public static SetsInColumns? Find(TableText table)
+    {
+        Line[] rows = [.. table.Rows.Take(Sampled)];
+        int key = Enumerable.Range(0, MostLeading).MaxBy(column => (
+            rows.Count(row => column < row.Count && SetColumn.IsInput(row[column])),
+            rows.Any(row => column < row.Count && IsOfInputs(row[column]))));
+        SetsInColumns layout = new(table, key);
+        return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
+    }
+
+    /// <exception cref="ScenarioException">A cell belongs to no set, or a column seems to be none.</exception>
+    public SetGrid Grid()
+    {
+        RefuseValuesAsNames();
+        Line[] rows = [.. Body()];
+        if (rows.Length > SetTable.MostColumns)
+        {
+            throw rows[0][0].At.Error(
+                Invariant($"the table has {rows.Length} rows of inputs; at most {SetTable.MostColumns} are allowed"));
+        }
+
+        int[] all = [.. Enumerable.Range(0, rows.Append(Header).Max(row => row.Count)).Where(column => column != key)];
+        int[] units = [.. all.Where(column => AreUnits(column, rows)).Take(1)];
+        int[] others = [.. all.Except(units).Where(column => !IsAboutInputs(column, rows))];
+        int[] sets = [.. others.Where(column => IsSet(column, rows))];
+        // A row without values heads a section, or leaves an input as it is.
+        rows = [.. rows.Where(row => sets.Any(column => !SetGrid.IsEmpty(Cell(row, column))))];
+        foreach (Line row in rows) RefuseUnnamed(row, sets);
+        Line[] lines = start < 0 ? rows : [Header, .. rows];
+        if (rows is [] || sets is []) throw NoValues();
+        return new SetGrid(
+            [.. lines.Select((row, i) => start >= 0 && i == 0 ? row[key] with { Text = SetColumn.OfNames } : row[key])],
+            [.. sets.Select(column => Column(lines, column))])
+        {
+            Columns = [.. sets.Select(column => column + 1)],
+            Units = units is [var unit] ? Column(lines, unit) : [],
+            Gap = others[0] < sets[0] ? (Cell(rows[0], others[0]).At, Invariant($"column {others[0] + 1}")) : null,
+        };
+    }
+
+    private static bool IsOfInputs(YamlScalar cell) => cell.Text.Length < 100 && OfInputs.IsMatch(cell.Text)
+        && SetColumn.Find(cell) is null;
+
+    private static YamlScalar Cell(Line row, int column) =>
+        column < row.Count ? row[column] : row[^1] with { Text = "" };
+
+    private static Line Column(Line[] rows, int column) => [.. rows.Select(row => Cell(row, column))];
+
+    private string HeadingOf(int column) => Header.ElementAtOrDefault(column)?.Text ?? "";
+
+    private bool IsIndented(int row) => table.IsAligned && key == 0 && table.Rows.Skip(row + 1)
+        .FirstOrDefault(below => SetColumn.IsInput(below[0])) is [var input, _, ..]
+        && table.Rows[row][0].At.Column > input.At.Column + input.Text.Length;
+
+    /// <summary>The row above the first input that says "Parameter" or "name", or else the first of the widest. Any row
+    /// between them must name an input, so a misspelt one is never dropped.</summary>
+    private int HeaderRow()
+    {
+        int first = table.Rows.Take(Sampled).TakeWhile(row => key >= row.Count
+            || SetColumn.Find(row[key]) is null or { Name: SetColumn.OfNames }).Count();
+        int[] candidates = [.. Enumerable.Range(0, first).Where(i => IsIndented(i) || MayBeHeader(table.Rows[i]))];
+        if (candidates is []) return -1;
+        return candidates.MaxBy(i => (IsIndented(i) || IsNamed(table.Rows[i]), table.Rows[i].Count));
+
+        bool MayBeHeader(Line row)
+        {
+            if (row.Count < 2 || row.Count <= key) return false;
+            if (IsOfInputs(row[key])) return true;
+            return row.Count > key + 1 && (row[0].Text is "#" || !SetGrid.IsComment(row));
+        }
+
+        bool IsNamed(Line row) => IsOfInputs(row[key]) || SetColumn.Find(row[key]) is not null;
+    }
+
+    /// <summary>The rows below the header, without notes.</summary>
+    private IEnumerable<Line> Body()
+    {
+        Line header = start < 0 ? [] : table.Rows[start];
+        foreach (int i in Enumerable.Range(start + 1, table.Rows.Count - start - 1))
+        {
+            (Line row, Line above) = (table.Rows[i], table.Rows[Math.Max(0, i - 1)]);
+            if (SetGrid.IsNote(row, above, header)) continue;
+            if (SetGrid.IsRemark(row[0], above) && !SetColumn.IsInput(Cell(row, key))) continue;
+            yield return table.Under(Header, row);
+        }
+    }
+
+    /// <summary>Whether most rows with values begin with an input. Below a header, half of them suffice.</summary>
+    private bool HasMostlyInputs()
+    {
+        YamlScalar[] names = [.. Body().Take(Sampled).Where(row => row.Count > key + 1).Select(row => row[key])];
+        int inputs = names.Count(SetColumn.IsInput), known = names.Count(name => SetColumn.Find(name) is not null);
+        return inputs > 0 && 2 * known >= names.Length + (start < 0 ? 1 : 0);
+    }
+
+    private bool AreUnits(int column, Line[] rows) => OfUnits.IsMatch(HeadingOf(column))
+        || (HeadingOf(column) is "" && SetGrid.AreUnits(Column(rows, column), Column(rows, key)));
+
+    private bool IsAboutInputs(int column, Line[] rows)
+    {
+        string heading = HeadingOf(column);
+        if (AboutInputs.IsMatch(heading) || (column < key && heading is "")) return true;
+        // An input may have a second name, such as its flag beside its label.
+        return heading is not "" && IsOfInputs(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
+    }
+
+    private bool IsSet(int column, Line[] rows)
+    {
+        string heading = HeadingOf(column);
+        if (Derived.IsMatch(heading))
+            throw Header[column].At.Error($"'{heading}' seems to compare other columns; remove or rename this column");
+        if (heading is not "") return true;
+        if (Column(rows, column).FirstOrDefault(cell => !SetGrid.IsEmpty(cell)) is not { } value) return false;
+        if (start < 0) return true;
+        throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ") + SetTable.NoHeading(value));
+    }
+
+    /// <summary>In a table without a header, a misspelt first input must not pass for one.</summary>
+    private void RefuseValuesAsNames()
+    {
+        if (start < 0 || IsDeclared || Header[key].Text is "" || SetColumn.Find(Header[key]) is not null) return;
+        bool hasValue = Header.Skip(key + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
+        if (!hasValue && Nearest.Closest(Header[key].Text, [.. InputList.Names]) is null) return;
+        throw Header[key].At.Error($"'{Header[key].Text}' is not an input; write 'parameter' here if this row names "
+            + $"the sets, or else the input's name; {InputList.Advice(Header[key].Text)}");
+    }
+
+    private void RefuseUnnamed(Line row, int[] sets)
+    {
+        if (Cell(row, key).Text is not "") return;
+        YamlScalar value = sets.Select(column => Cell(row, column)).First(cell => !SetGrid.IsEmpty(cell));
+        throw value.At.Error(
+            Invariant($"row {value.At.Line}: '{value.Text}' has no input; name one in column {key + 1}"));
+    }
+
+    private ScenarioException NoValues() => table.Rows[Math.Max(0, start)][0].At.Error(
+        "the table has no values; write an input in each row, and its values in a column for each set");
+}

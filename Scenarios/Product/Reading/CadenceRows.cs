@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>
+/// Parses printed Cadence structs into table rows: <c>FlowIDTableStaking.NodeInfo(id: "5b2c…", role: 2, …)</c>.
+/// </summary>
+internal static class CadenceRows
+{
+    private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
+
+    private static readonly Regex Field = new(Any);
+    private static readonly Regex Info = new($@"NodeInfo\((?>\s*{Any},?)*");
+
+    /// <summary>A file's rows, under a header with the first structure's field names.</summary>
+    public static List<List<YamlScalar>> Of(InputFile file)
+    {
+        List<List<YamlScalar>> rows = [];
+        (int line, int read) = (1, 0);
+        foreach (Match info in Info.Matches(file.Text).Cast<Match>())
+        {
+            line += file.Text.AsSpan(read, info.Index - read).Count('\n');
+            read = info.Index;
+            var at = new Place(file.Name, line, read - (read == 0 ? -1 : file.Text.LastIndexOf('\n', read - 1)));
+            Match[] fields = [.. Field.Matches(info.Value).Cast<Match>()];
+            if (rows.Count == 0) rows.Add([.. fields.Select(field => Cell(field.Groups[1]))]);
+            rows.Add([.. fields.Select(field => Cell(field.Groups[2].Success ? field.Groups[2] : field.Groups[3]))]);
+
+            YamlScalar Cell(Group text) => new(at, text.Value.Trim(), IsQuoted: false);
+        }
+
+        return rows;
+    }
+}

@@ -1,0 +1,74 @@
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Converts JSON to consecutive tables: one per list of objects, with their keys as the header.</summary>
+/// <remarks>A nested list becomes its own table, whose rows begin with its parents' scalar fields. For an object of
+/// objects, as in <c>{ "frankfurt": { "tokyo": 226 } }</c>, the keys are the first two cells.</remarks>
+/// <param name="rows">Receives the rows.</param>
+internal sealed class JsonRows(TableRows rows)
+{
+    private static readonly string[] Grid = ["from", "to", "ms"];
+
+    // JSON is parsed as YAML, which forbids tabs in indentation.
+    public void Read(InputFile file) => Add(YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
+
+    private void Add(YamlNode node, IReadOnlyList<YamlEntry> beside)
+    {
+        YamlMapping[] records = [.. (node as YamlList)?.Items.OfType<YamlMapping>().Select(Plain) ?? []];
+        if (records.Length > 0) AddTable(records, beside);
+        foreach (YamlMapping record in records)
+        {
+            YamlEntry[] own = [.. beside, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
+            foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
+                Add(inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? own : []);
+        }
+
+        if (node is not YamlMapping all) return;
+        YamlEntry[] objects = [.. all.Entries.Where(entry => entry.Value is YamlMapping)];
+        if (objects.Length > 0 && objects.Length == all.Entries.Count && objects.All(entry =>
+            ((YamlMapping)entry.Value).Entries.All(one => one.Value is YamlScalar)))
+        {
+            rows.Add([.. Grid.Select(word => new YamlScalar(all.At, word, false))]);
+            foreach (YamlEntry from in objects)
+            {
+                foreach (YamlEntry to in ((YamlMapping)from.Value).Entries)
+                    rows.Add([from.Key, to.Key, (YamlScalar)to.Value]);
+            }
+        }
+        else foreach (YamlEntry entry in all.Entries) Add(entry.Value, []);
+    }
+
+    private void AddTable(YamlMapping[] records, IReadOnlyList<YamlEntry> beside)
+    {
+        Dictionary<string, int> columns = [];
+        List<YamlScalar> header = [];
+        List<(List<YamlScalar> Row, Place At)> table = [];
+        foreach (YamlMapping record in records)
+        {
+            List<YamlScalar> row = [];
+            foreach (YamlEntry entry in beside.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
+            {
+                if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
+                rows.RefuseWide(header);
+                while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", true));
+                row[columns[entry.Key.Text]] = (YamlScalar)entry.Value;
+            }
+
+            table.Add((row, record.At));
+        }
+
+        if (header.Count == 0) return;
+        rows.Add(header);
+        foreach ((List<YamlScalar> row, Place at) in table)
+        {
+            if (row.Count > 0) rows.Add(row);
+            else rows.AddGap(at);
+        }
+    }
+
+    /// <summary>Converts a JSON-Cadence value to a plain object of its fields.</summary>
+    private static YamlMapping Plain(YamlMapping record) =>
+        record.Find("value") is YamlMapping value && value.Find("fields") is YamlList fields
+            ? new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(field => new YamlEntry(
+                (YamlScalar)field.Find("name")!, (field.Find("value") as YamlMapping)?.Find("value") ?? fields))])
+            : record;
+}

@@ -1,0 +1,31 @@
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Collects the rows of a <see cref="TableText"/>, and refuses one that is too wide as soon as it is read.
+/// </summary>
+internal sealed class TableRows(int mostColumns)
+{
+    public List<IReadOnlyList<YamlScalar>> All { get; } = [];
+
+    /// <inheritdoc cref="TableText.Gaps"/>
+    public List<(int Before, Place At)> Gaps { get; } = [];
+
+    public void Add(List<YamlScalar> row)
+    {
+        RefuseWide(row);
+        All.Add(row);
+    }
+
+    /// <summary>Records an empty row, unless it follows another.</summary>
+    public void AddGap(Place at)
+    {
+        if (Gaps is not [.., var last] || last.Before < All.Count) Gaps.Add((All.Count, at));
+    }
+
+    /// <exception cref="ScenarioException">The row has too many cells.</exception>
+    public void RefuseWide(List<YamlScalar> row)
+    {
+        if (row.Count <= mostColumns) return;
+        throw row[mostColumns].At.Error(FormattableString.Invariant(
+            $"the table has more than {mostColumns:N0} columns, which is the limit; remove some, or split the table"));
+    }
+}
