@@ -44,6 +44,9 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
 
+    /// <summary>The same for all sets and conditions of an entry. They do not affect the verdict.</summary>
+    public IReadOnlyList<BoundWarning> Warnings { get; init; } = [];
+
     internal SetCheck Check { get; init; } = null!;
 
     /// <summary>What the set lacks to measure the metric at all; null for nothing.</summary>

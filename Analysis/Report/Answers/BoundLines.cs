@@ -2,12 +2,15 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Bounds of an answer: a row for each expectation or limit and each of its verdicts.</summary>
+/// <summary>The Bounds of an answer: a row for each verdict and warning of each expectation or limit.</summary>
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>
     public static IEnumerable<LabelledLine> Of(ScenarioResult result) =>
-        from bound in result.Bounds.GroupBy(one => (one.Key, one.Entry))
+        result.Bounds.GroupBy(one => (one.Key, one.Entry)).SelectMany(bound => Verdicts(result, bound)
+            .Concat(bound.First().Warnings.Select(one => new LabelledLine("warning", one.Message))));
+
+    private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> bound) =>
         from alike in bound.GroupBy(one => one.Set).Select(Worst)
             .GroupBy(one => (one.Verdict, one.Cause)).OrderByDescending(same => same.Key.Verdict)
         select new LabelledLine(Strings.NameOf(alike.Key.Verdict), Line(result, [.. alike]));

@@ -13,6 +13,8 @@ internal static partial class CopiedText
 
     private const string Flags = @"--[\w-]+=\S+( --[\w-]+=\S+)+";
 
+    private const string BoundEntry = @"\{ [^{}]*\bthan: [^{}]* \}";
+
     /// <summary>A path may have spaces. It follows a label, and ends with its line or before a remark.</summary>
     private const string Path = @"(?<=(Results|[Rr]eport|Runbook|Scenarios?|files?|profile|run): )"
         + @"[^,;()]*?[/\\][^,;()]*?(?= \(|$)";
@@ -20,6 +22,6 @@ internal static partial class CopiedText
     /// <summary>A line of the same length that has spaces only where it may break.</summary>
     public static string Glued(string line) => Copied().Replace(line, found => found.Value.Replace(' ', '_'));
 
-    [GeneratedRegex($"{Command}|{QuotedCommand}|{Flags}|{Path}")]
+    [GeneratedRegex($"{Command}|{QuotedCommand}|{Flags}|{BoundEntry}|{Path}")]
     private static partial Regex Copied();
 }

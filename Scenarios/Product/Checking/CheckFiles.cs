@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Running;
 
@@ -133,11 +134,14 @@ public sealed partial record CheckJson(
         [property: Description("`met`, `missed` or `unknown`.")] string Verdict,
         [property: Description("The judged value, as in [result.json](result-json.md); null for none.")]
         double? Value,
-        [property: Description("The same as a line, with the bound.")] string Message)
+        [property: Description("The same as a line, with the bound.")] string Message,
+        [property: Description("Why the bound may pass a regression, as in [result.json](result-json.md); usually "
+            + "empty.")]
+        IReadOnlyList<BoundWarning> Warnings)
     {
         internal static Judged Of(CheckedBound bound) => new(bound.Scenario, bound.Result.Set,
             Strings.NameOf(bound.Result.Key), bound.Result.Entry, bound.Result.Metric,
-            Strings.NameOf(bound.Result.Verdict), bound.Result.Value, bound.Text);
+            Strings.NameOf(bound.Result.Verdict), bound.Result.Value, bound.Text, bound.Result.Warnings);
     }
 
     /// <summary>A finding of one scenario's current runs.</summary>

@@ -53,7 +53,8 @@ public static class CheckXml
         XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
         string[] findings = [.. check.Findings.Where(one => IsOf(one.Scenario, one.Finding.Scope))
             .Select(one => CheckText.Line(one.Finding)),
-            .. check.Bounds.Where(bound => bound.IsOf(set.Scenario, set.Set)).Select(bound => bound.Text)];
+            .. check.Bounds.Where(bound => bound.IsOf(set.Scenario, set.Set))
+                .SelectMany(bound => bound.Warnings.Prepend(bound.Text))];
         if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
         return test;
 

@@ -21,6 +21,15 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     /// <inheritdoc cref="SetLimit.IsRelative"/>
     internal bool IsRelative { get; init; }
 
+    /// <summary>The entry's keys; null if a caller made it.</summary>
+    internal YamlMapping? Source { get; init; }
+
+    /// <summary>Its <c>min</c>, <c>max</c> and <c>within</c> as they are written.</summary>
+    internal IReadOnlyList<BoundEnd> Ends { get; init; } = [];
+
+    /// <summary>Whether the metric's name ends in <c>:run</c>.</summary>
+    internal bool IsOfWholeRun { get; init; }
+
     /// <summary>Whether <c>in</c> is written, even as <c>all</c>.</summary>
     internal bool HasConditions { get; } = In.Count > 0;
 
@@ -87,8 +96,8 @@ public static class LimitFormat
 
     private static readonly Field<YamlScalar> Than = new("than", Applies.Always, Word("a set", Scalars.SetCalled),
         "A reference set: the bound applies to the paired change from it, seed by seed. A percentage is then relative "
-        + "to that set's value, or for a share, in percentage points. A line of a sweep is the reference at each "
-        + "level.");
+        + "to that set's value. For a metric that is a share or per 1000, write 5% relative, or 5pp for percentage "
+        + "points; a plain 5% means points there. A line of a sweep is the reference at each level.");
 
     internal static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
         "The parameter set to check, or a line of a sweep. Default every set.");
@@ -100,8 +109,17 @@ public static class LimitFormat
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
+    /// <summary>The same ends with the spellings that only a bound has.</summary>
+    private static readonly Field[] Ends =
+    [
+        .. ((Field[])[Within, Min, Max]).Select(end => new Field<YamlNode>(end.Key, Applies.Always,
+            new BoundEndShape(end.Shape, isSide: end != Within),
+            $"{end.Description} With 'than', also 5% relative or 5pp."
+            + (end == Within ? "" : " The word none leaves this side open on purpose."))),
+    ];
+
     /// <summary>The keys of an entry under <c>limits</c> or <c>expect</c>.</summary>
-    internal static readonly IReadOnlyList<Field> BoundFields = [.. Fields, Set, Than, In];
+    internal static readonly IReadOnlyList<Field> BoundFields = [MetricName, .. Ends, Set, Than, In];
 
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
         new ListShape<WrittenLimit>("a list of limits",
@@ -117,31 +135,19 @@ public static class LimitFormat
     internal static WrittenLimit Bound(Values at, string what)
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
-        bool isRelative = IsRelative(at, metric);
-        Limit range = RangeOf(at, isRelative ? metric with { Unit = "share" } : metric, what);
+        YamlMapping source = at.Only(BoundFields);
+        BoundEnd[] ends = [.. Ends.Where(at.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)at.Node(end)!))];
+        bool isRelative = BoundEnd.AreRelative(ends, metric, at.Has(Than));
+        Values amounts = new(ends.Aggregate(source, (keys, end) => keys.With(end.Key, end.IsOpen ? null : end.Amount)));
+        Limit range = RangeOf(amounts, isRelative ? metric with { Unit = "share" } : metric, what);
         return new WrittenLimit(range with { Metric = metric }, at.At, at.Or(Than, null!), at.Or(In, []))
         {
             Set = at.Has(Set) ? Scalars.Placed(Scalars.SetName).Read(at.Node(Set)!) with { Text = at.Get(Set) } : null,
             IsRelative = isRelative,
+            Source = source,
+            Ends = ends,
+            IsOfWholeRun = PeriodMetrics.IsOfWholeRun(at.Get(MetricName)),
         };
-    }
-
-    /// <summary>Whether the bound is a percentage of the reference's value. For a share, it is in points.</summary>
-    private static bool IsRelative(Values at, MetricDefinition metric)
-    {
-        YamlScalar[] ends = [.. ((Field[])[Within, Min, Max]).Select(at.Node).OfType<YamlScalar>()];
-        if (AmountFormat.Whole(metric) is not null || Array.Find(ends, IsPercentage) is not { } share) return false;
-        if (!at.Has(Than))
-        {
-            throw share.At.Error($"{share.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; write "
-                + $"{AmountOf(metric)}, or name a set to compare with under 'than'");
-        }
-
-        if (Array.Find(ends, end => !IsPercentage(end) && end.Text is not "0") is { } plain)
-            throw plain.At.Error($"'{plain.Text}' and '{share.Text}' have different units; write an entry for each");
-        return true;
-
-        static bool IsPercentage(YamlScalar end) => end.Text.EndsWith('%');
     }
 
     private static Limit RangeOf(Values at, MetricDefinition metric, string what)
@@ -153,7 +159,7 @@ public static class LimitFormat
             (Amount amount, Place place) = (at.Get(Within), at.Node(Within)!.At);
             double within = amount.Of(metric, place) * (!amount.IsShare ? 1 : AmountFormat.Whole(metric)
                 ?? throw place.Error($"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
-                    + $"write {AmountOf(metric)}"));
+                    + $"write {BoundEnd.AmountOf(metric)}"));
             return new Limit(metric, -within, within);
         }
 
@@ -164,8 +170,6 @@ public static class LimitFormat
 
         string? Typed(Field end) => (at.Node(end) as YamlScalar)?.Text;
     }
-
-    private static string AmountOf(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";
 
     private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> called) => Scalars.Placed(
         new ScalarShape<string>(expected, called, () => new JsonObject { ["type"] = "string" }));

@@ -42,13 +42,16 @@ public sealed record Scenario
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>
-    /// Warnings about possible decimal commas. Commands show these even when they hide notes that the user has already
-    /// seen.
+    /// Warnings about input that may be misread, such as decimal commas. Commands show these even when they hide notes
+    /// that the user has already seen.
     /// </summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
     internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
+
+    /// <summary>The warnings on its bounds, for a command that is about this variant.</summary>
+    internal Lazy<IReadOnlyList<Analysis.Result.BoundWarning>> BoundWarnings { get; init; } = new([]);
 
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];

@@ -136,6 +136,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 {
                     HasAddedSeeds = seeds.Count > text.Seeds.Count,
                     IdleKeys = idle,
+                    BoundWarnings = new(() => MisleadingBound.In(resolved, variants)),
                     Subject = new(new PlannedSubject(resolved, variants).Decide),
                 });
             }

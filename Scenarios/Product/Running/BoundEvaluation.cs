@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class BoundEvaluation(OnRecord records)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. Shown, .. InOrder(Limits)];
+    public IReadOnlyList<BoundResult> All => [.. Shown.Concat(InOrder(Limits)).Select(WithWarnings)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> Complaints =>
@@ -69,6 +69,12 @@ internal sealed class BoundEvaluation(OnRecord records)
         .. records.In(records.Scenario.Conditions).Prepend(records).SelectMany(judge, WithRequirement)
             .OrderBy(bound => bound.Entry),
     ];
+
+    private BoundResult WithWarnings(BoundResult bound) => bound with
+    {
+        Warnings = [.. records.Scenario.BoundWarnings.Value
+            .Where(one => (one.Key, one.Entry) == (bound.Key, bound.Entry))],
+    };
 
     private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
     {

@@ -67,7 +67,7 @@ public sealed class ExampleTests
         folder.With("example.yaml", Whole(example.Text));
         ScenarioFile loaded = ScenarioFile.Load(folder.PathOf("example.yaml"));
         Assert.That(Plan.Of(loaded), Is.Not.Empty);
-        Assert.That(loaded.Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
+        Assert.That(loaded.Scenarios.SelectMany(Warnings), Is.Empty);
     }
 
     [Test]
@@ -84,7 +84,7 @@ public sealed class ExampleTests
                     .Where(line => line.StartsWith("$ flowsim new ", StringComparison.Ordinal));
                 foreach (string text in texts) reader.Follow(block with { Text = text });
                 if (block.Kind is not "diff") continue;
-                Assert.That(ScenarioFile.Load(reader.PathOf(block.File!)).Scenarios.SelectMany(PlanNotes.Warnings),
+                Assert.That(ScenarioFile.Load(reader.PathOf(block.File!)).Scenarios.SelectMany(Warnings),
                     Is.Empty, block.ToString());
             }
         }
@@ -172,4 +172,7 @@ public sealed class ExampleTests
         IEnumerable<string> lines = missing.Concat(text.TrimEnd().Split('\n')).Select(line => $"    {line}");
         return $"format: 2\nscenarios:\n  -\n{string.Join('\n', lines)}\n";
     }
+
+    private static IEnumerable<string> Warnings(Scenario scenario) =>
+        PlanNotes.Warnings(scenario).Concat(scenario.BoundWarnings.Value.Select(one => one.Message));
 }

@@ -23,6 +23,10 @@ public sealed class IdleKeyTests
     public void Every_key_of_a_template_library_scenario_or_example_takes_effect(string path) => Assert.That(
         ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
 
+    [TestCaseSource(nameof(Shipped))]
+    public void None_of_them_has_a_misleading_bound(string path) => Assert.That(
+        ShippedFile.Load(path).Scenarios.SelectMany(one => one.BoundWarnings.Value), Is.Empty);
+
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
     [TestCase($"processing: {{ load-state: 10m }}; {Guide}", "processing.load-state")]
     [TestCase($"processing: {{ load-state: 10m }}; {InProcess}; {Guide}", "")]
