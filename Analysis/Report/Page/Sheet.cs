@@ -12,6 +12,9 @@ public sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> P
     /// <summary>Labelled key facts for quick reference.</summary>
     public IReadOnlyList<(string Name, string Text)> Facts { get; init; } = [];
 
+    /// <summary>What every reader must know before the lead; empty for nothing.</summary>
+    internal string Caution { get; init; } = "";
+
     /// <summary>Labelled sentences that follow the lead: what every reader should expect.</summary>
     internal IReadOnlyList<(string Name, string Text)> Summary { get; init; } = [];
 
@@ -63,6 +66,7 @@ public static class SheetHtml
         Template.Write(stream, "sheet.html", place => place switch
         {
             "title" => Text(sheet.Title),
+            "caution" => sheet.Caution.Length == 0 ? "" : $"<p class=\"caution\">{Text(sheet.Caution)}</p>\n",
             "lead" => Text(sheet.Lead),
             "policy" => $"default-src 'none'; style-src {Template.Hash(Style)}; base-uri 'none'; form-action 'none'",
             "style" => Style,
@@ -117,7 +121,8 @@ public static class SheetText
 {
     public static void Write(TextWriter text, Sheet sheet)
     {
-        text.Write($"# {Line(sheet.Title)}\n\n{Line(sheet.Lead)}\n");
+        string caution = sheet.Caution.Length == 0 ? "" : $"**{Line(sheet.Caution)}**\n\n";
+        text.Write($"# {Line(sheet.Title)}\n\n{caution}{Line(sheet.Lead)}\n");
         if (sheet.Summary.Count + sheet.Facts.Count > 0) text.Write("\n");
         foreach ((string name, string fact) in sheet.Summary.Concat(sheet.Facts))
             text.Write($"- **{Line(name)}:** {Line(fact)}\n");
@@ -142,7 +147,8 @@ public static class SheetText
         foreach (string line in sheet.Small) text.Write($"- {Line(line)}\n");
     }
 
-    /// <summary>Writes the lead and the summary as plain text, which is wrapped only in a terminal.</summary>
+    /// <summary>Writes the lead, the summary and the caution as plain text, which is wrapped only in a terminal.
+    /// </summary>
     internal static void WriteOpening(TextWriter text, Sheet sheet, int? columns)
     {
         int width = columns is null ? int.MaxValue : StatementWriter.WidthFor(columns);
@@ -150,7 +156,8 @@ public static class SheetText
         text.Write("\n");
         foreach ((string name, string line) in sheet.Summary)
             StatementWriter.WriteLine(text, $"{name}: {line}", Tone.Plain, width, "  ");
-        if (sheet.Summary.Count > 0) text.Write("\n");
+        if (sheet.Caution.Length > 0) StatementWriter.WriteLine(text, sheet.Caution, Tone.Plain, width, "");
+        if (sheet.Summary.Count + sheet.Caution.Length > 0) text.Write("\n");
     }
 
     private static void Write(TextWriter text, SheetStep step, int number)

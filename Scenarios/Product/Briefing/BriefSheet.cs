@@ -25,11 +25,14 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     public Sheet Make()
     {
-        Sheet sheet = new(TitleOf(order), verdict.Text, [], [.. Fleet(plan), .. order.Epoch?.Notes ?? []]);
+        Sheet sheet = new(TitleOf(order), verdict.Text, [], [.. Fleet(plan), .. order.Epoch?.Notes ?? []])
+        {
+            Caution = NodeScripts.Caution,
+        };
         if (verdict.Conflict is { Blocks: true }) return sheet;
         sheet = sheet with { Facts = [.. Facts()] };
         if (plan.Steps.Count == 0)
-            return sheet with { Parts = [.. Activation(), NodeScripts.Answers, .. StallSteps.Parts(order, outcomes)] };
+            return sheet with { Summary = [.. StopText.OfRepairs(order)], Parts = [.. PartsOfLastDay()] };
         string source = outcomes.Count == 0
             ? "If the simulation was interrupted, repeat the command; finished runs are kept."
             : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.Page}.html.";
@@ -69,6 +72,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         if (outcomes.Count > 0)
             yield return (Headlines.Downtime, Headlines.DowntimeOf(order, outcomes, verdict.Risk?.Chance ?? 0));
         if (new RunSections(order, outcomes).UnderBugs is { Length: > 0 } bugs) yield return ("With a bug", bugs);
+        foreach ((string, string) line in StopText.OfRepairs(order)) yield return line;
         if (order.Drains) yield return (Headlines.Bug, Headlines.DrainTrade);
         if ((checks.RepairInDkg ?? checks.RestartsInDkg) is { } warning) yield return ("Timing", warning);
         foreach ((string, string) line in Headlines.Upgraded(plan)) yield return line;
@@ -101,7 +105,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     {
         List<SheetPart> parts = [];
         if (plan.IsDowngrade) parts.Add(RollingSteps.BeforeDowngrade(order));
-        else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(plan));
+        else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(order));
         SheetPart[] duties = DutyTables();
         parts.Add(duties[0]);
         if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
@@ -114,6 +118,14 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(order, outcomes)]);
         return parts;
     }
+
+    /// <summary>The sections once no node is left to upgrade. A repair still needs its tool, and restarts nodes.
+    /// </summary>
+    private SheetPart[] PartsOfLastDay() =>
+    [
+        CommonSteps.Preparation(order), .. Activation(), CommonSteps.AfterRestart(order), NodeScripts.Answers,
+        .. StallSteps.Parts(order, outcomes),
+    ];
 
     /// <summary>The table of duties. Many operators' rows get a second one.</summary>
     private SheetPart[] DutyTables()

@@ -47,7 +47,7 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
     private string[] Sentences()
     {
         if (Conflict is { Blocks: true }) return [Conflict.Text];
-        string conflict = Conflict?.Text ?? "", restarts = RestartText.Warning(order), fatal = checks.Fatal ?? "";
+        string conflict = Conflict?.Text ?? "", restarts = StopText.Warning(order), fatal = checks.Fatal ?? "";
         string premise = order.Playbook is ByProtocolVersion ? ByProtocolVersion.Premise(order) : "";
         if (order.Plan.Steps.Count == 0)
             return [conflict, LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise];

@@ -72,7 +72,7 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     public override string Seen(BriefOrder order) =>
         (order.Playbook is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
             + ", but a node prints DIVERGED or DISAGREES, or keeps crashing. Consensus nodes may exit with "
-            + "'inconsistent seals for the same block'.";
+            + $"'{RepairSteps.Fork}'.";
 
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
@@ -81,10 +81,10 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
             + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}.";
 }
 
-/// <summary>All verifiers of a correct chunk run the wrong version for its height, and reject it.</summary>
+/// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
 internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 {
-    public override bool Threatens(Playbook playbook) => playbook is ByHeight;
+    public override bool Threatens(Playbook playbook) => playbook is ByHeight or (NodeByNode and not AfterHeight);
 
     /// <summary>
     /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without
@@ -100,13 +100,23 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
         return blocks.FirstOrDefault(refusing => refusing.Length >= Preparations.PerChunk) ?? wrong;
     }
 
-    public override string Seen(BriefOrder order) =>
-        "Sealing has stalled, no execution node upgraded early, and their results agree. Verification nodes report a "
-            + "chunk fault, or 'chunks not approved' stays above 0 (a restart resets it).";
+    public override string Seen(BriefOrder order) => (RepairSteps.IsRolling(order)
+        ? $"The execution nodes' results agree, but a verification node {NodeScripts.Fails}, or sealing has stalled."
+        : "Sealing has stalled, no execution node upgraded early, and their results agree.")
+        + " Verification nodes report a chunk fault, or 'chunks not approved' stays above 0 (a restart resets it).";
 
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 
-    public override string Remedy(BriefOrder order) => "Do not roll back the upgrade. A block needs "
+    public override string Remedy(BriefOrder order) =>
+        RepairSteps.IsRolling(order) ? InRollout(order) : AtHeight(order);
+
+    private string InRollout(BriefOrder order) =>
+        $"Stop the rollout. If only nodes on {order.Suspicion.Faulty} reject chunks, it has a bug: give the "
+            + $"verification nodes {order.AfterRepair}. While sealing goes on: "
+            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}. If other "
+            + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
+
+    private string AtHeight(BriefOrder order) => "Do not roll back the upgrade. A block needs "
         + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it."
         + (!RepairSteps.OffersEmergency(order) ? RepairSteps.Then(Diagnosis)
             : $" Steps: {RepairSteps.Emergency}. If that "

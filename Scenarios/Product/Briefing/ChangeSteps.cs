@@ -26,7 +26,8 @@ internal static class ChangeSteps
         yield return new("Call off the restarts", "all operators, verification first",
             $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "
                 + $"If you have already upgraded a node, return it to {plan.Previous}."
-                + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : ""),
+                + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : "")
+                + $" {StopText.Condition(order.RestartRule, Role.Verification)}",
             null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
         if (order.Timing.Drains)
         {

@@ -1,61 +1,120 @@
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The steps of every upgrade: the preparation, and what follows each restart.</summary>
 internal static class CommonSteps
 {
-    public const string Checking = "Check the node";
+    public const string Checking = "Check the node", WithoutKey = "Allow a start without a key";
+
+    /// <summary>What a consensus node logs as it exits (flow-go, cmd/consensus/main.go).</summary>
+    public const string KeyMissing = "failed to find a valid beacon key";
 
     public static SheetPart Preparation(BriefOrder order) => new("How to prepare?", "") { Steps = [.. Before(order)] };
 
     public static SheetPart AfterRestart(BriefOrder order) => new("What follows every restart?",
-        "Take these two steps whenever another step restarts a node.")
+        "Take the first two steps whenever another step restarts a node.")
     {
         Steps =
         [
             new("Restore the live settings", Who.Owner, "Skip this if the node had none.", "sh settings.sh",
                 "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
-            new(Checking, Who.Owner, "Report the output to the coordinator.", NodeScripts.State,
-                "HEALTHY, with the version that you started.", order.Playbook switch
-                {
-                    ByHeight => "Repeat it while the node starts, or during the planned pause. Then see the table.",
-                    BySpork => "Repeat it until most nodes have started. Then see the next table.",
-                    _ => "Repeat it while the node starts. Then see the next table.",
-                }),
+            new(Checking, Who.Owner, $"Report the output to the coordinator.{Idle(order)}", NodeScripts.State,
+                "HEALTHY, with the version that you started.", WhileStarting(order.Playbook)
+                    + $" If a consensus node exits with '{KeyMissing}', call, and go to '{WithoutKey}'."),
+            StartWithoutKey(order.RestartRule.Count(Role.Consensus)),
         ],
     };
+
+    /// <summary>Whether the preparation stops the execution and verification nodes to copy their data.</summary>
+    /// <remarks>A spork stops sealing on purpose, and replaces every database. A downgrade cannot wait a day, and
+    /// might back up a diverged state.</remarks>
+    public static bool BacksUp(BriefOrder order) =>
+        order is { Playbook: not BySpork, Plan: { IsDowngrade: false, Steps.Count: > 0 } };
+
+    private static string WhileStarting(Playbook playbook) => playbook switch
+    {
+        ByHeight => "Repeat it while the node starts, or during the planned pause. Then see the table.",
+        BySpork => "Repeat it until most nodes have started. Then see the next table.",
+        _ => "Repeat it while the node starts. Then see the next table.",
+    };
+
+    /// <summary>A sentence on the nodes whose work the script cannot see, with a leading space; empty for none.
+    /// </summary>
+    private static string Idle(BriefOrder order)
+    {
+        bool isAlone = order.RestartRule.Count(Role.Consensus) == 1;
+        string[] idle = [.. order.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
+        return idle.Length == 0 ? ""
+            : $" In every check of {Words.List(idle, idle.Length)}, add '{NodeScripts.ChainOnly}' to the command: a "
+                + $"node of weight 0{(isAlone ? ", or the only consensus node," : "")} sends no votes or approvals.";
+
+        bool SendsNothing(NodeSpec node) => RestartRule.Covers(node)
+            ? isAlone && node.Role == Role.Consensus
+            : node.Role is Role.Consensus or Role.Collection or Role.Verification;
+    }
+
+    /// <remarks>A QC needs the beacon signatures of about half the nodes (flow-go, module/signature/threshold.go).
+    /// </remarks>
+    private static SheetStep StartWithoutKey(int nodes) => new(WithoutKey, "coordinator, only after that exit",
+        "The node missed the last DKG, or lost its key. The release is not the cause, and any other version exits "
+            + "too. Count the consensus nodes that hold a key: they are running without --require-beacon-key=false, "
+            + "and did not restart during the last DKG.",
+        null, Invariant($"At least {(nodes / 2) + 1} of {nodes}. Then have this node started with ")
+            + "--require-beacon-key=false, and checked: it votes without a key. Drop the flag in the next epoch.",
+        "Stop no other consensus node, and call governance: finalization needs the keys of about half the nodes.");
+
+    private static IEnumerable<SheetStep> Before(BriefOrder order)
+    {
+        if (order.Plan.Steps.Count == 0)
+        {
+            yield return FetchTool(order);
+            yield break;
+        }
+
+        bool startsAtHeight = order is { Playbook: ByHeight, Drains: false };
+        string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
+        // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
+        yield return new("Configure the node", Who.All,
+            $"Download {order.Inventory.To}{automatic}. Keep the current image, and install curl and awk. Add "
+                + $"{NodeScripts.AdminFlag} to all later starts. Keep 'localhost' in Docker too: anyone who reaches "
+                + "that port can stop the node.", null,
+            "Before the node's time in the plan, a crash or reboot would start the current version.",
+            "Correct that first.");
+        yield return FetchTool(order);
+        yield return new("Save the live settings", Who.All,
+            "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
+                + "defaults, so delete the lines that the release or new flags should change.", NodeScripts.Settings,
+            "SAVED.", "A node that runs without --admin-addr has none. For any other node, call.");
+        if (BacksUp(order))
+        {
+            yield return CallBackup(order.RestartRule);
+            yield return Backup;
+        }
+
+        if (order.Playbook is BySpork) yield break;
+
+        // The backup's restart may be what first opens an admin port.
+        yield return new("Watch sealing", Who.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}.",
+            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
+                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
+    }
+
+    private static SheetStep FetchTool(BriefOrder order) => NodeScripts.FetchTool("consensus and execution operators",
+        $"your node's version and for {order.Inventory.To}", "Do not begin: a repair would have to wait for it.");
+
+    private static SheetStep CallBackup(RestartRule rule) => new("Call each backup", Who.Coordinator,
+        $"{StopText.Condition(rule, Role.Execution)} {StopText.Condition(rule, Role.Verification)} So first have the "
+            + "role's other nodes checked. Without --admin-addr, it is enough that the metric "
+            + "execution_runtime_last_executed_block_height or verification_verifier_result_approvals_total rises.",
+        null, "Enough other nodes are HEALTHY.",
+        "The node does not stop, as sealing could stall for the whole copy. If another node cannot return, write the "
+            + "runbook again without it: the verdict then states any cost.");
 
     private static SheetStep Backup => new("Back up", "execution and verification operators",
         "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger service. "
             + "Copy all their data, including any --triedir, and restart them with the same version.",
         NodeScripts.State, "HEALTHY.", "No other node stops, and the upgrade waits.");
-
-    private static IEnumerable<SheetStep> Before(BriefOrder order)
-    {
-        FleetSchedule plan = order.Plan;
-        bool startsAtHeight = order is { Playbook: ByHeight, Drains: false };
-        string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
-        // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
-        yield return new("Configure the node", Who.All,
-            $"Download {order.Inventory.To}{automatic}. Add {NodeScripts.AdminFlag} to all later starts. Keep "
-                + "'localhost' in Docker too: anyone who reaches that port can stop the node.", null,
-            "Before the node's time in the plan, a crash or reboot would start the current version.",
-            "Correct that first.");
-        yield return new("Save the live settings", Who.All,
-            "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
-                + "defaults, so delete the lines that the release or new flags should change.", NodeScripts.Settings,
-            "SAVED.", "A node that runs without --admin-addr has none. For any other node, call.");
-
-        // A spork stops sealing on purpose, and replaces every database.
-        if (order.Playbook is BySpork) yield break;
-
-        // A downgrade cannot wait a day, and might back up a diverged state.
-        if (!plan.IsDowngrade) yield return Backup;
-
-        // The backup's restart may be what first opens an admin port.
-        yield return new("Watch sealing", Who.Coordinator, "Repeat this until the end, on a node with --admin-addr.",
-            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
-                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
-    }
 }

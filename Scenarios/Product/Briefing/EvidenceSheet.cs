@@ -55,6 +55,8 @@ internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> out
                 + "more halts.",
         ] : [],
         EmergencyCases.Note(order),
+        "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; restarting "
+            + "them in batches takes longer.",
         .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
             ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
             : (string[])[],

@@ -133,7 +133,8 @@ internal sealed class HeightSteps(BriefOrder order)
         string nodes = drains ? "access nodes" : "the nodes that have no restart script";
         yield return new("Finish the upgrade", Who.All,
             $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
-            $"HEALTHY, with {target}, once two execution nodes have loaded their state.", StallSteps.WaitOrGo);
+            $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
+            RepairSteps.AfterLastCheck(order));
     }
 
     private IEnumerable<SheetStep> Restores()
@@ -142,7 +143,8 @@ internal sealed class HeightSteps(BriefOrder order)
             $"Never start {target} on a backup from before the height, even days later. Start {plan.Previous}, wait "
                 + $"until it stops at the height, and then start {target}"
                 + (drains ? ", but not before the signal." : "."), NodeScripts.State,
-            "HEALTHY. Then take a new backup.", "Repeat the check while it prints LAGGING, or else call.");
+            "HEALTHY. Then take a new backup, when the coordinator calls it.",
+            "Repeat the check while it prints LAGGING, or else call.");
         yield return new("Join, or restore a verification node", Who.Owner,
             $"Start {target} from a root snapshot or backup that was taken after the height was sealed.",
             NodeScripts.State, "HEALTHY.", "Repeat the check while it prints LAGGING, or else call.");

@@ -19,8 +19,23 @@ internal static class NodeScripts
     public const string Settings =
         $"sh {Check} settings http://{AdminAddress} > settings.new && mv settings.new settings.sh";
 
+    /// <summary>The last argument of <see cref="State"/> for a node that neither votes nor verifies.</summary>
+    public const string ChainOnly = "chain-only";
+
+    /// <summary>What follows LAGGING if there is evidence against the node, and not just none for it.</summary>
+    public const string Fails = "fails at its job";
+
+    /// <summary>The node whose check stands for the network. A verifier also answers for its earlier chunks.</summary>
+    public const string Witness = "a node with --admin-addr that is no verification node";
+
     public const string Passed = $"{Check} prints HEALTHY";
     public const string Untried = $"{Check} only reads. It was tested against mocks, and no real node has run it.";
+
+    public const string Fetching = "Fetch the tool";
+
+    /// <summary>What stands above every runbook.</summary>
+    public const string Caution = "This runbook is a draft: rehearse it on a test network first. FlowSim's runbooks "
+        + "have not been used on a real network.";
 
     private const string AdminAddress = "localhost:9002", Metrics = "http://localhost:8080/metrics";
 
@@ -30,14 +45,32 @@ internal static class NodeScripts
         Table =
         [
             ["Answer", "Meaning", "Unless your step says otherwise"],
-            ["HEALTHY", "The node has caught up, and sealing is live. An execution node matches the seal", "Go on"],
-            ["LAGGING", "The node or sealing is behind", "Repeat the check. Call if it does not improve"],
+            [
+                "HEALTHY", "The node has caught up and does its job, and sealing is live. A consensus node votes, an "
+                    + "execution node matches the seal, and a verification node has rejected no chunk", "Go on",
+            ],
+            [
+                $"LAGGING: the node {Fails}", "It does not vote, or has left chunks unapproved since its start",
+                "Call at once, even where a step says to wait for LAGGING",
+            ],
+            [
+                "Any other LAGGING", "The node or sealing is behind, or the node has shown no work yet",
+                "Repeat the check. Call if it does not improve",
+            ],
             ["DIVERGED", "The node's result differs from the seal", "Call at once"],
             ["STALLED", "Nothing is sealed. The node may have diverged after the last seal", "Call at once"],
             ["STUCK", "The node finalizes no block", "Call"],
             ["UNREACHABLE or UNKNOWN", "The node was not checked", "Correct the command, or call. Do not restart"],
         ],
     };
+
+    /// <summary>The step that gets flow-go's tool for repairs.</summary>
+    /// <remarks>See flow-go's cmd/Dockerfile, Makefile and .github/workflows/tools.yml.</remarks>
+    /// <param name="versions">The versions whose tool is needed, as a phrase.</param>
+    public static SheetStep FetchTool(string who, string versions, string otherwise) => new(Fetching, who,
+        $"Node images do not contain flow-go's 'util'. Get it for {versions}: unpack that release's util.tar, or "
+            + "run 'make cmd/util/util' in its source. Try it on the machine that needs it.", "util --help",
+        "A list of commands.", otherwise);
 
     /// <summary>The scripts that a runbook's steps call.</summary>
     public static string[] CalledBy(BriefOrder order) => order.Playbook is ByHeight ? [Check, Watch] : [Check];

@@ -13,6 +13,10 @@ internal static class RepairSteps
     public const string Emergency = "seal without approvals";
     public const string FindMismatch = "util find-inconsistent-result --datadir PROTOCOL_DIR";
 
+    /// <summary>What a consensus node logs as it stores the evidence of an execution fork, and at each later start.
+    /// </summary>
+    public const string Fork = "inconsistent seals for the same block";
+
     private const string Backup = "Restore a backup from before the fault, and wait for 'Re-execute'.";
 
     /// <summary>The named steps, as they read without a particular upgrade.</summary>
@@ -46,6 +50,17 @@ internal static class RepairSteps
     private static string Names(IEnumerable<RunbookStep> steps) =>
         Words.List([.. steps.Select(NameOf).OfType<string>()]);
 
+    /// <summary>What follows a failed last check. A verifier may have been right to reject chunks, or have had the
+    /// wrong version for them.</summary>
+    public static string AfterLastCheck(BriefOrder? order) => "A verification node that rejected chunks of a diverged "
+        + $"node, or of the other version, '{NodeScripts.Fails}' until it restarts. Once those blocks are sealed, "
+        + $"restart it on the coordinator's word, and call if it fails again.{Stopping(order, Role.Verification)} "
+        + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Question}'";
+
+    /// <summary>When working nodes of some roles may stop, with a leading space; empty without an upgrade.</summary>
+    private static string Stopping(BriefOrder? order, params Role[] roles) =>
+        order is null ? "" : string.Concat(roles.Select(role => $" {StopText.Condition(order.RestartRule, role)}"));
+
     /// <summary>Null for a step that depends on the versions, which the cause's remedy describes.</summary>
     private static string? NameOf(RunbookStep step) => step switch
     {
@@ -62,7 +77,7 @@ internal static class RepairSteps
     };
 
     /// <summary>Whether no height says which version a block needs.</summary>
-    private static bool IsRolling([NotNullWhen(true)] BriefOrder? order) =>
+    public static bool IsRolling([NotNullWhen(true)] BriefOrder? order) =>
         order?.Playbook is NodeByNode and not AfterHeight;
 
     private static string VersionFor(string block, BriefOrder? order) => IsRolling(order)
@@ -78,9 +93,13 @@ internal static class RepairSteps
             "Any answer but UNREACHABLE or UNKNOWN. Do not wait for approvals.", "Call.")],
         RunbookStep.ClearForkEvidence => [new("Clear the fork", Who.Consensus,
             "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
-                + "(EFM). Stop every consensus node, run this, start the node, and restore its live settings.",
+                + $"(EFM). Stop every consensus node once. If it has logged '{Fork}', run this. Start it again, and "
+                + "restore its live settings. If finalization has halted, all nodes do so together. If it is live, "
+                + $"they wait for the coordinator's word.{Stopping(order, Role.Consensus)}",
             "util remove-execution-fork --datadir PROTOCOL_DIR",
-            "'execution fork removed' or 'no execution fork was found'.", "Call.")],
+            "'execution fork removed' or 'no execution fork was found', and the node stays up.",
+            $"If it exits with '{Fork}', run this and start it again. After '{CommonSteps.KeyMissing}', go to "
+                + $"'{CommonSteps.WithoutKey}'. For anything else, call.")],
         RunbookStep.Reexecute => [new("Re-execute", Who.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
                 + $"{VersionFor("its next block", order)}.", NodeScripts.State,
@@ -88,20 +107,22 @@ internal static class RepairSteps
                 + " Loading the state takes minutes: wait for it before you repeat any step.",
             "After DIVERGED, copy the state of a node that matches the seal.")],
         RunbookStep.FinishUpgrade => [new("Finish", Who.All, Finishing(order), NodeScripts.State, "HEALTHY.",
-            StallSteps.WaitOrGo)],
+            AfterLastCheck(order))],
         RunbookStep.RepairInTurn => [new("Repair in turn", "execution and verification operators",
             "Roll back and re-execute each diverged node at once, also while you wait for a fix. Restart the others "
-                + "that need another version or a rollback one at a time in each role. Keep two HEALTHY execution "
-                + "nodes running.", NodeScripts.State, "HEALTHY, before the next node stops.",
+                + "that need another version or a rollback one at a time in each role."
+                + Stopping(order, Role.Execution, Role.Verification), NodeScripts.State,
+            "HEALTHY, before the next node stops.",
             "If sealing stops, take the steps for a stall.")],
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
             $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two execution "
                 + "nodes must have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the "
                 + "wrong version for an unsealed block. Then restart one consensus node with "
-                + "--emergency-sealing-active.",
+                + $"--emergency-sealing-active.{Stopping(order, Role.Consensus)}",
             NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
-                + "Remove the flag only when all have, and that count has stopped rising.",
+                + "Remove the flag only when all have, and that count has stopped rising. That restart has the same "
+                + "condition.",
             "Call, and restart no other consensus node.")],
         RunbookStep.Spork => [new("Spork", Who.Governance,
             "Restart the network from the last sealed block, with a new epoch and new keys.", NodeScripts.State,

@@ -49,6 +49,9 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
             : Count(node.Role) >= LeastNodes(node.Role);
     }
 
+    /// <summary>Whether the role keeps working while any one of its nodes is offline.</summary>
+    public bool CanSpareAny(Role role) => inventory.Of(role).All(CanSpare);
+
     /// <summary>The number of a role's nodes; for collection nodes, in the smallest cluster.</summary>
     public int Count(Role role) => inventory.Of(role).Count(Covers) / (role == Role.Collection ? clusters : 1);
 

@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class RestartText
 {
     public const string Question = "How many nodes may restart together?";
+    public const string Rechecking = "Check the role again";
 
     /// <summary>The section with each role's batches; empty if the plan has none.</summary>
     public static SheetPart[] Part(FleetSchedule plan)
@@ -17,12 +18,17 @@ internal static class RestartText
         if (rows.Length == 0) return [];
         string answer = "The limits hold for the whole network, and include nodes that are already offline.";
         if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
+        SheetStep[] again = CheckAgain(plan);
         SheetStep call = new("Call each batch", Who.Coordinator,
-            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'.",
-            null, "Every node of the previous batch is HEALTHY.",
-            "Wait, even if that is late. If a node was offline before the upgrade and cannot return, restart one node "
-                + "of its role at a time, and expect stalls.");
-        return [new(Question, answer) { Table = [["Role", "At most", "Batches"], .. rows], Steps = [call] }];
+            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
+                + (again.Length > 0 ? $" and '{Rechecking}'." : "."),
+            null, "Every node of the previous batch is HEALTHY"
+                + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
+            $"If a node {NodeScripts.Fails}, stop the restarts of all roles, and go to '{StallSteps.Question}' For "
+                + "any other node, wait, even if that is late. If a node was offline before the upgrade and cannot "
+                + "return, restart one node of its role at a time, and expect stalls.");
+        IReadOnlyList<string> heads = ["Role", "At most", "Batches"];
+        return [new(Question, answer) { Table = [heads, .. rows], Steps = [.. again, call] }];
     }
 
     /// <summary>A step's limits as a sentence, with a leading space; empty if each role is one batch.</summary>
@@ -33,17 +39,6 @@ internal static class RestartText
             : $" In the whole network, at most {Words.List(limits)} may be offline or catching up.";
     }
 
-    /// <summary>What opens a runbook if a role cannot spare a node that restarts; otherwise empty.</summary>
-    public static string Warning(BriefOrder order)
-    {
-        if (order.Playbook is ByHeight) return "";
-        RestartRule rule = order.RestartRule;
-        string[] reasons = [.. order.Plan.Nodes(StepKind.Restart).Where(node => !rule.CanSpare(node))
-            .GroupBy(node => node.Role).Select(needed => WhyNeeded([.. needed], order))];
-        return reasons.Length == 0 ? ""
-            : $"Warning: even one restart at a time can stall this network. {string.Join(' ', reasons)} ";
-    }
-
     /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
     public static IEnumerable<(string Name, string Text)> Overrun(BriefOrder order)
     {
@@ -52,22 +47,20 @@ internal static class RestartText
             + $"{RollingText.Exact(order.Window)}. Keep every wait and every limit all the same.");
     }
 
-    private static string WhyNeeded(NodeSpec[] needed, BriefOrder order)
+    /// <summary>A fault may show only minutes after a node's first check; empty if neither role restarts.</summary>
+    private static SheetStep[] CheckAgain(FleetSchedule plan)
     {
-        Role role = needed[0].Role;
-        (int count, int least) = (order.RestartRule.Count(role), RestartRule.LeastNodes(role));
-        if (count >= least)
-        {
-            string committee = role == Role.Consensus ? "the consensus" : "a cluster's";
-            return $"A restart of {Words.Nodes(needed)} can take "
-                + Invariant($"over {RestartRule.AbsentPercent} % of {committee} weight offline.");
-        }
-
-        string whole = role == Role.Collection && order.Clusters > 1
-            ? Invariant($"The smallest of its {order.Clusters} clusters (as in {order.Profile})")
-            : "It";
-        string counted = order.Inventory.Of(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
-        return Invariant($"{whole} has {Nodes(count, role)}{counted}, and needs {least} to spare one.");
+        string[] roles = [.. ((Role[])[Role.Consensus, Role.Verification])
+            .Where(role => plan.Restarting(role).Any(RestartRule.Covers)).Select(NodesFormat.NameOf)];
+        if (roles.Length == 0) return [];
+        return
+        [
+            new(Rechecking, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
+                    + $"after the last. Check every node of that role that has {plan.Inventory.To} and --admin-addr, "
+                    + "and report the output.", NodeScripts.State, "HEALTHY.",
+                $"If the node {NodeScripts.Fails}, call at once. Repeat the check after any other LAGGING, or else "
+                    + "call."),
+        ];
     }
 
     private static string[] Row(RestartBatches batches) =>

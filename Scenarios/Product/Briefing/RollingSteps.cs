@@ -28,11 +28,11 @@ internal static class RollingSteps
     }
 
     /// <summary>The steps of one turn of a downgrade.</summary>
-    public static IEnumerable<SheetStep> OfDowngrade(FleetSchedule plan)
+    public static IEnumerable<SheetStep> OfDowngrade(FleetSchedule plan, RestartRule rule)
     {
         yield return new("Call the next turn", Who.Coordinator,
             $"Allow no soak: while two execution nodes run {plan.Abandoned}, its bug can halt the network.", null,
-            HasSpare(plan.Inventory) ? "Two other execution nodes are HEALTHY." : "The other node is HEALTHY.",
+            rule.CanSpareAny(Role.Execution) ? "Two other execution nodes are HEALTHY." : "The other node is HEALTHY.",
             $"Wait for that, also during a rollback. If nodes print STALLED, go to '{StallSteps.Question}'");
         yield return new("Restart", Who.Owner, $"Restart with {plan.Inventory.To} when your turn is called.",
             NodeScripts.State, "HEALTHY.",
@@ -41,7 +41,8 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(BriefOrder order) => BeforeLeaving(order.Inventory.To, ReleaseCheck(order),
+    public static SheetPart BeforeDowngrade(BriefOrder order) => BeforeLeaving(order, order.Inventory.To,
+        ReleaseCheck(order),
         order.Playbook is BySpork
             ? new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
@@ -49,22 +50,25 @@ internal static class RollingSteps
             : Decision(order.Plan.Abandoned, order.Inventory.To));
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
-    public static SheetPart BeforeRevert(FleetSchedule plan) => BeforeLeaving(plan.Previous,
-        Decision(plan.Inventory.To.ToString(), plan.Previous),
-        new("Revert", Who.Execution, $"Restart with {plan.Previous}, as 'Who does what?' says."
-                + (HasSpare(plan.Inventory) ? " Begin a batch only if two other execution nodes are HEALTHY." : ""),
+    public static SheetPart BeforeRevert(BriefOrder order) => BeforeLeaving(order, order.Plan.Previous,
+        Decision(order.Inventory.To.ToString(), order.Plan.Previous),
+        new("Revert", Who.Execution, $"Restart with {order.Plan.Previous}, as 'Who does what?' says. "
+                + StopText.Condition(order.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
 
-    private static SheetPart BeforeLeaving(Upgrades.SemanticVersion target, params SheetStep[] next) =>
+    private static SheetPart BeforeLeaving(
+        BriefOrder order, Upgrades.SemanticVersion target, params SheetStep[] next) =>
         new(CompareFirst, $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.")
         {
             Steps =
             [
                 new(CheckAll, Who.Execution, "Report the output, whatever the node's version.", NodeScripts.State,
                     "HEALTHY.",
-                    "If the node lacks --admin-addr or keeps exiting, stop it on the coordinator's word, one working "
-                        + $"node at a time. Report the output of '{RepairSteps.FindMismatch}'. A mismatch counts as "
-                        + $"DIVERGED. Without one, restart with {NodeScripts.AdminFlag}, and check again."),
+                    $"If the node lacks --admin-addr or keeps exiting, first take the step '{NodeScripts.Fetching}'. "
+                        + "Then stop the node on the coordinator's word, one working node at a time. "
+                        + $"{StopText.Condition(order.RestartRule, Role.Execution)} Report the output of "
+                        + $"'{RepairSteps.FindMismatch}'. A mismatch counts as DIVERGED. "
+                        + $"Without one, restart with {NodeScripts.AdminFlag}, and check again."),
                 .. next,
             ],
         };
@@ -87,7 +91,4 @@ internal static class RollingSteps
                 + $"never ran {faulty} prints DIVERGED, stop here: results may have been sealed that {target} cannot "
                 + $"reproduce. If only others do, have them roll back and re-execute with {target}, instead of their "
                 + "turn.");
-
-    /// <summary>Whether sealing can do without one execution node.</summary>
-    private static bool HasSpare(Inventory inventory) => inventory.Of(Role.Execution).Count(RestartRule.Covers) > 2;
 }

@@ -66,7 +66,7 @@ internal static class RollingText
         };
         return turns.Plan is { } rolling
             ? part with { Steps = [.. RollingSteps.OfUpgrade(order, rolling)] }
-            : part with { Steps = [.. RollingSteps.OfDowngrade(plan)] };
+            : part with { Steps = [.. RollingSteps.OfDowngrade(plan, order.RestartRule)] };
     }
 
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>

@@ -32,6 +32,11 @@ internal static class StallSteps
             Table =
             [
                 ["Symptom", "Steps, in order"],
+                [
+                    $"A consensus node exits with '{CommonSteps.KeyMissing}'.",
+                    $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
+                ],
+                .. NotVoting(order),
                 .. Trouble.Of(order, outcomes)
                     .Select(one => (string[])[one.Cause.Seen(order), one.Cause.Remedy(order)]),
                 [
@@ -42,8 +47,25 @@ internal static class StallSteps
             ],
         },
         new("How to repair?", "Take only the steps that the coordinator announces. In a stall, do not wait for "
-            + "HEALTHY until the execution nodes run again. 'util' is flow-go's cmd/util. "
-            + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")
+            + "HEALTHY until the execution nodes run again. While sealing goes on, every step has the conditions of "
+            + "'Repair in turn'. If offline nodes rule out a step's stops, the coordinator announces a stall, and has "
+            + "one node stop at a time. PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, "
+            + "--chunk-data-pack-dir and --triedir.")
         { Steps = [.. RepairSteps.For(order)] },
     ];
+
+    /// <summary>The row for a version on which consensus nodes do not vote; none unless the plan installs one.
+    /// </summary>
+    private static IEnumerable<string[]> NotVoting(BriefOrder order)
+    {
+        if (order.Plan.Restarting(Role.Consensus).Count == 0) yield break;
+        string before = order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
+        yield return
+        [
+            $"A consensus node on {order.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
+                + "nodes restarted, and none has exited.",
+            $"Stop the rollout. Restart the nodes that do not vote with {before} at once; after a halt, all consensus "
+                + $"nodes on {order.Inventory.To}. If they still do not vote, check their network, clock and weight.",
+        ];
+    }
 }

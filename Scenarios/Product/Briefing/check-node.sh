@@ -2,15 +2,17 @@
 # Tells the state of one flow-go node, from that node alone. It changes nothing. Needs curl and awk.
 # It follows flow-go's source (commit dd885b28), and was tested against mocks. No real node has run it.
 #
-#   sh check-node.sh state ADMIN METRICS
+#   sh check-node.sh state ADMIN METRICS [chain-only]
 #     Watches the node for up to a minute. The first word and the exit code are one of:
-#       HEALTHY      0  It has caught up, and sealing is live. An execution node's result matches a new seal.
+#       HEALTHY      0  It has caught up, it does its role's job, and sealing is live.
 #       DIVERGED     1  Its result for a sealed block is not the sealed one.
 #       UNKNOWN      2  The arguments, an answer or the clock cannot be used.
-#       LAGGING      3  It has not caught up, it leaves chunks unapproved, or sealing has a backlog.
+#       LAGGING      3  It has not caught up or shown its work yet, or sealing has a backlog. Or it 'fails at its job':
+#                       it does not vote, or leaves chunks unapproved.
 #       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
 #       STUCK        5  It finalizes no block: it hangs or is cut off, or finalization has halted.
 #       UNREACHABLE  6  A port does not answer.
+#     With chain-only, the node need not vote or verify. That is for a node of weight 0, which does neither.
 #   sh check-node.sh result ADMIN HEIGHT:ID
 #     Compares an execution node's result with another's, as 'state' prints it in a stall: AGREES 0, or DISAGREES 1.
 #   sh check-node.sh settings ADMIN > settings.new && mv settings.new settings.sh
@@ -22,7 +24,10 @@ set -u
 export LC_ALL=C
 
 INTERVAL=5 PATIENCE=60 OLDEST=10 # seconds
+RECENT=20                        # the last seconds of a check, which confirm that a node does not vote
 SYNC_BATCH=64                    # blocks (module/chainsync/core.go)
+LEAST_BLOCKS=16                  # the fewest new blocks by which to judge a node's votes
+LONGEST_CHUNK=30                 # seconds for which a sound verifier may be busy at every reading
 mode=${1-} admin=${2-} page='' unsealed=''
 admin=${admin%/}
 
@@ -41,7 +46,7 @@ unknown() { finish UNKNOWN 2 "$1"; }
 
 usage() {
   [ "$mode" != compare ] || unknown "usage: sh $0 http://localhost:9002"
-  unknown "usage: sh $0 state ADMIN_URL METRICS_URL | result ADMIN_URL HEIGHT:ID | settings ADMIN_URL"
+  unknown "usage: sh $0 state ADMIN_URL METRICS_URL [chain-only] | result ADMIN_URL HEIGHT:ID | settings ADMIN_URL"
 }
 
 require_url() {
@@ -191,7 +196,7 @@ match_earlier() {
   done
 }
 
-# Each role's own work. These set 'behind' to what is missing.
+# Each role's own work. These set 'behind' to the evidence that is missing, and 'fault' to evidence against the node.
 
 check_execution() { match_seal || behind="the node has no result for the sealed height $sealed"; }
 
@@ -203,33 +208,62 @@ check_collection() {
   [ "$steady" -ge 2 ] || behind="the height of the node's cluster does not rise steadily"
 }
 
-# A chunk that is being verified counts as unapproved for a moment, and a rejected one for good.
+# A labelled counter appears only with its first count.
+sent() { metric network_engine_messages_sent_total "message=\"$1\"" || echo 0; }
+
+# A leader's proposal is its vote. The next leader sends no vote, but then proposes. So these two counters cover at
+# least half of the blocks, and on average three quarters in the smallest committee.
+check_consensus() {
+  now=$(($(sent vote) + $(sent proposal)))
+  # A node votes for none of the blocks that it catches up on.
+  [ -n "$voting_from" ] || [ "$age" -gt "$OLDEST" ] || voting_from=$finalized earlier_votes=$now
+  blocks=$((finalized - ${voting_from:-$finalized})) votes=$((now - ${earlier_votes:-$now}))
+  if [ "$blocks" -lt "$LEAST_BLOCKS" ]; then
+    behind="$blocks new blocks are too few to tell whether the node votes"
+  elif [ $((2 * votes)) -le "$blocks" ]; then
+    behind="it voted for only $votes of $blocks new blocks"
+    # A node that began to vote late in the check has not failed.
+    [ $((2 * (now - recent_votes))) -gt $((finalized - recent_from)) ] || fault=$behind
+  fi
+  [ "$waited" -gt $((PATIENCE - RECENT)) ] || recent_from=$finalized recent_votes=$now
+}
+
+# A chunk counts as unapproved from the arrival of its data: for a moment if it is sound, and for good if the node
+# rejects it. Both counters begin at the node's start, so one reading of 0 shows that it has rejected none.
 check_verification() {
-  now=$(unapproved) || now=0
-  [ "$now" -le "$open" ] || behind="$((now - open)) more chunks are not approved: the node rejects them, or is too slow"
   now=$(metric verification_verifier_result_approvals_total) || now=0
-  [ "$now" -gt "$approvals" ] || behind="the node has approved no chunk for $waited s"
+  [ "$now" -gt "$approvals" ] || behind="the node has approved no chunk for $waited s, and may have been assigned none"
+  now=$(unapproved) || unknown "$metrics has no count of received chunks"
+  if [ "$now" -le 0 ] || [ "$age" -gt "$OLDEST" ]; then idle_at=$waited; fi
+  [ "$now" -gt 0 ] || return 0
+  behind="it has not approved $now of its chunks"
+  # A node that catches up, or works off a backlog of sealing, is busy all the time.
+  if [ $((waited - idle_at)) -ge "$LONGEST_CHUNK" ] && [ "$sealed" -gt "$start" ]; then
+    fault="$behind. It rejected them if its log has 'chunk fault', and is overloaded if not"
+  fi
 }
 
 look() {
-  behind=''
+  behind='' fault=''
   read_seal
+  : "${start:=$finalized}" "${first_sealed:=$sealed}"
   [ "$mode" != state ] || read_metrics
+  [ "$role" != execution ] || check_execution
+  read_age
   case $role in
-    execution) check_execution ;;
+    consensus) check_consensus ;;
     collection) check_collection ;;
     verification) check_verification ;;
   esac
-  read_age
 }
 
 # The modes
 
 # A node that hangs would agree with an old seal, so only the seal of a block that is finalized from now on counts.
 watch_node() {
-  waited=0 steady=0 cluster=''
+  waited=0 steady=0 idle_at=0 recent_from=0 recent_votes=0
+  cluster='' start='' first_sealed='' voting_from='' earlier_votes=''
   look
-  start=$finalized first_sealed=$sealed
   until [ "$sealed" -gt "$start" ] && [ "$age" -le "$OLDEST" ] && [ -z "$behind" ]; do
     [ "$waited" -lt "$PATIENCE" ] || explain
     sleep "$INTERVAL"
@@ -237,13 +271,21 @@ watch_node() {
     look
   done
   [ "$role" != execution ] || finish HEALTHY 0 "block $block at height $sealed has the result $own"
-  finish HEALTHY 0 "the node has caught up at height $finalized, and sealing is live"
+  case $role in
+    consensus) work=", it voted for most of $blocks new blocks" ;;
+    verification) work=', it has approved all its chunks' ;;
+    *) work='' ;;
+  esac
+  finish HEALTHY 0 "the node has caught up at height $finalized$work, and sealing is live"
 }
 
 explain() {
   if [ "$role" = execution ] && [ -n "$behind" ]; then match_earlier; fi
   if [ "$role" = execution ] && [ "$sealed" -le "$start" ]; then read_unsealed; fi
   [ "$finalized" -gt "$start" ] || finish STUCK 5 "the node has finalized no block after height $start for $waited s"
+  if [ -n "$fault" ] && [ "$sealed" -gt "$first_sealed" ]; then
+    finish LAGGING 3 "the node fails at its job: $fault. Call, and restart no other node."
+  fi
   [ "$age" -le "$OLDEST" ] || finish LAGGING 3 "the node's latest block is $age s old, if this clock is right"
   if [ "$role" = execution ] && [ -n "$behind" ]; then finish LAGGING 3 "$behind"; fi
   [ "$sealed" -gt "$first_sealed" ] || finish STALLED 4 "no block after height $sealed was sealed for $waited s"
@@ -256,8 +298,10 @@ tell_state() {
   if approvals=$(metric verification_verifier_result_approvals_total); then
     [ "$role" = other ] || unknown "$admin and $metrics belong to different nodes"
     role=verification
-    open=$(unapproved) || unknown "$metrics has no count of received chunks"
+  elif [ "$role" = other ] && metric consensus_hotstuff_cur_view >/dev/null; then
+    role=consensus
   fi
+  [ -z "$chain_only" ] || [ "$role" = execution ] || role=other
   watch_node
 }
 
@@ -317,7 +361,9 @@ END
   finish SAVED 0 "the live settings of $admin"
 }
 
-case $mode:$# in state:3 | result:3 | settings:2 | compare:2) require_url "$admin" ;; *) usage ;; esac
+chain_only=${4-}
+case $mode:$#:$chain_only in state:3: | state:4:chain-only | result:3: | settings:2: | compare:2:) ;; *) usage ;; esac
+require_url "$admin"
 command -v curl >/dev/null || unknown "$0 needs curl"
 case $mode in
   state)

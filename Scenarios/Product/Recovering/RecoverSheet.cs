@@ -30,6 +30,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
                 + "view duration. The length of a surge is calculated with the block-time controller alone.",
         ])
     {
+        Caution = NodeScripts.Caution,
         Summary = [.. Summary()],
         Facts =
         [
@@ -117,8 +118,12 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
     ];
 
     private SheetPart Steps() =>
-        new("What are the steps?", $"{NodeScripts.Untried} It needs a node with {NodeScripts.AdminFlag}.")
-        { Steps = [.. RateLimit(), .. Submission(), .. Afterwards()] };
+        new("What are the steps?", $"{NodeScripts.Untried} Run it on {NodeScripts.Witness}. No step stops a node. "
+            + "Restart none to open its admin port: a consensus node without a random beacon key would exit.")
+        { Steps = [FetchTool, .. RateLimit(), .. Submission(), .. Afterwards()] };
+
+    private static SheetStep FetchTool => NodeScripts.FetchTool(Who.Governance, "the consensus nodes' version",
+        "Get it before anything else: it generates the arguments.");
 
     private static string Limiting(SimDuration shortest) => NodeScripts.Admin("set-config",
         $$"""{"cruise-ctl-min-view-duration": "{{GoDuration.FormatFlag(shortest)}}"}""");

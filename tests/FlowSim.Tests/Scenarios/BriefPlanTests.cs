@@ -81,8 +81,8 @@ public sealed class BriefPlanTests
     [Test]
     public void A_draft_says_so_first_and_has_the_step_of_governance()
     {
-        using Written files = new();
-        Sheet draft = new BriefSheet(OrderOf(files, FleetOf("0.49.0", ""), "hcu"), []).Make();
+        using RunbookFleet fleet = new("hcu", 10, [4, 1, 3, 3, 2]);
+        Sheet draft = fleet.Sheet;
         Assert.That(draft.Lead, Does.StartWith("Draft: "));
         Assert.That(draft.Step("Set the boundary").Action, Does.Contain("version boundary to 0.50.0 "));
     }

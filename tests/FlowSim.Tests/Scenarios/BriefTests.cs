@@ -175,7 +175,7 @@ public sealed class BriefTests
         Assert.That(lost.Fatal, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
         Assert.That((Ending(24).Fatal, Ending(8.4).Fatal, Ending(8.3).Fatal is null),
             Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
-        string all = RestartText.Warning(order) + string.Join('\n', lost.All) + string.Join('\n', new Preparations(
+        string all = StopText.Warning(order) + string.Join('\n', lost.All) + string.Join('\n', new Preparations(
             order with { Playbook = Named("hcu") }, 4).All);
         Assert.That(all, Does.Contain("It has 4 collection nodes, and needs 7 to spare one.")
             .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));

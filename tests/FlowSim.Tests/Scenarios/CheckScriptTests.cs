@@ -9,6 +9,8 @@ namespace FlowSim.Tests.Scenarios;
 [Platform("Linux,MacOsX")]
 public sealed class CheckScriptTests
 {
+    private const string Failing = $"3 LAGGING: the node {NodeScripts.Fails}";
+
     private const string SaveAndRestore =
         "settings $NODE > settings.sh && curl -s --noproxy '*' -d restart $NODE && sh settings.sh";
 
@@ -25,7 +27,7 @@ public sealed class CheckScriptTests
     }
 
     [TestCase(Role.Collection, 0, "cluster"), TestCase(Role.Collection, 64, "cluster")]
-    [TestCase(Role.Verification, 0, "chunks not approved: 2"), TestCase(Role.Execution, 0, "no result")]
+    [TestCase(Role.Verification, 0, "approved no chunk"), TestCase(Role.Execution, 0, "no result")]
     public async Task Following_the_chain_is_not_enough(Role role, int works, string said) => Assert.That(
         await new ScriptedNode(role) { Works = works, LastExecuted = FirstSealed }.Check(),
         Does.StartWith("3 LAGGING").And.Contain(said));
@@ -41,9 +43,39 @@ public sealed class CheckScriptTests
         { DivergesAt = FirstSealed - 90, LastExecuted = FirstSealed - 90, Seals = seals }.Check(),
         Does.StartWith("1 DIVERGED").And.Contain("height 139999910 "));
 
+    [TestCase(1, 0, 4), TestCase(0, 1, 1)]
+    public async Task A_verifier_fails_if_it_ever_rejected_a_chunk(int perPoll, int earlier, int all) => Assert.That(
+        await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => earlier }.Check(),
+        Does.StartWith(Invariant($"{Failing}: it has not approved {all} ")));
+
+    /// <summary>Each poll has six blocks. The leader of a small committee proposes many, and sends few votes.</summary>
+    [TestCase(0, 0, Failing), TestCase(1, 1, Failing), TestCase(2, 2, "0 HEALTHY"), TestCase(0, 6, "0 HEALTHY")]
+    public async Task A_consensus_node_must_vote_or_propose(int votes, int proposals, string answer) => Assert.That(
+        await new ScriptedNode(Role.Consensus) { Works = votes, Proposes = proposals }.Check(), Does.StartWith(answer));
+
     [Test]
-    public async Task A_verifier_that_rejects_some_chunks_is_not_healthy() => Assert.That(
-        await new ScriptedNode(Role.Verification) { Rejects = 1 }.Check(), Does.StartWith("3 LAGGING: 4 more chunks"));
+    public async Task A_chunk_in_progress_is_no_rejection() => Assert.That(
+        await new ScriptedNode(Role.Verification) { Unapproved = poll => poll < 4 ? 2 : 0 }.Check(),
+        Does.StartWith("0 HEALTHY"));
+
+    [Test, Long]
+    public async Task Missing_evidence_is_no_failure()
+    {
+        ScriptedNode[] nodes =
+        [
+            new(Role.Verification) { Works = 0 }, new(Role.Verification) { Age = 11, Unapproved = _ => 15 },
+            new(Role.Consensus) { Works = 0, Age = 11 }, new(Role.Consensus) { Works = 6, Idles = 3 },
+            new(Role.Consensus) { Works = 0, Finalizes = 3 },
+        ];
+        foreach (ScriptedNode node in nodes)
+            Assert.That(await node.Check(), Does.StartWith("3 LAGGING").And.Not.Contain(NodeScripts.Fails));
+    }
+
+    [TestCase(Role.Consensus, "0 HEALTHY"), TestCase(Role.Verification, "0 HEALTHY")]
+    [TestCase(Role.Execution, "1 DIVERGED")]
+    public async Task A_node_without_weight_need_not_work_but_must_not_diverge(Role role, string answer) => Assert.That(
+        await new ScriptedNode(role) { Works = 0, DivergesAt = FirstSealed }
+            .Check($"state $NODE $NODE/metrics {NodeScripts.ChainOnly}"), Does.StartWith(answer));
 
     [Test]
     public async Task The_details_are_as_new_as_the_answer() => Assert.That(
@@ -77,6 +109,7 @@ public sealed class CheckScriptTests
     }
 
     [TestCase(""), TestCase("state $NODE"), TestCase("result $NODE RESULT"), TestCase("result $NODE 5:ab")]
+    [TestCase("state $NODE $NODE/metrics quick")]
     public async Task A_wrong_call_is_no_answer(string arguments) =>
         Assert.That(await new ScriptedNode(Role.Execution).Check(arguments), Does.StartWith("2 UNKNOWN: usage"));
 

@@ -34,7 +34,7 @@ public sealed class OperatorNamesTests
         ("EpochRecover", "model/flow/epoch.go", 270), ("admin command set-config", "cmd/scaffold.go", 2016),
         ("cruise-ctl-min-view-duration", Consensus, 746), ("--admin-addr", "cmd/scaffold.go", 196),
         ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
-        ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84),
+        ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84), ("--help", "cmd/util/cmd/root.go", 63),
         ("consensus_compliance_current_epoch_counter", "module/metrics/compliance.go", 40),
         ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
     ];
@@ -57,7 +57,10 @@ public sealed class OperatorNamesTests
         ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
         ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
-        ("--enable-storehouse", "cmd/execution_config.go", 156),
+        ("--enable-storehouse", "cmd/execution_config.go", 156), ("--require-beacon-key", Consensus, 166),
+        ("--help", "cmd/util/cmd/root.go", 63),
+        ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
+        ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
     ];
 
     private static readonly (string Name, string File, int Line)[] OfScripts =
@@ -68,6 +71,8 @@ public sealed class OperatorNamesTests
         ("collection_proposal_finalized_height", "module/metrics/collection.go", 39),
         ("consensus_compliance_protocol_state_version", "module/metrics/compliance.go", 154),
         ("emergency_seal", "module/metrics/labels.go", 73),
+        ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84),
+        ("network_engine_messages_sent_total", "module/metrics/engine.go", 25),
         ("verification_verifier_verifiable_chunk_received_total", "module/metrics/verification.go", 163),
         ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
         ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),
@@ -142,7 +147,8 @@ public sealed class OperatorNamesTests
         Assert.That(text, Does.Contain("too late for the current extension").And.Contain("Lift the limit"));
         text = text.Replace(Path.GetFileName(files.Root), "");
         // The manual says from which metrics to read the options.
-        string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "runbooks.md"))
+        string metrics = string.Concat(File
+            .ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "reference", "runbooks.md"))
             .Where(line => line.StartsWith("| `--", StringComparison.Ordinal)));
         AssertListed(text + metrics + Output(files, "recover", "--help"), "recover", OfRecover);
     }

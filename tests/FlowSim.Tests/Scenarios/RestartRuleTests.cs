@@ -26,7 +26,7 @@ public sealed class RestartRuleTests
         var (outcome, trace) = fleet.Run(fleet.Scenario() with { Seed = seed });
         double longest = RunStalls.Of(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
         string symptoms = SymptomSentences.Under($"With {string.Join('/', counts)} nodes", outcome.OtherSymptoms);
-        Assert.That(RestartText.Warning(fleet.Order), Is.Empty);
+        Assert.That(StopText.Warning(fleet.Order), Is.Empty);
         Assert.That(trace.Most, Is.EquivalentTo(fleet.PrintedLimits.Append(new(Role.Execution, 1))));
         Assert.That((trace.Returns, outcome.Activated), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
         Assert.That(trace.ReturnsAtAnnouncement, Is.EqualTo(activates ? counts.Sum() : null));
@@ -34,15 +34,27 @@ public sealed class RestartRuleTests
         Assert.That(symptoms, Is.Empty);
     }
 
-    [TestCaseSource(nameof(LocalLists)), Long]
-    public void The_local_test_for_caught_up_causes_no_stall(int list)
+    /// <summary>The small size restarts only a few nodes.</summary>
+    [TestCaseSource(nameof(LocalLists)), Long, Platform("Linux,MacOsX")]
+    public void The_script_stops_no_healthy_rollout_and_causes_no_stall(int list)
     {
         int[] counts = CountsOf(list);
-        using RunbookFleet fleet = new("rolling", 10, counts, list);
-        var (outcome, check) = fleet.RunWithLocalCheck(fleet.Scenario() with { Seed = (ulong)list });
-        double longest = RunStalls.Of(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
-        TestContext.Out.WriteLine(FormattableString.Invariant($"{counts.Sum()} nodes: longest stall {longest:0} s"));
-        Assert.That((check.Reports, outcome.Stopped), Is.EqualTo((counts.Sum(), 0)));
+        using RunbookFleet fleet = new("rolling", 10, counts, list,
+            Sizes.AreFull ? null : Upgraded("(?!consensus-[01]|verification-0|collection-0)"));
+        Rehearsal planned = fleet.Scenario();
+        // The checks take longer than the judgement of the simulated operators.
+        SimDuration checks = SimDuration.FromSeconds(60).Times(fleet.Order.Plan.Restarting(Role.Consensus).Count);
+        PlannedRun run = fleet.Planned(planned with { Seed = (ulong)list, Length = planned.Length + checks });
+        using CheckingOperators operators = new(run.Spec);
+        Measurement measured = operators.Follow(run);
+        double longest = RunStalls.Of(measured).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
+        CheckingOperators.Reading[] others = [.. operators.Readings.Where(one => !one.IsHealthy)];
+        TestContext.Out.WriteLine(FormattableString.Invariant(
+            $"{counts.Sum()} nodes, {operators.Readings.Count} checks, longest stall {longest:0} s"));
+        TestContext.Out.WriteLine(string.Join('\n', others.AsEnumerable()));
+        Assert.That(others.Where(one => one.Stops), Is.Empty);
+        Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.Older.Count()));
+        Assert.That(new Outcome(planned, [measured]).Stopped, Is.Zero);
         Assert.That(longest, Is.LessThan(RunStall.Minute));
     }
 
@@ -72,7 +84,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("rolling", 30, [7, collectors, 3, 3, 2],
             edit: row => row.Replace("-0,collection,100", $"-0,collection,{weight}"));
-        Assert.That(RestartText.Warning(fleet.Order), Does.Contain(said));
+        Assert.That(StopText.Warning(fleet.Order), Does.Contain(said));
     }
 
     [Test, Long]
@@ -227,7 +239,7 @@ public sealed class RestartRuleTests
     [Test]
     public void The_manual_states_the_rule([Values] Role role)
     {
-        string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "runbooks.md"));
+        string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "reference", "runbooks.md"));
         string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
         Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.LeastNodes(role)}\b[^|]*\|\n"));
     }

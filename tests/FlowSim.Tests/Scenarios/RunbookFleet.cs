@@ -46,16 +46,6 @@ internal sealed class RunbookFleet : IDisposable
         return (new(scenario, [run.Judged(metrics.Measure(Simulation.Run(run.Spec, [metrics, trace])))]), trace);
     }
 
-    /// <summary>A run in which operators know only what the script tells them about each node.</summary>
-    public (Outcome Outcome, LocalCheck Check) RunWithLocalCheck(Rehearsal scenario)
-    {
-        PlannedRun run = Planned(scenario);
-        (RunObserver metrics, LocalCheck check) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
-        RunResult result =
-            Simulation.Run(run.Spec, [metrics, check], Seams.Default with { HasCaughtUp = check.Passed });
-        return (new(scenario, [run.Judged(metrics.Measure(result))]), check);
-    }
-
     public void Dispose() => files.Dispose();
 
     /// <summary>A node is absent from its stop until it has finalized, or as an execution node executed, all but two

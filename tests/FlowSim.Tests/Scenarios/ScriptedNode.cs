@@ -19,11 +19,20 @@ internal sealed class ScriptedNode(Role role)
 
     public int Seals { get; init; } = 6;
 
-    /// <summary>The cluster's blocks or the node's approvals, per poll.</summary>
+    /// <summary>The cluster's blocks, or the node's approvals or votes, per poll.</summary>
     public int Works { get; init; } = 20;
 
     /// <summary>The chunks that the node rejects, per poll.</summary>
     public int Rejects { get; init; }
+
+    /// <summary>The chunks without an approval at each poll, beyond those that <see cref="Rejects"/> adds.</summary>
+    public Func<int, int> Unapproved { get; init; } = _ => 0;
+
+    /// <summary>The node's proposals, per poll.</summary>
+    public int Proposes { get; init; }
+
+    /// <summary>How many polls pass before the node works.</summary>
+    public int Idles { get; init; }
 
     /// <summary>From which poll on protocol version 3 is active.</summary>
     public int ActivatesAt { get; init; } = int.MaxValue;
@@ -49,6 +58,31 @@ internal sealed class ScriptedNode(Role role)
     private long Finalized => FirstSealed + 7 + (polls * Finalizes);
 
     private long Sealed => FirstSealed + (polls * Seals);
+
+    private int Work => Math.Max(0, polls - Idles) * Works;
+
+    public static string CommandsOf(Role role) => role switch
+    {
+        Role.Execution => """["read-results", "stop-at-height"]""",
+        Role.Collection => """["read-results", "ingest-tx-rate-limit"]""",
+        _ => """["read-results"]""",
+    };
+
+    /// <summary>A labelled counter appears only with its first count.</summary>
+    public static string VotingMetrics(int votes, int proposals) => string.Concat(
+        from sent in ((string Kind, int Count)[])[("proposal", proposals), ("range", 900), ("vote", votes)]
+        where sent.Count > 0
+        select "network_engine_messages_sent_total"
+            + Invariant($"{{engine=\"consensus_message_hub\",message=\"{sent.Kind}\"}} {sent.Count}\n"))
+        + "consensus_hotstuff_cur_view{chain=\"flow-mainnet\"} 9\n";
+
+    public static string ChunkMetrics(int approved, int others) =>
+        Invariant($"verification_verifier_result_approvals_total {approved}\n")
+        + Invariant($"verification_verifier_verifiable_chunk_received_total {approved + others}\n");
+
+    public static string SealAt(long height, long last) => Invariant($$"""
+        [{"BlockHeight": {{height}}, "LastSeal": {"BlockHeight": {{last}}, "SealID": "{{IdOf(last)}}"} }]
+        """);
 
     /// <summary>The ID of the correct result, which is also that of its block and seal.</summary>
     public static string IdOf(long height) => Invariant($"{height:D64}");
@@ -81,9 +115,7 @@ internal sealed class ScriptedNode(Role role)
 
     private string? Output(string command, JsonNode data) => command switch
     {
-        "list-commands" when role == Role.Execution => """["read-results", "stop-at-height"]""",
-        "list-commands" when role == Role.Collection => """["read-results", "ingest-tx-rate-limit"]""",
-        "list-commands" => """["read-results"]""",
+        "list-commands" => CommandsOf(role),
         "read-blocks" => Invariant($$"""[{"Timestamp": {{1000 * (Now - Age)}}}]"""),
         "read-seals" when data["seal"] is { } seal => $$"""{"BlockID": "{{seal}}", "ResultID": "{{seal}}"}""",
         "read-seals" when long.TryParse(data["block"]!.ToString(), null, out long height) =>
@@ -101,10 +133,6 @@ internal sealed class ScriptedNode(Role role)
         polls++;
         return SealAt(Finalized, Sealed);
     }
-
-    private static string SealAt(long height, long last) => Invariant($$"""
-        [{"BlockHeight": {{height}}, "LastSeal": {"BlockHeight": {{last}}, "SealID": "{{IdOf(last)}}"} }]
-        """);
 
     private string? ResultOf(long height) => height > Math.Min(Finalized, LastExecuted) ? null
         : $$"""[{"ID": "{{IdOf(height < DivergesAt ? height : 2 * height)}}"}]""";
@@ -130,9 +158,9 @@ internal sealed class ScriptedNode(Role role)
         """) + role switch
     {
         Role.Collection => "collection_proposal_finalized_height{chain=\"old\"} 2.4e+06\n"
-            + Invariant($"collection_proposal_finalized_height{{chain=\"new\"}} {polls * Works}\n"),
-        Role.Verification => Invariant($"verification_verifier_result_approvals_total {polls * Works}\n")
-            + Invariant($"verification_verifier_verifiable_chunk_received_total {(polls * (Works + Rejects)) + 2}\n"),
+            + Invariant($"collection_proposal_finalized_height{{chain=\"new\"}} {Work}\n"),
+        Role.Consensus => VotingMetrics(Work, polls * Proposes),
+        Role.Verification => ChunkMetrics(Work, (polls * Rejects) + Unapproved(polls)),
         _ => "",
     };
 }
