@@ -93,8 +93,8 @@ internal sealed class BoundEndShape(Shape amount, bool isSide) : Shape<YamlNode>
 
     public override JsonObject Schema(bool isPartial)
     {
-        const string Spelt = @"(\d+\.?\d*|\.\d+) *(pp|% *relative)$";
-        string pattern = isSide ? $"^[-+]?{Spelt}|^{Field.None}$" : $"^{Spelt}";
+        const string Spelt = "[0-9.,]+ *([Pp][Pp]|% *[Rr][Ee][Ll][Aa][Tt][Ii][Vv][Ee])$";
+        string pattern = isSide ? $"^[-+]?{Spelt}|^{Field.None}$" : $"^[+]?{Spelt}";
         return new JsonObject
         {
             ["anyOf"] = new JsonArray(amount.Schema(isPartial),
