@@ -6,11 +6,11 @@ scenarios:
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
-    epoch: &epoch { views: 1000, target-view-time: 800ms }
+    epoch: { views: 10000, target-view-time: 800ms }
     faults:
       - { crash: { region: us-east-1 }, during: 0s.. }
-    seeds: &seeds 1..10
-    duration: &duration { epochs: 1 }
+    seeds: 1..5
+    duration: { time: 90m }              # the long waits come from rare series of timeouts
     sets: &sets [ { name: shipped } ]
 
   - name: two-regions
@@ -18,11 +18,11 @@ scenarios:
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
-    epoch: *epoch
+    epoch: { views: 1000, target-view-time: 800ms }
     faults:
       - { crash: { region: us-east-1 }, during: 0s.. }
       - { crash: { region: eu-central-1 }, during: 0s.. }
-    seeds: *seeds
-    duration: *duration
+    seeds: 1..10
+    duration: { epochs: 1 }
     sets: *sets
     may-halt: true

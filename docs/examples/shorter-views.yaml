@@ -36,3 +36,17 @@ scenarios:
     seeds: 1..5
     duration: { epochs: 1 }
     sweep: { target-view-time: [400ms, 350ms, 300ms] }
+
+  - name: shorter-views-packet-loss
+    question: Do epochs with short views end on time if every link loses 1% of its packets?
+    profile: mainnet-2024
+    network: { broadcast: gossip }
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 1000 }
+    parameters:
+      cruise-ctl-max-view-duration: target-view-time + 110ms
+      hotstuff-min-timeout: cruise-ctl-max-view-duration + 135ms
+    faults: [ { packet-loss: 1%, during: 0s.. } ]
+    seeds: 1..5
+    duration: { epochs: 1 }
+    sweep: { target-view-time: [400ms, 350ms, 300ms] }

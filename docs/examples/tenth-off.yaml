@@ -7,7 +7,7 @@ scenarios:
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
-    epoch: &epoch { views: 1000, target-view-time: 800ms }
+    epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10
     duration: { epochs: 1 }
     decides: [wait-to-finality-p50, wait-to-finality-p99, block-rate]
@@ -23,10 +23,10 @@ scenarios:
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
-    epoch: *epoch
+    epoch: { views: 10000, target-view-time: 800ms }
     faults:
       - { crash: { role: consensus, share: 10% }, during: 0s.. }
-    seeds: 1..10
-    duration: { epochs: 1 }
+    seeds: 1..5
+    duration: { time: 40m }              # shorter runs understate p99
     decides: [wait-to-finality-p50, wait-to-finality-p99, block-rate]
     sets: *timeouts

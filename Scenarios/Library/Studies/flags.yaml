@@ -14,10 +14,10 @@ scenarios:
     network: { broadcast: gossip }
     nodes: &nodes { consensus: 40, collection: 4, execution: 3, verification: 4, access: 1 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
-    epoch: &epoch { views: 1000, target-view-time: 800ms }
+    epoch: &epoch { views: 10000, target-view-time: 800ms }
     faults: &off [ { crash: { role: consensus, count: 4 }, during: 0s.. } ]
-    seeds: &seeds 1..10
-    duration: &duration { time: 400s }
+    seeds: &seeds 1..6
+    duration: &duration { time: 1h }     # shorter runs understate p99
     decides: &decides [block-rate, wait-to-finality-p99]
     sets:
       - { name: old, hotstuff-min-timeout: 2500ms }
@@ -63,7 +63,7 @@ scenarios:
     epoch: *epoch
     faults: *off
     protocol:
-      staking-views: 700
+      staking-views: 9700
       dkg-phase-views: 75
       safety-threshold: 20
       extension-views: 100

@@ -78,6 +78,20 @@ scenarios:
     seeds: 101..103
     sets: *pair
 
+  # Most short runs lack the rare series of timeouts. A small network makes long runs affordable.
+  - name: long-outage
+    question: What does the proposed set gain if 25% of the consensus nodes stay offline for an hour?
+    profile: mainnet-2026
+    nodes: { consensus: 20, collection: 4, execution: 2, verification: 3, access: 1 }
+    epoch: { views: 20000, target-view-time: 800ms }
+    duration: { time: 1h }
+    warmup-views: 50
+    faults: [ { crash: { role: consensus, share: 25% }, during: 0s.. } ]
+    may-halt: true
+    decides: [tx-finality-p50]
+    seeds: 101..110
+    sets: *pair
+
   - name: outage
     question: What does the proposed set gain while the network recovers from a lost quorum, and afterwards?
     profile: mainnet-2026
@@ -123,10 +137,21 @@ scenarios:
     faults: [ { crash: { role: consensus, share: 21% }, during: 0s.. } ]
     decides: [schedule-drift]
     seeds: 11..16
-    sets:
+    sets: &limits
       - { name: shipped }
       - { name: views-600ms, epoch: *short }
       - { name: shorter-limits, epoch: *short, cruise-ctl-max-view-duration: 710ms, hotstuff-min-timeout: 845ms }
+
+  - name: packet-loss
+    question: Do 600 ms views and a shorter timeout hold up if every link loses 1% of its packets?
+    profile: mainnet-2026
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    duration: { views: 500 }
+    faults: [ { packet-loss: 1%, during: 0s.. } ]
+    decides: [wait-to-finality-p50, lost-views]
+    seeds: 11..20
+    sets: *limits
 
   - name: peak-load
     question: Does execution keep up at 62 transactions per second?

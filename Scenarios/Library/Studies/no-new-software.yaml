@@ -31,6 +31,29 @@ scenarios:
           --ingest-tx-propagation-redundancy=100
         epoch: *short
 
+  # With nodes offline, p99 comes from rare series of timeouts. Smaller networks make long runs affordable.
+  - &long
+    name: consensus-offline
+    question: What do the flags and 600 ms views gain at p99 while 10% of the consensus nodes stay offline?
+    profile: mainnet-2026
+    nodes: { consensus: 20, execution: 2, verification: 3, access: 1 }
+    epoch: { views: 20000, target-view-time: 800ms }
+    duration: { time: 30m }
+    warmup-views: 40
+    faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
+    decides: [tx-finality-p50, tx-finality-p99]
+    seeds: 9001..9010
+    sets:
+      - name: shipped
+      - { name: three-flags, flags: *three, epoch: *short }
+
+  - <<: *long
+    name: collectors-offline
+    question: What do they gain at p99 while 20% of the collection nodes stay offline?
+    nodes: { consensus: 10, execution: 2, verification: 3, access: 1 }
+    duration: { time: 1h }
+    faults: [ { crash: { role: collection, share: 20% }, during: 0s.. } ]
+
   - name: flags-alone
     question: What do the three flags gain without shorter views?
     profile: mainnet-2026

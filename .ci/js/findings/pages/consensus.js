@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { common, hundredths, least, mean, most, significant, tenths, whole } from '../figures.js';
+import { common, hundredths, least, mean, minutes, most, significant, tenths, whole } from '../figures.js';
 import { root, rowsOf } from '../files.js';
 import { study } from '../studies.js';
 import { validation } from './model.js';
@@ -83,23 +83,29 @@ function epochEnd(one, set) {
 /** @param {Section} s */
 function limits(s) {
   const online = study('shorter-views/shorter-views'), offline = study('shorter-views/shorter-views-tenth-offline');
-  s.table(['Offline consensus nodes', 'Length of a view', 'A one-week epoch would end'], () => [
-    ['none', '300 ms', epochEnd(online, 'tau0-300')],
-    ...[400, 350, 300].map(length => ['10%', `${length} ms`, epochEnd(offline, `${length}ms`)]),
+  const lossy = study('shorter-views/shorter-views-packet-loss'), lengths = [400, 350, 300];
+  s.table(['Network', 'Length of a view', 'A one-week epoch would end'], () => [
+    ['Healthy', '300 ms', epochEnd(online, 'tau0-300')],
+    ...lengths.map(length => ['10% of consensus nodes are offline', `${length} ms`, epochEnd(offline, `${length}ms`)]),
+    ...lengths.map(length => ['Every link loses 1% of its packets', `${length} ms`, epochEnd(lossy, `${length}ms`)]),
   ]);
   s.table(['Consensus nodes', 'Time per view to propose and vote (90% CI)'], () => ['94', '200', '500'].map(nodes =>
     [nodes, threeDigits.withInterval(study(`more-nodes/nodes-${nodes}`).estimate('protocol-runtime'), ' s')]));
   s.claim('350 ms views barely stayed on schedule', offline.symptom('off-schedule', '350ms').value === 0);
   s.claim('as short as 300 ms', online.symptom('off-schedule', 'tau0-300').value === 0);
+  s.claim('With 1% packet loss, they need 350 ms',
+    lossy.symptom('off-schedule', '300ms').value > 0 && lossy.symptom('off-schedule', '350ms').value === 0);
   s.given('than 350 ms if 10%', 'all 94', 'from 2024');
 }
 
 /** @param {Section} s */
 function shorterTimeout(s) {
   const shares = [['25%', 'flags/quarter'], ['50%', 'flags/half']];
-  s.table(['Nodes with the shorter timeout', 'p99 finality latency'],
-    () => shares.map(([share, name]) => [share, `${threeDigits(study(name).estimate(TAIL))} s`]));
-  s.fill`has ${common(shares.map(([, name]) => study(name).seeds))} runs`;
+  s.table(['Nodes with the shorter timeout', 'p99 finality latency (90% CI)'],
+    () => shares.map(([share, name]) => [share, threeDigits.withInterval(study(name).estimate(TAIL), ' s')]));
+  const studies = shares.map(([, name]) => study(name));
+  s.fill`has ${common(studies.map(one => one.seeds))} runs of
+    ${minutes(common(studies.flatMap(one => one.values('run-length'))))} min`;
   s.given('some of 40', 'from 2.5 to 1.045 s', 'Four of the 40');
 }
 

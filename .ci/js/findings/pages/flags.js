@@ -25,16 +25,27 @@ const NETWORKS = [
   ['calm', 'Healthy'],
   ['busy', '20 transactions per second, with slower execution and building'],
   ['slow-collectors', '20% of collection nodes send 300 ms late'],
+];
+const OUTAGES = [
   ['consensus-offline', '10% of consensus nodes are offline'],
   ['collectors-offline', '20% of collection nodes are offline'],
 ];
 
+/** @param {string[]} row A condition and its label.
+ * @param {boolean} hasTail Whether the runs are long enough for its p99. */
+function stressRow([network, label], hasTail) {
+  return [label, ...SETS.map(set => {
+    const tail = hasTail ? ` / ${tenths(stress.estimate(TAIL, set, network))}` : '';
+    const share = set === 'shipped' ? '' : `, ${percent(gainOf(stress, set, network))}%`;
+    return hundredths(stress.estimate(FINAL, set, network)) + tail + share;
+  })];
+}
+
 /** @param {Section} s */
 function threeFlags(s) {
   s.table(['Network', "flow-go's defaults", 'Two flags, 600 ms views', 'Three flags, 600 ms views'],
-    () => NETWORKS.map(([network, label]) => [label, ...SETS.map(set =>
-      `${hundredths(stress.estimate(FINAL, set, network))} / ${tenths(stress.estimate(TAIL, set, network))}`
-        + (set === 'shipped' ? '' : `, ${percent(gainOf(stress, set, network))}%`))]));
+    () => [...NETWORKS.map(row => stressRow(row, true)), ...OUTAGES.map(row => stressRow(row, false))]);
+  longOutages(s);
   s.fill`finalized ${percent(gainOf(stress, 'three-flags'))}% sooner, and sealed
     ${percent(gainOf(stress, 'three-flags', 'calm', SEALED))}% sooner`;
   s.claim('the epoch ends late if 21%',
@@ -56,22 +67,33 @@ function threeFlags(s) {
 /** @param {Section} s */
 function certainty(s) {
   const online = ['calm', 'build-250ms', 'build-700ms', 'busy', 'slow-collectors'];
-  const offline = ['consensus-offline', 'collectors-offline'];
   s.claim(`the median and p99 in all ${stress.seeds} runs`, online.every(network =>
     [FINAL, TAIL].every(metric => stress.change(metric, 'three-flags', network).lower === stress.seeds)));
   const [median, tail] = [FINAL, TAIL]
     .map(metric => online.flatMap(network => SETS.map(set => stress.estimate(metric, set, network))))
     .map(estimates => tenths(reach(estimates, 0.1)));
   s.fill`within ${median} s of each median, and within ${tail} s of each`;
-  s.claim('the gain at p99 is inconclusive',
-    offline.every(network => isInconclusive(stress.change(TAIL, 'three-flags', network))));
-  const last = stress.change(FINAL, 'three-flags', 'collectors-offline');
-  s.claim(`median's gain is inconclusive too, although three flags lowered the median in all ${last.pairs} runs`,
-    isInconclusive(last) && last.lower === last.pairs);
-  s.fill`typically by ${tenths(-last.value)} s`;
-  const stalls = SETS.map(set => outOf(stress.symptom('collection-stall', set, 'collectors-offline')));
-  s.fill`in ${common(stalls)} runs with each`;
   s.given('90% CIs');
+}
+
+/** @param {Section} s */
+function longOutages(s) {
+  const studies = OUTAGES.map(([name]) => study(`no-new-software/${name}`));
+  const sets = ['shipped', 'three-flags'];
+  s.table(['Network', 'Length of a run', 'Median', 'p99', 'Paired change of p99 (90% CI)'], () =>
+    studies.map((one, i) => [OUTAGES[i][1], `${minutes(most(one.values('run-length')))} min`,
+      `${sets.map(set => hundredths(one.estimate(FINAL, set))).join(' → ')} s`,
+      `${sets.map(set => tenths(one.estimate(TAIL, set))).join(' → ')} s`,
+      tenths.withInterval(one.change(TAIL, 'three-flags'), ' s')]));
+  s.fill`in ${common(studies.map(one => one.seeds))} longer runs`;
+  const [consensus, collectors] = studies;
+  s.claim('Both medians are significantly lower, and so is p99 with consensus nodes offline',
+    [...studies.map(one => one.change(FINAL, 'three-flags')), consensus.change(TAIL, 'three-flags')]
+      .every(change => change.verdict === 'better'));
+  s.claim('their gain at p99 is then inconclusive', isInconclusive(collectors.change(TAIL, 'three-flags')));
+  const [usual, changed] = sets.map(set => outOf(collectors.symptom('collection-stall', set)));
+  s.fill`stalled in ${usual} with the defaults, and in ${changed} with the flags`;
+  s.given('three flags and 600 ms views', '10 or 20 consensus nodes');
 }
 
 /** @param {string} set */
@@ -88,6 +110,9 @@ function scheduleWithoutRegion(set) {
   return `${outOf(late)}, by up to ${percent(most(region.values('schedule-drift', { set })))}%`;
 }
 
+/** @param {string} set */
+const latencyWithLoss = set => `${hundredths(study('latency/packet-loss').estimate('wait-to-finality-p50', set))} s`;
+
 /** @param {Section} s */
 function shorterViews(s) {
   const slow = study('latency/stress'), sets = ['shipped', 'proposed'];
@@ -101,6 +126,9 @@ function shorterViews(s) {
       ...['shipped', 'views-600ms'].map(scheduleWithoutRegion)],
     ['The same, with the two consensus flags', 'Runs that fell behind schedule', '–',
       scheduleWithoutRegion('shorter-limits')],
+    ['Every link loses 1% of its packets', 'Median [finality latency](consensus.md)',
+      ...['shipped', 'views-600ms'].map(latencyWithLoss)],
+    ['The same, with the two consensus flags', 'Median finality latency', '–', latencyWithLoss('shorter-limits')],
   ]);
   s.table(['Length of a view', 'Views per epoch', 'In the staking phase', 'In each phase of the DKG'],
     () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
@@ -109,6 +137,9 @@ function shorterViews(s) {
   const stalls = ['shipped', 'views-600ms', 'shorter-limits']
     .map(set => outOf(study('latency/region-offline').symptom('finalization-stall', set)));
   s.fill`a minute or more in ${common(stalls)} runs`;
+  const lossy = study('latency/packet-loss');
+  s.claim(`none of the ${lossy.seeds} runs per setting lost a view or fell behind schedule`,
+    lossy.never('lost-views') && lossy.rows('symptoms.csv').length === 0);
   s.given('62 transactions', 'For 600 ms', 'views of 800 ms', 'shrinks by 25%');
 }
 
@@ -162,6 +193,15 @@ function redundancy(s) {
   s.given('over 12 members', '11 others', 'these 12', 'from 10 to 100', 'margin of 0.2 s', 'up to 12', '32 bytes');
 }
 
+/** The time that remains after the rollout is too short for the p99 of a cluster with offline members.
+ * @param {string} set
+ * @param {string} period
+ * @param {string} network */
+function quantilesOf(set, period, network) {
+  const isTooShort = set === 'rollout' && period === 'after' && network !== 'calm';
+  return isTooShort ? [FINAL] : [FINAL, TAIL];
+}
+
 /** @param {Section} s */
 function rollout(s) {
   const one = study('no-new-software/rollout'), hurried = study('no-new-software/rollout-no-wait');
@@ -175,8 +215,8 @@ function rollout(s) {
   ];
   /** @param {Study} from
    * @param {string[]} row */
-  const cells = (from, [set, period, label]) => [label, ...networks.map(network =>
-    [FINAL, TAIL].map(metric => significant(3)(from.estimate(`${metric}:${period}`, set, network))).join(' / '))];
+  const cells = (from, [set, period, label]) => [label, ...networks.map(network => quantilesOf(set, period, network)
+    .map(metric => significant(3)(from.estimate(`${metric}:${period}`, set, network))).join(' / '))];
   const columns = ['Healthy', '3 collection nodes stay offline'];
   s.table(['Case', ...columns], () => cases.map(row => cells(one, row)));
   s.table(['Without the wait', ...columns, 'Of the latter, runs in which collection stalled'], () =>

@@ -16,6 +16,9 @@ function duration(seconds) {
   return seconds < 3600 ? `${significant(2)(seconds / 60)} min` : `${significant(2)(seconds / 3600)} h`;
 }
 
+/** @param {{ size: { bound: string, value: number } }} stalls */
+const longestOf = ({ size }) => size.bound + duration(size.value);
+
 /** @param {Section} s */
 function lateNodes(s) {
   wholeDays(s);
@@ -46,7 +49,7 @@ function wholeDays(s) {
  * @param {string} [condition] */
 function outcomeCells(scenario, set, condition) {
   const [stalls, fallbacks] = [STALL, EFM].map(kind => late(scenario).symptom(kind, set, condition));
-  return [outOf(stalls), stalls.value === 0 ? '–' : stalls.size.bound + duration(stalls.size.value), outOf(fallbacks)];
+  return [outOf(stalls), stalls.value === 0 ? '–' : longestOf(stalls), outOf(fallbacks)];
 }
 
 /** @param {Section} s */
@@ -80,17 +83,28 @@ function keys(s) {
   s.given("28 of mainnet's 94");
 }
 
+/** Where runs stall, longer ones have longer stalls, so the row has no p99.
+ * @param {string} label
+ * @param {string} name */
+function offlineRow(label, name) {
+  const one = study(name), stalls = one.symptom(STALL, 'shipped');
+  const rate = significant(3)(one.estimate('block-rate', 'shipped'));
+  const length = `${minutes(most(one.values('run-length')))} min`;
+  if (stalls.value > 0) return [label, rate, '–', outOf(stalls), longestOf(stalls), length];
+  return [label, rate, `${significant(3)(one.estimate(TAIL, 'shipped'))} s`, outOf(stalls), '–', length];
+}
+
 /** @param {Section} s */
 function offlineNodes(s) {
-  s.table(['Offline consensus nodes, of 94', 'Blocks per second', 'p99 finality latency', 'Runs'], () => [
-    ['none', 'tenth-off/all-there'], ['9', 'tenth-off/tenth-off'],
-    ['20, assumed to be the largest region', 'region-off/one-region'], ['31', 'third-off/off-31'],
-  ].map(([offline, name]) => {
-    const [rate, tail] = ['block-rate', TAIL].map(metric => significant(3)(study(name).estimate(metric, 'shipped')));
-    return [offline, rate, `${tail} s`, whole(study(name).seeds)];
-  }));
-  const region = study('region-off/one-region').estimate(TAIL);
-  s.fill`90% CI is ${whole(region.low)} to ${whole(region.high)} s`;
+  s.table(['Offline consensus nodes, of 94', 'Blocks per second', 'p99 finality latency', 'Runs with a stall',
+    'Longest stall', 'Length of a run'], () => [
+    offlineRow('none', 'tenth-off/all-there'),
+    offlineRow('9', 'tenth-off/tenth-off'),
+    offlineRow('20, assumed to be the largest region', 'region-off/one-region'),
+    offlineRow('31', 'third-off/off-31'),
+  ]);
+  const tails = study('region-off/one-region').values(TAIL);
+  s.fill`ranged from ${whole(least(tails))} to ${whole(most(tails))} s`;
   const gaps = late('unhealthy').values(GAP, { set: 'late=32%', condition: 'calm' });
   s.fill`30 nodes that were 10 min late stalled finalization for ${minutes(least(gaps))} to ${minutes(most(gaps))} min`;
   s.claim('With 32 nodes offline, too few are left', study('third-off/off-32').never('block-rate'));

@@ -58,21 +58,21 @@ function verifyingEarlier(s) {
   const networks = ['calm', 'consensus-offline', 'forks'];
   const sets = [['shipped', 'None'], ['flag', '`--chunk-request-interval=100ms`, which exists today'],
     ['early', '`verify-when-certified`'], ['flag-and-early', 'Both']];
-  s.table(['Change', 'Healthy', 'Offline', 'Sending 2 s late, which causes forks'], () => sets.map(([set, label]) =>
-    [label, ...networks.map(network =>
-      `${hundredths(early.estimate(SEALED, set, network))} / ${tenths(early.estimate(TAIL, set, network))}`)]));
+  s.table(['Change', 'Healthy', 'Offline', 'Sending 2 s late, which causes forks', 'p99, healthy'],
+    () => sets.map(([set, label]) => [label,
+      ...networks.map(network => hundredths(early.estimate(SEALED, set, network))),
+      tenths(early.estimate(TAIL, set))]));
   s.fill`about ${tenths(-early.change(SEALED, 'early').value)} s, by`;
-  s.fill`from ${early.seeds} runs. In the last two columns, 10%`;
+  s.fill`in ${early.seeds} runs of ${whole(most(early.values('run-length')))} s. In two columns, 10%`;
   s.claim(`the median in all ${early.seeds} runs`,
     networks.every(network => early.change(SEALED, 'early', network).lower === early.seeds));
   const [healthy, ...others] = networks
     .map(network => reach(sets.map(([set]) => early.estimate(SEALED, set, network)), 0.1));
   s.fill`90% CIs lie within ${tenths(healthy)} s in a healthy network, and otherwise within ${tenths(most(others))} s`;
   const tails = networks.map(network => early.change(TAIL, 'early', network));
-  s.table(['', 'Healthy', 'Offline', 'Sending 2 s late'], () => [
-    ['Runs in which p99 fell', ...tails.map(change => `${change.lower} of ${change.pairs}`)],
-    ['Typical change of p99', ...tails.map(change => `${hundredths(change.value)} s`)],
-  ]);
+  const [calm, offline, forks] = tails;
+  s.fill`it lowered p99 in ${calm.lower} runs, typically by ${hundredths(-calm.value)} s`;
+  s.fill`lowered it in ${offline.lower} of them with offline nodes, and in ${forks.lower} with forks`;
   s.claim('The gains at p99 are inconclusive', tails.every(isInconclusive));
   const unverified = study('latency-budget/early-without-approvals');
   const saved = ['calm', 'all-nodes'].map(nodes => -unverified.change(SEALED, 'early', nodes).value);

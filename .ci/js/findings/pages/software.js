@@ -1,9 +1,9 @@
 // The findings on latency with new software.
 import {
-  common, hundredths, inTotal, least, most, percent, significant, tenths, unseenRisk, whole,
+  common, hundredths, inTotal, least, most, outOf, percent, significant, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
-import { FINAL, SEALED, gainOf } from './flags.js';
+import { FINAL, SEALED, gainOf, isInconclusive } from './flags.js';
 
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
@@ -99,10 +99,27 @@ function otherConditions(s) {
   s.claim('did not make more views fail',
     fresh.rows('changes.csv', { metric: 'lost-views' }).every(change => Number(change.value) <= 0));
   s.table(['Condition', 'Finality comes sooner by', 'Runs per case'], () => [...variantRows(), ...stressRows()]);
-  s.claim('speed up finality under stress too',
+  s.claim('speed up finality under most kinds of stress',
     stress.rows('changes.csv', { metric: FINAL }).every(change => Number(change.value) < 0));
+  longOutage(s);
   lostQuorum(s);
   evenShorterViews(s);
+}
+
+/** @param {Section} s */
+function longOutage(s) {
+  const one = study('latency/long-outage'), change = one.change(FINAL, 'proposed');
+  s.table(['Settings', 'Median time to finality (90% CI)', 'Runs with a stall', 'Runs that ended with sealing halted'],
+    () => [["flow-go's defaults", 'shipped'], ['The new-software set', 'proposed']].map(([label, set]) => [
+      label, hundredths.withInterval(one.estimate(FINAL, set), ' s'),
+      ...['finalization-stall', 'halt'].map(kind => outOf(one.symptom(kind, set)))]));
+  s.claim('but not while 25% of the consensus nodes stay offline', isInconclusive(change));
+  s.fill`The paired change is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
+  s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
+  const [usual, changed] = ['shipped', 'proposed'].map(set => one.values('longest-finality-gap', { set }));
+  s.claim('equally long with both settings', usual.every((gap, i) => Math.abs(gap - changed[i]) < 1));
+  s.fill`lasted up to ${tenths(most(usual) / 60)} min`;
+  s.given('25% of the consensus nodes offline for an hour', 'has 30 nodes, of which 20');
 }
 
 /** @param {Section} s */
@@ -128,7 +145,7 @@ function variantRows() {
 }
 
 const stressRows = () => [
-  ['quarter-offline', '25% of the consensus nodes are offline'],
+  ['quarter-offline', '25% of the consensus nodes are offline, for about 4 min'],
   ['slow-collectors', '20% of the collection nodes send 300 ms late'],
   ['slow-building', 'A leader needs 300 ms to build a block'],
   ['busy', 'Clients send 20 transactions per second, and nodes are slower'],
