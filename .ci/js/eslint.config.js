@@ -21,5 +21,5 @@ export default [
         ({ property, message: 'Text from scenario files must stay text: use append or textContent.' }))],
     },
   },
-  { files: ['**/js/findings/**/*.js'], languageOptions: { sourceType: 'module' } },
+  { files: ['**/js/{findings,schema}/**/*.js'], languageOptions: { sourceType: 'module' } },
 ];

@@ -35,12 +35,13 @@ internal sealed class BoundShape : Shape<double>
 
     public override string Expected => number.Expected;
 
-    public override string Allowed => number.Allowed;
+    public override string Allowed =>
+        "a number in the metric's unit, a duration such as 20s, or a percentage such as 5%";
 
     public static bool HasUnit(YamlNode node) =>
         node is YamlScalar { Text: var text } && Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z");
 
-    public override JsonObject Schema(bool isPartial) => number.Schema(isPartial);
+    public override JsonObject Schema(bool isPartial) => number.Schema(isPartial).Also(Spellings.Duration);
 
     public override double Read(YamlNode node) => number.Read(node);
 
@@ -128,12 +129,12 @@ public static class AmountFormat
     private static string Advice(MetricDefinition metric) =>
         $"write {metric.Name} for the {metric.Called}; 'flowsim schema' lists all metrics";
 
-    private static JsonObject Schema(string pattern) => new()
+    private static JsonObject Schema(string pattern) => new JsonObject
     {
         ["anyOf"] = new JsonArray(
             new JsonObject { ["type"] = "string", ["pattern"] = pattern },
             new JsonObject { ["type"] = "number", ["minimum"] = 0 }),
-    };
+    }.Also($"(?!-){Spellings.Duration}");
 
     private static long SignedMillionths(string text) =>
         (text[0] is '-' ? -1 : 1) * Quantity.WithUnit(text[0] is '-' or '+' ? text[1..] : text, Quantity.Shares, "1%");

@@ -99,7 +99,7 @@ internal sealed class BoundEndShape(Shape amount, bool isSide) : Shape<YamlNode>
         {
             ["anyOf"] = new JsonArray(amount.Schema(isPartial),
                 new JsonObject { ["type"] = "string", ["pattern"] = pattern }),
-        };
+        }.Also($"{(isSide ? "[-+]?" : "")}[0-9.,]+ *{Spellings.AnyCase("(?:pp|% *relative)")}");
     }
 
     public override YamlNode Read(YamlNode node)

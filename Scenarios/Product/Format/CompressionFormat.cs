@@ -21,7 +21,7 @@ internal static class CompressionFormat
         new ScalarShape<long?>("'auto', or a whole factor such as 20", ParseFactor, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(Factor.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
-        }),
+        }.Also($"{Spellings.Number}[kKM]? *[xX×]+")),
         "The factor by which operator time is compressed; 1 simulates every second. Default auto: the largest factor "
             + "that keeps downtime and detection short against the compressed intervals, and 1 for a rollout of less "
             + "than an hour.")

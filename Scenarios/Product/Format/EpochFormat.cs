@@ -160,7 +160,8 @@ public static class LengthFormat
     /// </summary>
     internal static readonly Shape<RunLength> Shape = new EitherShape<RunLength>("a run length such as 2m",
         new MappedShape<string, RunLength>(
-            new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)),
+            new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)
+                .Also($"{Spellings.Number}(?: ?[kKM])? *{Spellings.AnyCase("(?:view|epoch)s?")}")),
             (_, node) => Section.Read(Spelled((YamlScalar)node))), null, Section);
 
     /// <summary>

@@ -218,7 +218,8 @@ public static class WindowFormat
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
     public static readonly ScalarShape<Window> Shape = new(Expected, Parse,
-        () => new JsonObject { ["type"] = "string", ["pattern"] = Pattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = Pattern }
+            .Also($"{Spellings.Since}{Spellings.Duration}?"));
 
     /// <summary>Formats a period in scenario syntax.</summary>
     public static string Format(Window window) => GoDuration.Format(window.From - SimTime.Zero) + ".."

@@ -105,7 +105,8 @@ public static class Flags
             return new JsonObject
             {
                 ["anyOf"] = new JsonArray(text, new JsonObject { ["type"] = "array", ["items"] = text.DeepClone() }),
-            };
+            }.Also(@"[\s\S]*[-=][\s\S]*").Also(new JsonObject { ["type"] = "array", ["minItems"] = 1 },
+                new JsonObject { ["type"] = "object", ["minProperties"] = 1 });
         }
 
         public override YamlMapping Read(YamlNode node) => node.SaysNothing

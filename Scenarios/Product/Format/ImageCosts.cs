@@ -95,9 +95,9 @@ internal sealed class ImageCosts
             ? factor.Groups["n"].Value
             : null;
 
-    private static JsonObject ScalarSchema() => new()
+    private static JsonObject ScalarSchema() => new JsonObject
     {
         ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "string", ["pattern"] = @"^[0-9]+(\.[0-9]+)?x$" },
             Scalars.Duration(SimDuration.Zero, SimDuration.Zero).Schema(isPartial: false)),
-    };
+    }.Also("[0-9.,]+ *[xX×]|[xX×] *[0-9.,]+");
 }

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
+using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -12,15 +13,19 @@ public static class JsonSchema
     private static readonly Lazy<string> Formatted = new(() => TextOf(Document(), "") + "\n");
 
     /// <summary>The schema (draft 2020-12), with repeated parts in <c>$defs</c>.</summary>
-    public static JsonObject Document()
+    public static JsonObject Document() => LenientSchema.Of(Usual(ScenarioFormat.File));
+
+    /// <summary>The schema of a file with only the usual spelling of each value.</summary>
+    internal static JsonObject Usual(Shape file)
     {
         JsonObject schema = new()
         {
             ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
             ["title"] = "FlowSim scenarios",
         };
-        var shared = new SharedSchemas(ScenarioFormat.File.Schema(isPartial: false));
+        var shared = new SharedSchemas(file.Schema(isPartial: false));
         foreach ((string key, JsonNode? value) in shared.Root) schema[key] = value?.DeepClone();
+        schema["patternProperties"] = new JsonObject { [$"^{YamlText.SharedPrefix}"] = new JsonObject() };
         schema["$defs"] = shared.Definitions;
         return schema;
     }
@@ -93,7 +98,7 @@ internal sealed class SharedSchemas
         .Select(rule => $"\"{rule.Key}\":{rule.Value?.ToJsonString() ?? "null"}")) + "}";
 
     /// <summary>Copies a schema, applying a function to each direct subschema.</summary>
-    private static JsonObject Inside(JsonObject schema, string key, Func<JsonObject, string, JsonObject> replace)
+    public static JsonObject Inside(JsonObject schema, string key, Func<JsonObject, string, JsonObject> replace)
     {
         JsonObject copy = [];
         foreach ((string keyword, JsonNode? rule) in schema)

@@ -180,7 +180,7 @@ public static class MatrixName
         {
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["enum"] = new JsonArray("aws") },
-                new JsonObject { ["type"] = "string", ["pattern"] = PathPattern }),
+                PathSchema()),
         });
 
     /// <summary>
@@ -188,6 +188,9 @@ public static class MatrixName
     /// </summary>
     public static bool IsPath(string text) =>
         Regex.IsMatch(text, PathPattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+
+    internal static JsonObject PathSchema() => new JsonObject { ["type"] = "string", ["pattern"] = PathPattern }
+        .Also(new JsonObject { ["type"] = "string", ["pattern"] = Spellings.AnyCase(PathPattern) });
 }
 
 /// <summary>Round-trip times between regions.</summary>

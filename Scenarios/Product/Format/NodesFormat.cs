@@ -46,7 +46,7 @@ public static class NodesFormat
             ? text
             : throw new FormatException($"'{text}' is not a node list; write the path of a file ending in .csv, or "
                 + "counts such as { consensus: 94 }"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = MatrixName.PathPattern });
+        MatrixName.PathSchema);
 
     public static readonly Shape<WrittenNodes> Shape = new EitherShape<WrittenNodes>(
         "a mapping of roles to counts, or the path of a node list",

@@ -29,7 +29,8 @@ internal static class RestoreFormat
     /// <summary>Parses a backup age, or a range of ages.</summary>
     public static readonly Shape<(SimDuration Youngest, SimDuration Oldest)> Ages =
         new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
-            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" });
+            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" }
+                .Also($"(?:{Spellings.Since})?{Spellings.Duration}"));
 
     private static readonly Field<SimDuration> Every = new("every", Applies.Always, Interval,
         "Mean time between two restores of one node.", true);

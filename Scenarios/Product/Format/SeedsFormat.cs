@@ -16,7 +16,7 @@ public static class SeedsFormat
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["type"] = "integer", ["minimum"] = 0 },
                 new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+\.\.\d+$" }),
-        });
+        }.Also($"(?:[0-9]+(?:{Spellings.Dash}[0-9]+)?(?: *, *|$))+"));
 
     public static readonly Shape<IReadOnlyList<ulong>> Shape =
         new MappedShape<IReadOnlyList<IReadOnlyList<ulong>>, IReadOnlyList<ulong>>(
@@ -54,7 +54,7 @@ public static class SeedsFormat
 
     private static (ulong First, int Count) Range(string part, string text)
     {
-        Match match = Regex.Match(Keyboard.Typed(part), @"^([0-9]+)(?: *(?:-|\.{2,}| to ) *([0-9]+))?\z");
+        Match match = Regex.Match(Keyboard.Typed(part), $@"^([0-9]+)(?:{Spellings.Dash}([0-9]+))?\z");
         if (!match.Success) throw NoSeed(text);
         ulong first = Seed(match.Groups[1].Value, text);
         ulong last = match.Groups[2].Success ? Seed(match.Groups[2].Value, text) : first;

@@ -193,7 +193,7 @@ public static class RoleStopsFormat
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["type"] = "integer", ["minimum"] = 0 },
                 new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+\.\.\d+$" }),
-        });
+        }.Also($"[0-9]+{Spellings.Dash}[0-9]+"));
 
     private static readonly Field<Stretch> Collection = Of("collection");
 
@@ -215,7 +215,7 @@ public static class RoleStopsFormat
 
     private static Stretch FromText(string text)
     {
-        string[] ends = Regex.Split(Keyboard.Typed(text), @" *(?:-|\.{2,}| to ) *");
+        string[] ends = Regex.Split(Keyboard.Typed(text), Spellings.Dash);
         if (ends.Length > 2) ends = [text];
         var stretch = new Stretch(Number(ends[0], text), Number(ends[^1], text));
         return stretch.First <= stretch.Last

@@ -41,7 +41,7 @@ internal static class StudyWaveFormat
         {
             ["anyOf"] = new JsonArray(
                 Scalars.Whole(1, Most).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
-        }), Unbracketed), List, null);
+        }.Also(Wave.Schema(isPartial: false)).Also(".+,.+")), Unbracketed), List, null);
 
     private static WrittenWaves Unbracketed(string text, YamlNode node)
     {

@@ -202,7 +202,7 @@ public static class TuneFormat
     {
         public override string Expected => "a range such as 900ms..2s, or a list of values";
 
-        public override JsonObject Schema(bool isPartial) => new()
+        public override JsonObject Schema(bool isPartial) => new JsonObject
         {
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["type"] = "string", ["pattern"] = @"^.+\.\..+$" },
@@ -212,7 +212,7 @@ public static class TuneFormat
                     ["items"] = SweepFormat.Value.Schema(isPartial: false),
                     ["minItems"] = 2,
                 }),
-        };
+        }.Also(@".+\bto\b.+");
 
         public override YamlNode Read(YamlNode node) => node switch
         {

@@ -324,7 +324,10 @@ public static class OtherWorldFormat
     public static readonly Section<OtherWorld> Section = new("a model variant",
         [Name, Chance, .. Own, .. Merged, OverridesSets], Build)
     {
-        Others = new(OverrideLayer.OfVariant, OverrideLayer.EntryField, () => InputList.NamePattern),
+        Others = new(OverrideLayer.OfVariant, OverrideLayer.EntryField, () => InputList.NamePattern)
+        {
+            Removable = OverrideLayer.Removable,
+        },
         KeyAdvice = KeyHints.InLayer,
     };
 

@@ -78,12 +78,17 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>The advice for sweeps if only sets can vary this key; otherwise null.</summary>
     internal string? OnlyInSets { get; init; }
 
+    /// <summary>The default, if it is a word that means "not set"; otherwise null.</summary>
+    internal string? UnsetWord => Array.Find(Unset, word => word == Default);
+
+    /// <summary>Whether an empty value or list reads as if the key were omitted.</summary>
+    internal bool MayBeEmpty => !isRequired && shape.TakesNothing;
+
     /// <summary>
     /// Whether a value means "not set": a word such as <c>none</c> that is the key's default. The
     /// key then counts as omitted, but still overrides a lower configuration layer.
     /// </summary>
-    internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
-        && Unset.Contains(word) && word == Default
+    internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word } && word == UnsetWord
         && (word is not None || !shape.Takes(value));
 
     /// <summary>Whether a value is this key's empty list, which replaces the list of a lower layer.</summary>

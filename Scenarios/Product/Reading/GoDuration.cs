@@ -172,6 +172,21 @@ public static class TypedDuration
     private static readonly Regex Clock = new(@"^([0-9]+):([0-5][0-9])(?::([0-5][0-9](?:\.[0-9]+)?))?\z");
     private static readonly Regex Iso = new(@"^PT(?=[0-9])([0-9.]+H)?([0-9.]+M)?([0-9.]+S)?\z");
 
+    /// <summary>Each unit as a multiple of one of Go's, with its names.</summary>
+    private static readonly (string Unit, int Times, string[] Names)[] Units =
+    [
+        ("ns", 1, ["ns", "nanosecond", "nanoseconds"]),
+        ("us", 1, ["us", "µs", "μs", "microsecond", "microseconds"]),
+        ("ms", 1, ["ms", "msec", "msecs", "millis", "millisecond", "milliseconds"]),
+        ("s", 1, ["s", "sec", "secs", "second", "seconds"]),
+        ("m", 1, ["m", "min", "mins", "minute", "minutes"]),
+        ("h", 1, ["h", "hr", "hrs", "hour", "hours"]),
+        ("h", 24, ["d", "day", "days"]),
+        ("h", 7 * 24, ["w", "week", "weeks"]),
+    ];
+
+    internal static IEnumerable<string> UnitNames => Units.SelectMany(unit => unit.Names);
+
     /// <exception cref="FormatException">The text is invalid or ambiguous.</exception>
     public static SimDuration Parse(string text)
     {
@@ -231,16 +246,7 @@ public static class TypedDuration
     /// <summary>
     /// Converts a unit name to Go's unit and a multiplier. A capital M may mean months, so it is not converted.
     /// </summary>
-    private static (string Unit, int Times) Unit(string name) => (name is "M" ? name : name.ToLowerInvariant()) switch
-    {
-        "ns" or "nanosecond" or "nanoseconds" => ("ns", 1),
-        "us" or "µs" or "μs" or "microsecond" or "microseconds" => ("us", 1),
-        "ms" or "msec" or "msecs" or "millis" or "millisecond" or "milliseconds" => ("ms", 1),
-        "s" or "sec" or "secs" or "second" or "seconds" => ("s", 1),
-        "m" or "min" or "mins" or "minute" or "minutes" => ("m", 1),
-        "h" or "hr" or "hrs" or "hour" or "hours" => ("h", 1),
-        "d" or "day" or "days" => ("h", 24),
-        "w" or "week" or "weeks" => ("h", 7 * 24),
-        _ => (name, 1),
-    };
+    private static (string Unit, int Times) Unit(string name) =>
+        Units.Where(one => name is not "M" && one.Names.Contains(name.ToLowerInvariant()))
+            .Select(one => (one.Unit, one.Times)).FirstOrDefault((name, 1));
 }

@@ -7,6 +7,11 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>The parsers and schemas of the scenario format's scalar values.</summary>
 public static class Scalars
 {
+    private static readonly string[] Yes = ["true", "yes", "on", "y", "t", "1"];
+    private static readonly string[] No = ["false", "no", "off", "n", "f", "0"];
+
+    internal static IEnumerable<string> TruthWords => Yes.Concat(No);
+
     public static ScalarShape<SimDuration> Duration(SimDuration least, SimDuration most) => new(
         "a duration such as 800ms", text => InRange(text, Typed(text, most), least, most),
         () => new JsonObject
@@ -14,7 +19,7 @@ public static class Scalars
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["type"] = "string", ["pattern"] = GoDuration.Pattern },
                 new JsonObject { ["const"] = 0 }),
-        },
+        }.Also(Spellings.Duration),
         $"a duration, {Short(least)} to {Short(most)}", GoDuration.Format);
 
     public static ScalarShape<long> Whole(long least, long most) => new(
@@ -28,7 +33,7 @@ public static class Scalars
     {
         ScalarShape<long> whole = Whole(0, most);
         return new(whole.Expected, text => whole.Parse(Regex.Replace(text, "^[vV](?=[0-9])", "")),
-            () => whole.Schema(isPartial: false), whole.Allowed, whole.TextOf);
+            () => whole.Schema(isPartial: false).Also($"[vV]{Spellings.Number}"), whole.Allowed, whole.TextOf);
     }
 
     public static ScalarShape<double> Real(double least, double most) => new(
@@ -59,14 +64,15 @@ public static class Scalars
             var share => throw new FormatException(
                 FormattableString.Invariant($"'{text}' has no unit; write {share:0.####}%")),
         },
-        () => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+(\.\d+)?%$" },
+        () => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+(\.\d+)?%$" }.Also(Spellings.Percent),
         write: share => string.Create(CultureInfo.InvariantCulture, $"{share / 10_000m:0.####}%"));
 
     /// <summary>A size such as 20kB.</summary>
     public static readonly ScalarShape<long> Size = new(
         "a size such as 20kB",
         text => InRange(text, Quantity.WithUnit(text, Quantity.Bytes, "20kB"), 1_000_000_000, "1000MB"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+(\.\d+)?(B|kB|MB|KiB|MiB)$" },
+        () => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+(\.\d+)?(B|kB|MB|KiB|MiB)$" }
+            .Also($@"\+?{Numeral.Pattern} *{Spellings.AnyCase("(?:(?:k|m|g)?i?(?:b|bytes?)|k|m|g)")}"),
         write: bytes => bytes % 1_000 == 0 ? $"{bytes / 1_000}kB" : $"{bytes}B");
 
     /// <summary>A bandwidth such as 1Gbps; <c>unlimited</c> reads as zero.</summary>
@@ -76,14 +82,15 @@ public static class Scalars
         {
             ["type"] = "string",
             ["pattern"] = @"^(unlimited|\d+(\.\d+)?(bps|kbps|Mbps|Gbps))$",
-        });
+        }.Also($@"{Spellings.AnyCase("unlimited")}|\+?{Numeral.Pattern} *"
+            + Spellings.AnyCase("(?:(?:k|m|g|t)?(?:b|bits?|bytes?)|k|m|g|t)(?:ps|/s|/sec|/second)?")));
 
     /// <summary>True or false, in any spelling of YAML and of Go's flags.</summary>
     public static readonly ScalarShape<bool> Truth = new(
         "true or false", text => Keyboard.Typed(text).ToLowerInvariant() switch
         {
-            "true" or "yes" or "on" or "y" or "t" or "1" => true,
-            "false" or "no" or "off" or "n" or "f" or "0" => false,
+            var word when Yes.Contains(word) => true,
+            var word when No.Contains(word) => false,
             _ => throw new FormatException($"'{text}' is not a boolean; allowed: true, false"),
         },
         () => new JsonObject { ["type"] = "boolean" }, write: isSo => isSo ? "true" : "false");
@@ -103,7 +110,7 @@ public static class Scalars
             ? text
             : throw new FormatException($"'{text}' is not a valid name; start with a letter or digit, and use at most "
                 + "100 characters and none of | < > = \" ` \\"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = LabelPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = Spellings.Portable(LabelPattern) });
 
     /// <summary>The name of a node operator: a <see cref="Label"/> that may contain quotes.</summary>
     internal static readonly ScalarShape<string> Operator = new(
@@ -111,7 +118,7 @@ public static class Scalars
             ? text
             : throw new FormatException($"'{text}' is not a valid operator name; start with a letter, digit or quote, "
                 + "and use at most 100 characters and none of | < > = ` \\"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = OperatorPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = Spellings.Portable(OperatorPattern) });
 
     /// <summary>
     /// A name that is safe in file names and commands: <c>Longer timeout</c> reads as <c>longer-timeout</c>.
@@ -120,7 +127,7 @@ public static class Scalars
         "a name such as view-time", text => Slug(WithinLimit(text)) ?? throw new FormatException(
             $"'{text}' is not a valid name; use letters and digits, with single hyphens or dots between them, as in "
             + "view-time or 1.5s"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = SlugPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = SlugPattern }.Also(AnyWords));
 
     /// <summary>The name of a parameter set. It never appears in a file name, so any name that a sweep generates is
     /// allowed: <c>70%</c>, <c>600ms+KI=0.06</c>.</summary>
@@ -129,7 +136,7 @@ public static class Scalars
             ? text.Trim()
             : throw new FormatException($"'{text}' is not a valid set name; start with a letter or digit, and use "
                 + "only letters, digits, spaces and - . _ % + = ( ) /")),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern }.Also(AnyWords));
 
     /// <summary>
     /// The name of a strategy under a scenario's <c>grid</c> key. It follows the rules for set names but forbids '+',
@@ -140,7 +147,7 @@ public static class Scalars
             ? SetName.Parse(text.Trim())
             : Slug(WithinLimit(text)) ?? throw new FormatException($"'{text}' is not a valid name; start with a letter "
                 + "or digit, and use only letters, digits, spaces and - . _ % = ( ) /"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern }.Also(AnyWords));
 
     /// <summary>
     /// The name of a scenario condition, or of an alternative to a model assumption. It may contain dots.
@@ -150,7 +157,7 @@ public static class Scalars
             ? Kebab(text, "-.")
             : throw new FormatException($"'{text}' is not a valid name; use at most 40 letters and digits, with "
                 + "single hyphens or dots between them, as in north-america or 0.5ms"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = LevelPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = LevelPattern }.Also("(?=.{1,40}$)" + AnyWords));
 
     /// <summary>A model variant, given by its conditions and changed assumptions:
     /// <c>tenth-away,placement=north-america</c>.</summary>
@@ -159,7 +166,7 @@ public static class Scalars
             ? text
             : throw new FormatException($"'{text}' is not a model variant; write a condition name or "
                 + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = WorldPattern });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = Spellings.Portable(WorldPattern) });
 
     /// <summary>The reference documentation lists a key's allowed words only up to this count.</summary>
     private const int MostListed = 15;
@@ -175,6 +182,9 @@ public static class Scalars
     private const string Word = @"[\p{Ll}\p{Lo}\p{Lm}\p{Nd}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{Nd}]*";
 
     private const string Words = $"{Word}([-.]{Word})*";
+
+    /// <summary>Matches the texts that <see cref="Kebab"/> turns into <see cref="Words"/>.</summary>
+    private const string AnyWords = @"[\p{L}\p{Nd}](?:[\p{L}\p{M}\p{Nd}]|[-_. /][\p{L}\p{Nd}])*";
 
     private const string SlugPattern = $"^{Words}$";
 

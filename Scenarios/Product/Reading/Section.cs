@@ -40,30 +40,11 @@ public sealed class Section<T>(
 
     public override JsonObject Schema(bool isPartial)
     {
-        JsonObject properties = [];
-        JsonArray required = [];
-        JsonArray either = [];
-        foreach (Field field in fields)
-        {
-            JsonObject schema = field.Shape.Schema(isPartial);
-            schema["description"] = field.Description;
-            properties[field.Key] = schema;
-            if (field is { IsRequired: true, Unless: [] }) required.Add((JsonNode)field.Key);
-            if (field is { IsRequired: true, Unless: [_, ..] }) either.Add((JsonNode)AnyOf(field));
-        }
-
-        JsonObject whole = new()
-        {
-            ["type"] = "object",
-            ["additionalProperties"] = false,
-            ["properties"] = properties,
-        };
-        if (Others is not null) whole["patternProperties"] = new JsonObject { [Others.Pattern()] = new JsonObject() };
-        if (required.Count > 0 && !isPartial) whole["required"] = required;
-        if (either.Count > 0 && !isPartial) whole["allOf"] = either;
+        JsonObject schema = SectionSchema.Of(fields, Others, isPartial);
         bool mayLackChoice = isPartial || IsChoiceOptional;
-        if (exactlyOne.Count > 0) whole[mayLackChoice ? "anyOf" : "oneOf"] = Choices(mayLackChoice);
-        return whole;
+        if (exactlyOne.Count > 0)
+            schema[mayLackChoice ? "anyOf" : "oneOf"] = SectionSchema.Choices(exactlyOne, mayLackChoice);
+        return schema;
     }
 
     /// <summary>Reads a complete section.</summary>
@@ -246,7 +227,7 @@ public sealed class Section<T>(
             : mapping;
 
     private bool IsEmpty(YamlEntry entry) =>
-        entry.Value.SaysNothing && FieldOf(entry.Key) is { IsRequired: false, Shape.TakesNothing: true };
+        entry.Value.SaysNothing && FieldOf(entry.Key) is { MayBeEmpty: true };
 
     /// <summary>
     /// Suggests the missing key for a bare value where a section is expected, as in <c>duration: 300s</c>.
@@ -307,39 +288,6 @@ public sealed class Section<T>(
         return false;
     }
 
-    private static JsonObject AnyOf(Field needed) => new()
-    {
-        ["anyOf"] = new JsonArray([.. needed.Unless.Prepend(needed.Key).Select(path => Requiring(path.Split('.')))]),
-    };
-
-    /// <param name="path">A key, and any keys that an entry of its list must have.</param>
-    private static JsonObject Requiring(string[] path)
-    {
-        JsonObject schema = new() { ["required"] = new JsonArray(path[0]) };
-        if (path.Length > 1)
-            schema["properties"] = new JsonObject { [path[0]] = new JsonObject { ["items"] = Requiring(path[1..]) } };
-        return schema;
-    }
-
-    private JsonArray Choices(bool orNone)
-    {
-        JsonArray choices = [];
-        foreach (Field field in exactlyOne)
-        {
-            JsonArray others = [];
-            foreach (Field other in exactlyOne)
-            {
-                if (other != field) others.Add((JsonNode)new JsonObject { ["required"] = new JsonArray(other.Key) });
-            }
-
-            JsonObject choice = orNone ? [] : new() { ["required"] = new JsonArray(field.Key) };
-            if (others.Count > 0) choice["not"] = new JsonObject { ["anyOf"] = others };
-            choices.Add((JsonNode)choice);
-        }
-
-        return choices;
-    }
-
     private static List<Shape> ShapesOf(IReadOnlyList<Field> of)
     {
         List<Shape> shapes = [];
@@ -362,4 +310,8 @@ public sealed class Section<T>(
 /// <param name="FieldOf">The field of a key that then remains; null if the key is unknown.</param>
 /// <param name="Pattern">Matches all these keys, for editors.</param>
 internal sealed record OtherKeys(
-    Func<YamlMapping, YamlMapping> Nest, Func<string, Field?> FieldOf, Func<string> Pattern);
+    Func<YamlMapping, YamlMapping> Nest, Func<string, Field?> FieldOf, Func<string> Pattern)
+{
+    /// <summary>The section's own lists that <see cref="Nest"/> empties for the word <c>none</c>.</summary>
+    public IReadOnlyList<string> Removable { get; init; } = [];
+}

@@ -8,6 +8,9 @@ namespace FlowSim.Scenarios.Reading;
 /// <remarks>Uses parser events, since only they carry exact positions.</remarks>
 public sealed class YamlText
 {
+    /// <summary>Top-level keys that begin with this only hold shared anchors, as in Docker Compose.</summary>
+    internal const string SharedPrefix = "x-";
+
     private const int DeepestNesting = 30;
     private const int MostMerged = 100_000;
 
@@ -60,8 +63,7 @@ public sealed class YamlText
             : root;
     }
 
-    /// <summary>Top-level keys that begin with <c>x-</c> only hold shared anchors, as in Docker Compose.</summary>
-    private static bool IsShared(YamlEntry entry) => entry.Key.Text.StartsWith("x-", StringComparison.Ordinal);
+    private static bool IsShared(YamlEntry entry) => entry.Key.Text.StartsWith(SharedPrefix, StringComparison.Ordinal);
 
     private YamlNode Node()
     {

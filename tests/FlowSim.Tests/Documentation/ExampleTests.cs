@@ -164,7 +164,7 @@ public sealed class ExampleTests
     }
 
     /// <summary>The example as a file: as it is, or as keys laid into a scenario.</summary>
-    private static string Whole(string text)
+    internal static string Whole(string text)
     {
         if (text.StartsWith("format:", StringComparison.Ordinal) || text.StartsWith('#')) return text;
         IEnumerable<string> missing = Usual.Where(usual => !Regex.IsMatch(text, $"(?m)^{usual.Key}:"))

@@ -14,7 +14,7 @@ internal sealed class EditedWorlds
 {
     private const string Items = "[]";
 
-    private readonly SchemaKeys schema = new(JsonNode.Parse(JsonSchema.Text())!.AsObject());
+    private readonly SchemaKeys schema = new(SchemaTests.Usual);
     private readonly Random random;
     private readonly EdgeValues values;
     private readonly JsonObject[] worlds;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Reflection;
-using System.Text.Json.Nodes;
 
 namespace FlowSim.Tests.Released;
 
@@ -15,7 +14,7 @@ internal static class Surface
 
     private static IEnumerable<string> Collect()
     {
-        (HashSet<string> keys, HashSet<string> values) = Release.Allowed(JsonNode.Parse(JsonSchema.Text())!.AsObject());
+        (HashSet<string> keys, HashSet<string> values) = Release.Allowed(Scenarios.SchemaTests.Usual);
         return ((IEnumerable<string>)[
             .. CommandLine.Verbs.Subcommands.Where(verb => !verb.Hidden).SelectMany(Of),
             .. ExitCode.All.Select(code => FormattableString.Invariant($"exit {code.Code}")),

@@ -41,6 +41,9 @@ internal static class OverrideLayer
         WorldFormat.Pipeline, WorldFormat.Processing, .. Surroundings, State, Upgrade, SetConfigFormat.InSet,
     ];
 
+    /// <summary>The lists that a layer removes with <c>none</c>, as with <c>[]</c>.</summary>
+    public static IReadOnlyList<string> Removable => [Faults.Key, Liars.Key];
+
     private static string Parameters => WorldFormat.Parameters.Key;
 
     private static string Nodes => WorldFormat.Nodes.Key;
@@ -110,7 +113,7 @@ internal static class OverrideLayer
         foreach (YamlEntry entry in written.Entries)
         {
             string key = entry.Key.Text;
-            if (entry is { Key.Text: "faults" or "liars", Value: YamlScalar { Text: Field.None } })
+            if (entry.Value is YamlScalar { Text: Field.None } && Removable.Contains(key))
                 written = written.With(key, new YamlList(entry.Value.At, []));
             if (section.Fields.Any(field => field.Key == key)) continue;
             if (InputList.Called(key) is { } input && input.Root != State) named.Add((entry, input));

@@ -95,7 +95,10 @@ public static class SetFormat
         [Name, Description, .. ParameterFormat.Written.Union(OverrideLayer.Inputs)], Build)
     {
         Others = new(OverrideLayer.OfSet, OverrideLayer.EntryField,
-            () => $"{InputList.NamePattern}|^(nodes|parameters)$"),
+            () => $"{InputList.NamePattern}|^(nodes|parameters)$")
+        {
+            Removable = OverrideLayer.Removable,
+        },
         KeyAdvice = KeyHints.InSet,
     };
 

@@ -144,8 +144,7 @@ internal sealed class SetTable
 
         public override JsonObject Schema(bool isPartial) => new()
         {
-            ["anyOf"] = new JsonArray(list.Schema(isPartial),
-                new JsonObject { ["type"] = "string", ["pattern"] = MatrixName.PathPattern }),
+            ["anyOf"] = new JsonArray(list.Schema(isPartial), MatrixName.PathSchema()),
         };
 
         public override IReadOnlyList<WrittenSet> Read(YamlNode node) => list.Read(node);

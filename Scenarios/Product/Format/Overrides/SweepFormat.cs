@@ -23,7 +23,7 @@ public static class SweepFormat
     {
         ["anyOf"] = new JsonArray(
             Scalars.OneOf("a parameter", [.. InputList.All.Where(one => one.Refusal is null)
-                .SelectMany(one => one.Names)]).Schema(isPartial: false),
+                .SelectMany(one => one.Names)]).Schema(isPartial: false).Also(Spellings.Words(InputList.Names)),
             new JsonObject { ["type"] = "string", ["pattern"] = InputList.NamePattern }),
     });
 

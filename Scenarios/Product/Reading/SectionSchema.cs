@@ -1,0 +1,93 @@
+using System.Text.Json.Nodes;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Builds the JSON Schema of a <see cref="Section{T}"/>.</summary>
+internal static class SectionSchema
+{
+    /// <param name="fields">The section's keys.</param>
+    /// <param name="others">The keys that it takes beside them.</param>
+    /// <param name="isPartial">Whether it may leave out what a lower layer gives.</param>
+    public static JsonObject Of(IReadOnlyList<Field> fields, OtherKeys? others, bool isPartial)
+    {
+        JsonObject properties = [];
+        JsonArray required = [];
+        JsonArray either = [];
+        foreach (Field field in fields)
+        {
+            JsonObject schema = field.Shape.Schema(isPartial);
+            if (Omissions(field, others) is { Count: > 0 } values) schema.Also(new JsonObject { ["enum"] = values });
+            schema["description"] = field.Description;
+            properties[field.Key] = schema;
+            if (field is { IsRequired: true, Unless: [] }) required.Add((JsonNode)field.Key);
+            if (field is { IsRequired: true, Unless: [_, ..] }) either.Add((JsonNode)AnyOf(field));
+        }
+
+        JsonObject whole = new()
+        {
+            ["type"] = "object",
+            ["additionalProperties"] = false,
+            ["properties"] = properties,
+        };
+        if (others is not null)
+        {
+            // Strict validators reject a pattern that also matches a listed key.
+            string pattern = $"^(?!(?:{string.Join('|', fields.Select(field => field.Key))})$).*(?:{others.Pattern()})";
+            whole["patternProperties"] = new JsonObject { [pattern] = new JsonObject() };
+        }
+
+        if (required.Count > 0 && !isPartial) whole["required"] = required;
+        if (either.Count > 0 && !isPartial) whole["allOf"] = either;
+        return whole;
+    }
+
+    /// <summary>One alternative for each of the mutually exclusive keys.</summary>
+    public static JsonArray Choices(IReadOnlyList<Field> exactlyOne, bool orNone)
+    {
+        JsonArray choices = [];
+        foreach (Field field in exactlyOne)
+        {
+            JsonArray others = [];
+            foreach (Field other in exactlyOne)
+            {
+                if (other != field) others.Add((JsonNode)new JsonObject { ["required"] = new JsonArray(other.Key) });
+            }
+
+            JsonObject choice = orNone ? [] : new() { ["required"] = new JsonArray(field.Key) };
+            if (others.Count > 0) choice["not"] = new JsonObject { ["anyOf"] = others };
+            choices.Add((JsonNode)choice);
+        }
+
+        return choices;
+    }
+
+    /// <summary>The values that say that a key has nothing.</summary>
+    private static JsonArray Omissions(Field field, OtherKeys? others)
+    {
+        JsonArray values = field.MayBeEmpty ? new(null, new JsonArray()) : [];
+        string? word = others?.Removable.Contains(field.Key) is true ? Field.None : field.UnsetWord;
+        if (word is not null) values.Add((JsonNode)word);
+        return values;
+    }
+
+    private static JsonObject AnyOf(Field needed) => new()
+    {
+        ["anyOf"] = new JsonArray([.. needed.Unless.Prepend(needed.Key).Select(path => Requiring(path.Split('.')))]),
+    };
+
+    /// <param name="path">A key, and any keys that an entry of its list must have.</param>
+    private static JsonObject Requiring(string[] path)
+    {
+        JsonObject schema = new() { ["type"] = "object", ["required"] = new JsonArray(path[0]) };
+        if (path.Length == 1) return schema;
+
+        // Only a list in brackets is searched; the other forms pass.
+        JsonObject list = new()
+        {
+            ["if"] = new JsonObject { ["type"] = "array" },
+            ["then"] = new JsonObject { ["type"] = "array", ["contains"] = Requiring(path[1..]) },
+        };
+        schema["properties"] = new JsonObject { [path[0]] = list };
+        return schema;
+    }
+}

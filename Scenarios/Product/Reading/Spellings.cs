@@ -1,0 +1,78 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>The spellings that the parsers accept besides the usual ones, as patterns of JSON Schema.</summary>
+/// <remarks>
+/// A shape's schema has its usual forms, which editors offer and quote in errors, and lists any others under
+/// <see cref="Keyword"/>. A pattern must mean the same in .NET and in JavaScript's Unicode mode: no flags, <c>\z</c> or
+/// needless escapes.
+/// </remarks>
+internal static class Spellings
+{
+    /// <summary>The annotation with a schema's other forms. The schema for editors has them as alternatives.</summary>
+    public const string Keyword = "x-also";
+
+    public const string Number = $@"[-+]?{Numeral.Pattern}\.?(?:[eE][-+]?[0-9]+)?";
+
+    /// <summary>What separates the ends of a range of whole numbers.</summary>
+    public const string Dash = @" *(?:-|\.{2,}| to ) *";
+
+    /// <summary>What <see cref="Nearest.Same"/> ignores.</summary>
+    private const string Punctuation = @"[\W_]*";
+
+    /// <summary>Matches any text that <see cref="Keyboard.Typed"/> rewrites, which only the parser can judge.</summary>
+    private const string Typography = @"[\t\u00a0«»\u2000-\u205f\u2212\u3000\ufeff-\uff5e]|^[\s""']|\s$";
+
+    public static string Percent { get; } = $@"\+?{Numeral.Pattern} *(?:%|{AnyCase("per ?cent|pct")})";
+
+    /// <summary>Everything that <see cref="TypedDuration"/> parses.</summary>
+    public static string Duration { get; } =
+        $@"(?:[-+]?(?:0|(?:{Numeral.Pattern}\.? *(?!M(?![A-Za-z])){Words(TypedDuration.UnitNames, "")}"
+        + @"(?: +and +|[, ]*))+)|PT(?:[0-9.]+[HMS])+|[0-9]+:[0-5][0-9]:[0-5][0-9](?:\.[0-9]+)?)";
+
+    /// <summary>The start of a period and its separator. The start may leave its unit to the end.</summary>
+    public static string Since { get; } =
+        $@"(?:{Duration}|{Number}) *(?:\.{{2,}}|-|{AnyCase("to|until|till")}) *";
+
+    /// <summary>Adds other forms to a schema.</summary>
+    public static JsonObject Also(this JsonObject schema, params IEnumerable<JsonObject> forms)
+    {
+        if (schema[Keyword] is not JsonArray all) schema[Keyword] = all = [];
+        foreach (JsonObject form in forms) all.Add((JsonNode)form);
+        return schema;
+    }
+
+    /// <summary>Adds the texts that match a pattern as a whole.</summary>
+    public static JsonObject Also(this JsonObject schema, string pattern) => schema.Also(Text(pattern));
+
+    /// <summary>The schema of the texts that match a pattern as a whole.</summary>
+    public static JsonObject Text(string pattern) =>
+        new() { ["type"] = "string", ["pattern"] = $"^(?:{pattern})$|{Typography}" };
+
+    /// <summary>Makes a pattern ignore case. It may have no letter in a class or an escape.</summary>
+    public static string AnyCase(string pattern) =>
+        Regex.Replace(pattern, "[A-Za-z]", letter =>
+            $"[{letter.Value.ToLowerInvariant()}{letter.Value.ToUpperInvariant()}]");
+
+    /// <summary>Matches one of some names in any case, with any punctuation around its words.</summary>
+    public static string Words(IEnumerable<string> names) => Punctuation + Words(names, Punctuation);
+
+    /// <summary>Translates a parser's pattern to JavaScript, whose <c>\w</c> has only ASCII letters.</summary>
+    /// <param name="pattern">It may have <c>\w</c> only inside a class.</param>
+    public static string Portable(string pattern) =>
+        pattern.Replace(@"\z", "$").Replace(@"\w", @"\p{L}\p{Mn}\p{Nd}\p{Pc}");
+
+    private static string Words(IEnumerable<string> names, string separator) => Tree(
+        names.Select(name => Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)
+            .ToArray()), separator);
+
+    /// <summary>Names that begin with the same word share it, which keeps the pattern short.</summary>
+    private static string Tree(IEnumerable<string[]> names, string separator)
+    {
+        string[] branches = [.. names.GroupBy(words => words.FirstOrDefault(), words => words.Skip(1).ToArray())
+            .Select(same => same.Key is null ? "" : AnyCase(same.Key) + separator + Tree(same, separator))];
+        return branches is [var only] ? only : $"(?:{string.Join('|', branches)})";
+    }
+}
