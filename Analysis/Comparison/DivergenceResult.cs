@@ -22,6 +22,12 @@ public sealed record DivergenceResult(
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
+    /// <summary>Those of the <see cref="Assumptions"/> that the answer has under that heading.</summary>
+    internal IReadOnlyList<string> Summarized { get; init; } = [];
+
+    /// <summary>The other assumptions, for the details.</summary>
+    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(Summarized);
+
     /// <summary>When the new rules are planned to take effect; null unless the scenario is an upgrade study.</summary>
     public SimTime? PlannedActivation { get; init; }
 
@@ -47,29 +53,6 @@ public sealed record DivergenceResult(
             needFirstStarts))])
         { Networks = [.. arms.Select(arm => NetworkSize.From(arm.Nodes ?? nodes)).Distinct()] };
     }
-}
-
-/// <summary>The runs of one arm: a strategy, grid cell or parameter set under comparison.</summary>
-/// <param name="Name">The arm's name in reports.</param>
-/// <param name="Runs">The runs that have a result.</param>
-/// <param name="Planned">The number of planned runs.</param>
-/// <param name="Drawback">A known disadvantage, independent of the runs; null for none.</param>
-public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
-{
-    /// <summary>The arm's nodes, if a condition overrides the scenario's nodes.</summary>
-    public IReadOnlyList<NodeSpec>? Nodes { get; init; }
-
-    /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
-    public IReadOnlyList<RunSpec> Plans { get; init; } = [];
-
-    /// <summary>What the formula for an exposed start's risk needs; null where that formula does not hold.</summary>
-    internal RealChange? Change { get; init; }
-
-    /// <summary>The name without the condition.</summary>
-    internal string OwnName { get => field ?? Name; init; }
-
-    /// <summary>Its cell of a sweep; empty without one.</summary>
-    internal string Cell { get; init; } = "";
 }
 
 /// <summary>How often nodes diverged under one strategy, grid cell or parameter set.</summary>

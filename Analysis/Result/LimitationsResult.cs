@@ -68,6 +68,12 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// <summary>The name of each set's mechanism.</summary>
     internal Dictionary<string, string> MechanismOf { get; init; } = [];
 
+    /// <summary>Those of the <see cref="Assumptions"/> that the answer has under that heading.</summary>
+    internal IReadOnlyList<string> Summarized { get; init; } = [];
+
+    /// <summary>The other assumptions, for the details.</summary>
+    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(Summarized);
+
     /// <summary>
     /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
     /// </summary>

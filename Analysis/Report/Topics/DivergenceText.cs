@@ -145,7 +145,7 @@ public static class DivergenceText
             yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
         if (hasKinds && !DivergenceTable.HasRates(result))
             yield return "Counts only: a rate with a confidence interval takes more seeds.";
-        foreach (string assumption in result.Assumptions) yield return assumption;
+        foreach (string assumption in result.OtherAssumptions) yield return assumption;
     }
 
     /// <summary>Notes on risks that the runs did not observe.</summary>

@@ -29,7 +29,7 @@ internal static class LimitationsText
             Notes =
             [
                 $"Goals: {string.Join("; ", Goals.Select(goal => $"({goal.Number}) {goal.Text}"))}.",
-                .. result.Assumptions,
+                .. result.OtherAssumptions,
             ],
         };
     }

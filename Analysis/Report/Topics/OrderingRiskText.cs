@@ -41,7 +41,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             Minor = [.. WithoutGain(screening)],
             Caveats = Truncation().Select(text => ("period", (Prose?)text)),
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(), .. CommonNotes(result), .. first.Assumptions],
+            Notes = [.. Notes(), .. CommonNotes(result), .. first.OtherAssumptions],
         };
     }
 

@@ -73,7 +73,7 @@ public static class RareCauseText
                 .Select(stratum => Table(result, stratum, strategies))],
             Caveats = first.Compression is { } time ? [("time", CompressionText.Notes(time).First())] : [],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(result), .. first.Assumptions],
+            Notes = [.. Notes(result), .. first.OtherAssumptions],
         };
     }
 

@@ -324,7 +324,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>
     /// Whether the run was generated from an <c>upgrade-study</c>; always false for a run read from a baseline file.
     /// </summary>
-    internal bool IsOfStudy => Planned?.Scenario.StudyAssumptions.Count > 0;
+    internal bool IsOfStudy => Planned?.Scenario.IsStudy is true;
 
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     internal PlannedRun? Planned { get; private init; }

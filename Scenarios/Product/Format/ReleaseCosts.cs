@@ -25,18 +25,6 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp))
             .With(WrittenSwitches ?? Yaml.Mapping());
 
-    /// <summary>Describes the release's times and switches, in sentences.</summary>
-    public IEnumerable<string> Assumptions
-    {
-        get
-        {
-            if (Switches is { Entries.Count: > 0 }) yield return $"It sets {OwnSwitchesFormat.TextOf(Switches)}.";
-            if (Processing is not null) yield return $"Its processing times: {Processing.Text}.";
-            if (WrittenStartUp is not null)
-                yield return $"Its start-up adds {FlowText.Inner(WrittenStartUp)} of downtime.";
-        }
-    }
-
     public static ReleaseCosts Of(Values at) => new(
         at.Or(ImageFormat.Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
         at.Or(ImageFormat.StartUp, null!), at.Node(ImageFormat.StartUp))

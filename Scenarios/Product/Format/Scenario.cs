@@ -77,8 +77,14 @@ public sealed record Scenario
     /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
     internal IReadOnlyList<Analysis.Result.Premise> StudyPremises { get; init; } = [];
 
-    /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
+    /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
+
+    /// <summary>Those of the <see cref="StudyAssumptions"/> that an answer has under Assumptions.</summary>
+    internal IReadOnlyList<string> StudySummary { get; init; } = [];
+
+    /// <summary>Whether it is an <c>upgrade-study</c>. A stored plan has the scenario's file, which says so.</summary>
+    internal bool IsStudy { get; init; }
 
     /// <summary>The scenario's YAML after expanding its <c>upgrade-study</c>; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }

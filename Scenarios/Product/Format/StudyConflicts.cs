@@ -4,11 +4,11 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
 /// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
-/// <param name="Assumptions">What the study assumes, in sentences.</param>
+/// <param name="Details">What it assumes beyond its <see cref="Premises"/>, in paragraphs.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
-    YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation)
+    YamlMapping Scenario, IReadOnlyList<string> Details, IReadOnlyList<string> Notes, SimTime Activation)
 {
     /// <summary>The study's arms: one per generated set or grid cell, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];

@@ -252,7 +252,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             CommaNotes = commas,
             Inputs = new WrittenInputs(unexpanded, text.Expanded?.Source?.Sets ?? unexpanded.Sets,
                 usesPlacement: resolver.List?.Nodes.Any(node => node.Region is null) ?? true),
-            StudyAssumptions = text.Expanded?.Assumptions ?? [],
+            IsStudy = text.Expanded is not null,
             Caveats = text.Expanded?.Caveats ?? [],
             StudyPremises = text.Expanded?.Premises ?? [],
             Expansion = text.Expanded?.Scenario,
@@ -336,7 +336,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             else RefuseWorld(met with { Sets = [set] });
         }
 
-        return scenario;
+        return text.Expanded is { } study ? ScenarioPremises.Described(scenario, study.Details) : scenario;
     }
 
     private static void RefuseWorld(Scenario scenario)

@@ -43,8 +43,9 @@ internal static class DivergenceEvaluation
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
             PlannedActivation = scenario.StudyActivation,
-            Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
+            Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
                 : AssumptionsOf([.. sets.Select(set => set.First().Run)], "Assumes"),
+            Summarized = scenario.StudySummary,
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;

@@ -25,7 +25,10 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
             (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
         on.Scenario.StudyAssumptions)
-    { MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]) };
+    {
+        MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
+        Summarized = on.Scenario.StudySummary,
+    };
 
     private MechanismResult Of(OrderingArm arm)
     {

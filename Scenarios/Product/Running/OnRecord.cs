@@ -199,7 +199,7 @@ public sealed partial record OnRecord(
 
     /// <summary>Whether the scenario is an <c>upgrade-study</c>, whose reports omit the tables of process starts.
     /// </summary>
-    internal bool IsStudy => Scenario.StudyAssumptions.Count > 0;
+    internal bool IsStudy => Scenario.IsStudy;
 
     /// <summary>The scenario's runs in its model variants.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];

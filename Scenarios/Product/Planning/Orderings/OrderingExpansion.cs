@@ -57,7 +57,7 @@ internal static class OrderingExpansion
             .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
         return ScenarioFormat.Section.Read(expanded) with
         {
-            Expanded = new ExpandedStudy(expanded, [.. Assumptions(arms.Select(arm => arm.Arm))], [], default)
+            Expanded = new ExpandedStudy(expanded, [.. Details(arms.Select(arm => arm.Arm))], [], default)
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
@@ -96,12 +96,10 @@ internal static class OrderingExpansion
             OrderingArm.Of(study, strategy), set));
     }
 
-    private static IEnumerable<string> Assumptions(IEnumerable<OrderingArm> arms)
+    private static IEnumerable<string> Details(IEnumerable<OrderingArm> arms)
     {
         yield return "An ordering is one event of one node: its time, the image on the disk and the age of the state. "
             + "It is unsafe if the node diverges. Counts are not probabilities.";
-        yield return "Covers one node at a time and no bugs. The release changes every chunk. "
-            + Invariant($"Downtime {OrderingGrid.DowntimeSeconds} s, swap delay {OrderingGrid.SwapDelaySeconds} s.");
         if (arms.Any(arm => arm is { Cap: VersionCap.Minor, IsPatch: false }))
             yield return "'max-version: true' excludes this release only because it raises the minor version.";
         if (arms.Any(arm => arm.SwapsVerifiers))

@@ -49,22 +49,35 @@ internal static class ScenarioPremises
             new Premise(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text));
     }
 
+    /// <summary>A study with the list of its assumptions: its premises by topic, and then its details.</summary>
+    public static Scenario Described(Scenario study, IReadOnlyList<string> details)
+    {
+        PerSet<ParameterSet> sets = SetsOf(study);
+        Premise[] all =
+            [.. Load(study, sets).Under("load"), new("network", Network(study, sets)), .. study.StudyPremises];
+        string[] summary = [.. all.GroupBy(one => one.Label, one => one.Text)
+            .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
+        return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
+    }
+
     public static IEnumerable<Premise> Under(this IEnumerable<string> sentences, string label) =>
         sentences.Select(text => new Premise(label, text));
 
     /// <summary>All sentences but those on timed faults, which a condition adds to or clears.</summary>
     private static Premise[] Sentences(Scenario scenario)
     {
-        PerSet<ParameterSet> sets =
-            new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
+        PerSet<ParameterSet> sets = SetsOf(scenario);
         return
         [
             .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),
             .. LivePremises.Of(scenario, sets).Under("changes"),
             .. Schedule(sets).Under("schedule"), new("network", Network(scenario, sets)),
-            .. scenario.StudyPremises.Count > 0 ? scenario.StudyPremises : Scripted(scenario, sets),
+            .. scenario.IsStudy ? scenario.StudyPremises : Scripted(scenario, sets),
         ];
     }
+
+    private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
+        new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
     private static List<string> Changes(Scenario scenario, Premise[] usual, Scenario there)
     {
@@ -123,7 +136,7 @@ internal static class ScenarioPremises
         YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
             .. scenario.VariantLayers.Above.Select(one => one.World)];
         bool IsWritten(string path) => written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
-        bool isStudyDefault = scenario.StudyPremises.Count > 0 && !IsWritten(RatePath);
+        bool isStudyDefault = scenario.IsStudy && !IsWritten(RatePath);
         if (!isStudyDefault && !IsWritten("pipeline.workload")) yield break;
 
         WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;

@@ -184,6 +184,6 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         return $"from {StudyText.Interval(before)} before the height to {StudyText.Interval(after)} after it";
     }
 
-    private IEnumerable<string> Network() => StudyText.Reduction(own[0].World)
-        .Select(_ => "It is scaled down, and so too small to judge quorum loss, DKG failure or halt times.");
+    private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].World) is [] ? []
+        : ["It is scaled down, and so too small to judge quorum loss, DKG failure or halt times."];
 }

@@ -95,15 +95,6 @@ internal static class StudyOutages
         return ofSelected.Times(Selected(variant, Role.Consensus), CountOf(world, Role.Consensus));
     }
 
-    /// <summary>The assumptions about restarts with <c>for</c> or <c>of</c>, as sentences.</summary>
-    public static IEnumerable<string> Assumptions(WrittenStudy study)
-    {
-        if (study.Restarts is not { IsOrdinary: false } restarts) yield break;
-        string offline = restarts.For is { } time ? StudyText.Interval(time) : "the downtime";
-        yield return $"Offline for {offline}: {Whom(restarts)}, {When(restarts)}.";
-        if (Image(study) is { } image) yield return $"Under hcu, a node that missed the height returns {image}.";
-    }
-
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
     public static string? Premise(PerSet<StudyVariant> all)
     {

@@ -7,7 +7,7 @@ using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes a study's waves, soak times and gate as they are simulated.</summary>
+/// <summary>Describes a study's waves and soak times as they are simulated.</summary>
 internal static class WaveText
 {
     /// <summary>The sentences on the waves and their times.</summary>
@@ -20,24 +20,10 @@ internal static class WaveText
         string count = waves.OneByOne is { } single ? $"{Words.Count(single.Sizes.Count, "wave")} of execution nodes"
             : Words.Count(rollout.Due.Count, "wave");
         yield return $"Rollout: {count} from {period}{(waves.OneByOne is null ? "" : " at the latest")}"
-            + (rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
-            + (rollout.Never > 0 ? $"; {Scalars.Percent.TextOf(rollout.Never)} of nodes miss their wave." : ".");
+            + (rollout.CrossesSwitchover ? ", across an epoch switchover." : ".");
         foreach (string sentence in waves.OneByOne is null ? InSlots(real) : OneByOne(real, waves.OneByOne))
             yield return sentence;
     }
-
-    /// <summary>A sentence on each gate that a set has.</summary>
-    public static IEnumerable<string> Gates(IEnumerable<WrittenStudy> all) =>
-        all.Where(one => one.HasWaves).Select(one => one.Rollout.Gate).OfType<RolloutGate>().Distinct().Select(gate =>
-            gate.Check switch
-            {
-                GateCheck.Exit => "With 'gate: exit', no further wave starts in any role once an upgraded node has "
-                    + "exited or stayed offline.",
-                GateCheck.OwnResult => "With 'gate: own-result', no further wave starts in any role once an upgraded "
-                    + "node has failed, or an upgraded execution node's own result differs from the seal.",
-                _ => "With a canary or 'gate: true', no further wave starts in any role once an upgraded node has "
-                    + "failed.",
-            });
 
     private static IEnumerable<string> InSlots(RealStudy real)
     {
@@ -47,8 +33,8 @@ internal static class WaveText
         if (rollout.Canary is { } canary)
         {
             string some = canary.Count > 0 ? Words.Count(canary.Count, "node") : Scalars.Percent.TextOf(canary.Share);
-            yield return $"Before it, {some} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, "
-                + $"with a soak time of {CanaryPauses(real)}.";
+            yield return $"Before it, {some} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries"
+                + (CanaryPauses(real) is { } pauses ? $", with a soak time of {pauses}." : ".");
         }
 
         bool isCareful = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
@@ -57,8 +43,9 @@ internal static class WaveText
         yield return $"The waves have {Numbers(execution.Sizes)} execution nodes, each at a random time in its wave.";
     }
 
-    /// <summary>The pause between each role's canaries and its next wave with a node.</summary>
-    private static string CanaryPauses(RealStudy real)
+    /// <summary>The pause between each role's canaries and its next wave with a node; null if it is the written one,
+    /// which the premises state.</summary>
+    private static string? CanaryPauses(RealStudy real)
     {
         StudyWaves waves = real.Waves;
         IGrouping<SimDuration, string>[] pauses =
@@ -69,7 +56,8 @@ internal static class WaveText
                orderby same.Key descending
                select same,
         ];
-        if (pauses.All(same => same.Key == waves.CanarySoak)) return Interval(waves.CanarySoak);
+        if (pauses.All(same => same.Key == waves.CanarySoak))
+            return real.Study.Rollout.Canary?.Soak == waves.CanarySoak ? null : Interval(waves.CanarySoak);
         return string.Join(", and ", pauses.Select(same => $"{Interval(same.Key)} for {Words.List([.. same])} nodes"))
             + " (empty waves add to 'soak')";
     }

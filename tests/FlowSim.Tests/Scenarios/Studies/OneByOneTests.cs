@@ -125,7 +125,7 @@ public sealed class OneByOneTests
         + "node has caught up.")]
     [TestCase("waves: 6, over: 30m, canary: { soak: 0s }", "with a soak time of 10 min for consensus nodes, and 5 min "
         + "for execution and verification nodes (empty waves add to 'soak'). The waves have 0, 1, 2, 1, 1 and 1")]
-    [TestCase("waves: 2, over: 30m, canary: { soak: 1m }", "as canaries, with a soak time of 1 min.")]
+    [TestCase("waves: 2, over: 30m, canary: { soak: 1m }", "Canaries soak for 1 min.")]
     public void The_plan_states_the_waves_and_pauses_that_are_simulated(string rollout, string sentences)
     {
         using StringWriter text = new();

@@ -189,9 +189,12 @@ public sealed class StudyArmTests
     {
         IReadOnlyList<PlannedRun> runs = Runs(Base, Sets("restarts: none", "max-version: true"),
             "sweep: { chunks-affected: [0.02%, 0.01%] }");
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EqualTo("These values are those of set "
-            + "'s0+chunks-affected=0.01%'. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
-            + "follows. s1: restarts none. s2: max-version true.").And.One.Contains("not in flow-go"));
+        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains("times of set 's0+chunks-affected=0.01%'")
+            .And.One.Contains("not in flow-go"));
+        using StringWriter plan = new();
+        PlanText.Write(plan, runs);
+        Assert.That(plan.ToString().Split("Values in which the sets differ")[1],
+            Does.Contain("0.02%").And.Contain("upgrade-study.restarts").And.Contain("upgrade-study.max-version"));
         runs = Runs("strategies: hcu, change: { bug: { chunks-affected: 0.01% } }",
             "sweep: { chunks-affected: [2%, 1%] }", "seeds: 1..8");
         Assert.That(Warnings(runs).Single(), Does.Contain("fewer than one affected chunk"));

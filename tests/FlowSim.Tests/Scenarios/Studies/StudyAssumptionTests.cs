@@ -8,8 +8,8 @@ namespace FlowSim.Tests.Scenarios.Studies;
 public sealed class StudyAssumptionTests
 {
     [TestCase("", "reaches a node's disk only at its upgrade")]
-    [TestCase("rollout: { staged: 3m }", "is on all disks 3 min before activation")]
-    [TestCase("strategies: rolling, rollout: { staged: 3m }", "is on all disks 3 min before the rollout ends")]
+    [TestCase("rollout: { staged: 3m }", "is staged on all disks ahead of time, by 3 min")]
+    [TestCase("strategies: rolling, rollout: { staged: 3m }", "is staged on all disks ahead of time, by 3 min")]
     public void A_study_says_when_the_new_image_reaches_the_disk(string study, string words) =>
         Assert.That(Runs(study)[0].Scenario.StudyAssumptions, Has.Some.Contain(words));
 
@@ -34,7 +34,7 @@ public sealed class StudyAssumptionTests
         ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026"))
             .Scenarios[0].StudyAssumptions
             .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
-        counts is null ? Is.Null : Does.StartWith($"Reduced network ({counts} nodes): quorum loss"));
+        counts is null ? Is.Null : Is.EqualTo($"Reduced network: {counts} nodes."));
 
     /// <summary>An early joiner with the new image diverges at the first affected chunk. Governance transactions give
     /// the strategies different blocks, so only a chunk that one of them lacks can make the heights differ.</summary>

@@ -124,23 +124,28 @@ public sealed class StudyFormatTests
     {
         using StringWriter plan = new();
         PlanText.Write(plan, Runs(string.Join(", ", Keys[2..]) + ", change: { bug: { chunks-affected: 0.3% } }"));
-        Assert.That(plan.ToString(), Does.Contain("Assumes 0.5 transactions per second. The release changes 1% of "
-            + "chunks; its bug (wrong-result) affects 0.3% of chunks in the window (verifiers share it). "
-            + "On average a node restarts every 30 min and is "
-            + "restored every 1 h. Backups are 1 min to 6 min old, but no older than the run. 5 nodes join, with a 50% "
-            + "chance of the old image.\n  Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. "
-            + "Activation: height or view 413, planned for 331 s.").And.Contain("Downtime 10 s, swap delay 20 s,"));
+        string[] facts =
+        [
+            "Clients send 0.5 requests per second", "changes the results of 1% of chunks",
+            "on 0.3% of chunks (verifiers share it)", "The bug affects only the window's blocks.",
+            "restarts every 30 min and is restored from a backup every 1 h", "A backup is at most 6 min old.",
+            "A backup is at least 1 min old, but no older than the run.", "5 new nodes join", "a chance of 50%",
+            "Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. ",
+            "Activation: height or view 413, planned for 331 s.",
+            "swap the software after 20 s, restart a node in 10 s",
+        ];
+        Assert.That(facts.Where(fact => plan.ToString().Split(fact).Length != 2), Is.Empty, plan.ToString());
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 
     [TestCase("24h", "every restore returns", "Every backup is from the start of the run.")]
-    [TestCase("1m..24h", "most restores return", "Backups are 1 min to 24 h old, but no older than the run.")]
-    [TestCase("6m", "is capped at the start of the run", "Backups are 6 min old, but no older than the run.")]
+    [TestCase("1m..24h", "most restores return", "A backup is at least 1 min old, but no older than the run.")]
+    [TestCase("6m", "is capped at the start of the run", "A backup is at least 6 min old, but no older than the run.")]
     public void A_backup_age_beyond_the_run_is_noted(string age, string note, string assumption)
     {
         IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}");
         Assert.That(Warnings(runs).Single(), Does.StartWith($"'backup-age: {age}'").And.Contain(note));
-        Assert.That(runs[0].Scenario.StudyAssumptions[0], Does.EndWith(assumption));
+        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EndsWith(assumption));
     }
 
     [TestCase("chunks-affected: 0.1%", null)]

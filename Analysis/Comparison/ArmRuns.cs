@@ -1,0 +1,27 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The runs of one arm: a strategy, grid cell or parameter set under comparison.</summary>
+/// <param name="Name">The arm's name in reports.</param>
+/// <param name="Runs">The runs that have a result.</param>
+/// <param name="Planned">The number of planned runs.</param>
+/// <param name="Drawback">A known disadvantage, independent of the runs; null for none.</param>
+public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
+{
+    /// <summary>The arm's nodes, if a condition overrides the scenario's nodes.</summary>
+    public IReadOnlyList<NodeSpec>? Nodes { get; init; }
+
+    /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
+    public IReadOnlyList<RunSpec> Plans { get; init; } = [];
+
+    /// <summary>What the formula for an exposed start's risk needs; null where that formula does not hold.</summary>
+    internal RealChange? Change { get; init; }
+
+    /// <summary>The name without the condition.</summary>
+    internal string OwnName { get => field ?? Name; init; }
+
+    /// <summary>Its cell of a sweep; empty without one.</summary>
+    internal string Cell { get; init; } = "";
+}

@@ -1,0 +1,190 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+using static FlowSim.Scenarios.Planning.StudyText;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>What a reader needs beyond the <see cref="StudyPremises"/>, none of which this repeats.</summary>
+internal static class StudyDetails
+{
+    /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
+    /// <param name="own">The study's sets under one condition.</param>
+    public static IEnumerable<string> Of(RealStudy[] own)
+    {
+        RealStudy first = own[0];
+        PerSet<StudyVariant> sets = new([.. own.Select(one => one.Variant.Real)], one => StudyArms.SetOf(one.Set));
+        IEnumerable<string>[] paragraphs =
+        [
+            StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(first, sets),
+            UnderHcu(first).Concat(Strategies(first)).Concat(Recovery(first)),
+            [Counts(first.World)], Reduction(first.World), Clock(first),
+        ];
+        return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
+    }
+
+    private static IEnumerable<string> Schedule(RealStudy real)
+    {
+        (_, StudySchedule schedule, StudyClock clock, _) = real;
+        string RealSpan(SimDuration simulated) => Span(StudySchedule.Seconds(clock.Real(simulated)));
+
+        bool hasWaves = real.All.Any(one => one.HasWaves);
+        foreach (string sentence in hasWaves ? WaveText.Waves(real) : []) yield return sentence;
+        if (hasWaves && clock.KeepsRollout)
+            yield return "No divergence depends on its length here, so it is stretched to "
+                + $"{Interval(real.Variant.Waves.Length)} of simulated time.";
+        if (real.Study.Rollout.Phase is not RolloutPhase.None and var phase)
+            yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "
+                + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(real.Variant).FirstEpochViews))}.";
+        if (real.All.SelectMany(one => one.Strategies).Any(one => one.HasActivation && one != StrategySetup.WhenReady))
+            yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
+                + FormattableString.Invariant($"{schedule.Activation}, planned for ")
+                + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
+        if (real.Period.Window.Overtime is { Until: var followed })
+            yield return $"Nodes that return from an outage have until {RealSpan(followed - SimTime.Zero)} to process "
+                + "the window's blocks.";
+        else if (real.Period.LastEvent is { } last)
+            yield return $"Nodes go offline until {RealSpan(last)} at the latest, and the window stays open for their "
+                + $"return until {Span(real.WindowUntil)}.";
+        if (real.Study.Change.Bug is not null && real.Period.LastBugHeight is not null)
+            yield return "The bug affects only the window's blocks.";
+    }
+
+    private static string NameOf(RolloutPhase phase) => phase switch
+    {
+        RolloutPhase.Staking => "staking phase",
+        RolloutPhase.Dkg => "DKG",
+        _ => "committed phase",
+    };
+
+    private static IEnumerable<string> Sharing(RealStudy[] own)
+    {
+        if (own.Length == 1) yield break;
+        yield return $"These are the times of set '{own[0].Variant.Set.Name}'. All arms share one divergence window "
+            + "and one schedule, and meet the same restarts, restores, joiners and affected chunks as far as their "
+            + "rates allow.";
+    }
+
+    /// <summary>Which image and which state a node that starts finds on its disk.</summary>
+    private static IEnumerable<string> Disks(RealStudy real, PerSet<StudyVariant> sets)
+    {
+        if (sets.Text(one => one.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
+            yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
+                + "changes that.";
+        if (real.Study.RestoreRate is not { } rate) yield break;
+        if (rate.YoungestBackup >= real.WindowUntil)
+        {
+            yield return "Every backup is from the start of the run.";
+            yield break;
+        }
+
+        bool isCapped = !real.Clock.HasRealDurations || rate.OldestBackup > real.WavesFrom;
+        string? youngest = sets.Where(one => one.Study.RestoreRate is not null)
+            .Time(one => one.Study.RestoreRate!.YoungestBackup);
+        yield return $"A backup is at least {youngest} old{(isCapped ? ", but no older than the run" : "")}.";
+    }
+
+    private static IEnumerable<string> UnderHcu(RealStudy real)
+    {
+        if (real.Study.Rollout.Roles.SparesOthersUnderHcu && real.Study.Strategies.Contains(StrategySetup.Hcu))
+            yield return "Under hcu, only execution and verification nodes upgrade.";
+        if (real.Study.TimesVerifiers)
+            yield return "Under hcu, verification nodes do not stop, as in flow-go; 'verifier-restarts' sets when "
+                + "operators restart them, and with it the rate of halts.";
+        if (real.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] hazards)
+            yield return $"In the drain, {string.Join("; ", hazards)}.";
+        if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
+            yield return (real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
+                + ", verification nodes also stop at the height, unlike in flow-go.";
+        if (real.All.Any(one => one.IsCapped))
+            yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
+                + "operator runs the old image up to the height and then swaps back.";
+        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Minor }))
+            yield return "'max-version: true' does not cover patch releases.";
+        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Exact }))
+            yield return $"The price of 'max-version: exact' is that {MaxVersionFormat.Price}.";
+    }
+
+    private static IEnumerable<string> Strategies(RealStudy real)
+    {
+        foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(one => one.Real)))
+            yield return sentence;
+        StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
+        string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
+            .Select(one => one.Name)];
+        if (versioned.Length > 0)
+            yield return $"Under {Words.List(versioned)}, the old image stops "
+                + $"{(real.Study.StopsLate ? "after" : "before")} the first block of the new version"
+                + (real.All.All(one => one.StopsLate == real.Study.StopsLate) ? "." : " (unless a set changes it).");
+        if (all.Contains(StrategySetup.WhenReady))
+            yield return "Under when-ready, the version activates once 90% of the consensus weight has signalled "
+                + "readiness, whatever the other roles run.";
+        if (real.All.Any(one => one.Rollout.Gate is not null))
+            yield return "A gate that fails stops all further waves of every role, but staging and a planned "
+                + "activation still take place.";
+        if (all.Contains(StrategySetup.Rolling))
+            yield return "Under rolling, nodes are compared with the sealed chain, or with the largest group where "
+                + "nothing was sealed.";
+        if (all.Contains(StrategySetup.RollingOfRelease020))
+            yield return "Under rolling, FlowSim 0.2.0 took the old rules for correct until the activation. Later "
+                + "releases compare nodes with the sealed chain, so their rates differ.";
+    }
+
+    private static IEnumerable<string> Recovery(RealStudy real)
+    {
+        if (real.All.All(one => one.Runbook is null)) yield break;
+        yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
+        if (real.World.Joiners.Count > 1)
+            yield return "Joiners need short epochs, so an outage ends in epoch fallback mode more often than on "
+                + "mainnet.";
+    }
+
+    /// <summary>
+    /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
+    /// per chunk and receipts per seal are fixed.
+    /// </summary>
+    private static string Counts(StudyWorld world)
+    {
+        Role[] roles = [Role.Execution, Role.Verification];
+        int[] own = [.. roles.Select(role => CountOf(world, role))];
+        int[] usual = [.. roles.Select(world.CountInProfile).OfType<int>()];
+        string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
+            + $"({Words.Count(world.PipelineSpec.Verification.PerChunk, "verifier")} per chunk)";
+        if (!own.SequenceEqual(usual))
+            return $"Rates hold only for {counts}" + (usual is [var execution, var verification]
+                ? FormattableString.Invariant($"; {world.Profile.Name} has {execution} and {verification}.")
+                : ".");
+        string[] assumed = [.. roles.Zip(own).Where(role => world.Profile.AssumedCounts.Contains(role.First))
+            .Select(role => FormattableString.Invariant($"the {role.Second}"))];
+        return $"{counts}, as in {world.Profile.Name}" + (assumed.Length == 0 ? "."
+            : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
+    }
+
+    /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Access
+    /// nodes are in no quorum, so they alone are no reason.</summary>
+    public static Role[] ReducedRoles(StudyWorld world)
+    {
+        Role[] reduced = Array.FindAll<Role>([Role.Consensus, Role.Collection, Role.Access],
+            role => CountOf(world, role) < world.CountInProfile(role));
+        return reduced is [Role.Access] ? [] : reduced;
+    }
+
+    private static int CountOf(StudyWorld world, Role role) => world.Nodes.Count(node => node.Role == role);
+
+    private static IEnumerable<string> Reduction(StudyWorld world)
+    {
+        string[] fewer = [.. ReducedRoles(world).Select(role =>
+            FormattableString.Invariant($"{CountOf(world, role)} of {world.CountInProfile(role)} ")
+                + NodesFormat.NameOf(role))];
+        if (fewer.Length > 0) yield return $"Reduced network: {string.Join(", ", fewer)} nodes.";
+    }
+
+    private static IEnumerable<string> Clock(RealStudy real)
+    {
+        if (real.Clock.Sentence is not { } sentence) yield break;
+        yield return real.Clock.Factor == 1 ? sentence
+            : $"{sentence} A run covers {Span(real.WindowUntil)} in "
+                + $"{Span(StudySchedule.Seconds(real.Period.Window.Until - SimTime.Zero))}. "
+                + $"{real.Clock.Downtimes(real.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
+    }
+}

@@ -1,0 +1,55 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The resolved values of a study's keys that neither its premises nor its schedule state.</summary>
+internal static class StudyValues
+{
+    /// <summary>Each key with its value; null where that is the default.</summary>
+    private static readonly (string Key, Func<WrittenStudy, string?> Value)[] Keys =
+    [
+        ("change.release", study => study.Change.IsPatch ? "patch" : null),
+        ("change.difference", study => DifferenceFormat.Text(study.Change.Difference) is { Length: > 0 } meaning
+            ? study.Change.Difference.ToString().ToLowerInvariant() + meaning
+            : null),
+        ("change.rules", study => study.Change.Rules is { } rules ? FlowText.Inner(rules) : null),
+        ("change.switches",
+            study => study.Change.Costs.Switches is { Entries.Count: > 0 } own ? OwnSwitchesFormat.TextOf(own) : null),
+        ("change.processing", study => study.Change.Costs.Processing?.Text),
+        ("change.start-up", study => study.Change.Costs.WrittenStartUp is { } time ? FlowText.Inner(time) : null),
+        ("rollout.roles", study => study.Rollout.Roles.Listed is var roles && roles.Count < RolesFormat.All.Count
+            ? Words.List([.. roles.Select(NodesFormat.NameOf)])
+            : null),
+        ("rollout.never", study => study.Rollout.Never > 0 ? Scalars.Percent.TextOf(study.Rollout.Never) : null),
+        ("rollout.wait-for", study => study.Rollout.WaitsForCatchUp ? "caught-up" : null),
+        ("rollout.gate", study => study.HasWaves ? WordOf(study.Rollout.Gate) : null),
+        ("rollout.late.of", study => study.Rollout.Late?.Of is { } nodes ? FlowText.Inner(nodes.Written) : null),
+        ("rollout.late.share", study => study.Rollout.Late is { Of: null } late
+            ? $"{Scalars.Percent.TextOf(late.Share)}, rounded down"
+            : null),
+        ("early.before", study => study.HasEarlyNodes ? StudyText.Interval(study.Procedure.EarlyBy) : null),
+        ("operators.downtime", study => Distribution(study, "downtime")),
+        ("operators.swap-delay", study => Distribution(study, "swap-delay")),
+    ];
+
+    /// <summary>A sentence that lists the values; none if all are defaults.</summary>
+    public static IEnumerable<string> Of(PerSet<StudyVariant> sets)
+    {
+        string[] values =
+        [
+            .. from one in Keys
+               let value = sets.Text(set => one.Value(set.Study))
+               where value is not null
+               select $"{one.Key} = {value}",
+        ];
+        if (values.Length > 0) yield return $"Other inputs: {string.Join("; ", values)}.";
+    }
+
+    /// <summary>In a study, all roles share every gate, so <c>true</c> means <c>shared</c>.</summary>
+    private static string? WordOf(RolloutGate? gate) => (gate == RolloutGate.Shared ? RolloutGate.Health : gate)?.Word;
+
+    /// <summary>A premise gives only the median of a time that is drawn at random.</summary>
+    private static string? Distribution(WrittenStudy study, string key) =>
+        study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution) : null;
+}
