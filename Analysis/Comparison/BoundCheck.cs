@@ -20,12 +20,15 @@ internal enum UnknownCause : byte
     /// <summary>The reference set has no run with any of the set's seeds.</summary>
     NoReference,
 
-    /// <summary>The set is not exposed to what the metric tests.</summary>
+    /// <summary>The set cancels the condition, or is not exposed to what the metric tests.</summary>
     Untested,
 
     /// <summary>The record is of a release that did not measure the metric.</summary>
     NotStored,
     Halt,
+
+    /// <summary>The run ended before a scripted rollout, whose remaining restarts could break the bound.</summary>
+    UnfinishedRollout,
 
     /// <summary>The run has too few undisturbed views since its start, or its last change of parameters.</summary>
     UnjudgedSchedule,
@@ -71,6 +74,9 @@ internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, 
 {
     /// <summary>Whether it counts against its set. A run without a case leaves a rate to the others.</summary>
     public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
+
+    /// <summary>Whether it has not missed the bound so far, but its rollout is unfinished.</summary>
+    public bool AwaitsRollout => Verdict is BoundVerdict.Unknown && Found.Cause is UnknownCause.UnfinishedRollout;
 }
 
 /// <summary>The verdict on a bound in one set, under one condition.</summary>
@@ -81,6 +87,9 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     /// <summary>Why the verdict is unknown; otherwise null.</summary>
     public UnknownCause? Cause { get; init; }
 
+    /// <summary>Whether it is untested because the set, or its reference, cancels the condition or variant.</summary>
+    public bool IsCancelled { get; init; }
+
     /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
     public Estimate? Estimate { get; init; }
 
@@ -90,7 +99,7 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
         get
         {
             if (Verdict is BoundVerdict.Met) return [];
-            return Runs.Any(run => run.Fails) ? [.. Runs.Where(run => run.Fails)] : Runs;
+            return !IsCancelled && Runs.Any(run => run.Fails) ? [.. Runs.Where(run => run.Fails)] : Runs;
         }
     }
 

@@ -31,7 +31,8 @@ internal sealed record BoundJudge(bool IsExpectation)
             found = BoundStatistic.Change(bound, found, ValueOf(bound, reference), isSameRun);
         }
 
-        return new RunCheck(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
+        RunCheck check = new(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
+        return !TakesUnfinished && CutRollouts.MayBreak(bound, run, reference) ? Unconfirmed(check) : check;
     }
 
     /// <summary>Judges a set.</summary>
@@ -40,9 +41,10 @@ internal sealed record BoundJudge(bool IsExpectation)
         SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
         if (check.Runs.Count == 0)
             return check with { Cause = bound.Than is null ? UnknownCause.NotMeasured : UnknownCause.NoReference };
-        if (IsExpectation && bound.Than is null) return With(check, OfEveryRun(check.Runs));
 
         BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
+        if (statistic.IsCancelled) return check with { Cause = UnknownCause.Untested, IsCancelled = true };
+        if (IsExpectation && bound.Than is null) return With(check, OfEveryRun(check.Runs));
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
         if (statistic.HasZeroReference) return AgainstZero(check, there);
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
@@ -56,6 +58,17 @@ internal sealed record BoundJudge(bool IsExpectation)
         // The measured runs alone could look as if they settled it.
         bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
         return misleads ? check : check with { Estimate = estimate };
+    }
+
+    /// <summary>A run that ended before its rollout keeps its value and a miss, but confirms nothing.</summary>
+    private static RunCheck Unconfirmed(RunCheck check)
+    {
+        if (check.Found.Cause < UnknownCause.UnfinishedRollout) return check;
+        return check with
+        {
+            Found = check.Found with { Cause = UnknownCause.UnfinishedRollout },
+            Verdict = check.Verdict is BoundVerdict.Missed ? BoundVerdict.Missed : BoundVerdict.Unknown,
+        };
     }
 
     /// <summary>Whether no number of seeds could confirm an upper limit with runs of this length.</summary>
@@ -99,7 +112,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         BoundVerdict verdict = check.Bound.Limit.VerdictOn(low, high);
         if (verdict is BoundVerdict.Unknown && !IsExpectation && statistic.IsUnbrokenZero) verdict = BoundVerdict.Met;
         bool isUnconfirmed = statistic.OmitsRuns || check.Runs.Any(run =>
-            run.Found.Cause is UnknownCause.Violation or UnknownCause.UnjudgedSchedule);
+            run.Found.Cause is UnknownCause.Violation or UnknownCause.UnfinishedRollout
+                or UnknownCause.UnjudgedSchedule);
         return verdict is BoundVerdict.Met && isUnconfirmed ? BoundVerdict.Unknown : verdict;
     }
 
@@ -112,6 +126,8 @@ internal sealed record BoundJudge(bool IsExpectation)
             .Min(run => run.Found.Cause);
         bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);
         if (cause is { } known && !(known is UnknownCause.NoCase && hasCase)) return known;
+        if (check.Runs.Any(run => run.Found.Cause is UnknownCause.UnfinishedRollout))
+            return UnknownCause.UnfinishedRollout;
         if (IsExpectation) return check.Runs.Min(run => run.Found.Cause) ?? UnknownCause.Censored;
         return OfInterval(check);
     }

@@ -57,6 +57,10 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     public bool HasZeroReference => IsMean && bound.IsRelative && Own is not null && Reference is not null
         && Own.Pairs(Reference, metric.Name) is [_, ..] pairs && pairs.All(pair => pair.Other == 0);
 
+    /// <summary>Whether the set or its reference replaces a value of the condition or variant.</summary>
+    public bool IsCancelled =>
+        there.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
+
     public bool IsUntested => ((SetOfRuns?[])[Own, Reference]).OfType<SetOfRuns>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 

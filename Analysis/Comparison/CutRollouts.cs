@@ -1,22 +1,68 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Keeps a verdict from favouring a script whose run ended before its restarts.</summary>
 internal static class CutRollouts
 {
+    /// <summary>The counts of a state at the end of a run, which further restarts can lower.</summary>
+    private static readonly MetricDefinition[] OfFinalState =
+        [DivergenceMetrics.NotBack, DivergenceMetrics.OutdatedNodes, DivergenceMetrics.Undetected, WindowMetrics.Stuck];
+
     /// <summary>Whether the end of any run, and not a halt, left a set's rollout unfinished.</summary>
-    public static bool AreIn(SetOfRuns set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(run =>
-        run.Periods is { } periods && periods.Disturbances.Any(IsUnfinished) && !CensoredValues.EndsHalted(run));
+    public static bool AreIn(SetOfRuns set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(IsCut);
+
+    /// <summary>Whether a run ended before a step of a rollout, or before a node was back from one.</summary>
+    /// <remarks>A node that is offline for another reason is only due back. No longer run brings back one whose image
+    /// refuses to start.</remarks>
+    public static bool EndsBeforeRollout(Measurement run, RunSpec plan)
+    {
+        if (plan.Upgrade is not { Rollouts.Count: > 0 } || !IsCut(run)) return false;
+        if (run.Periods!.Disturbances.Any(one => one.Kind is DisturbanceKind.Rollout && IsUnfinished(one))) return true;
+        return !(run["refused-starts"] > 0)
+            && run.Starts.GroupBy(start => start.Node).Any(node => WasStoppedByRollout(node.Last(), plan));
+    }
+
+    /// <summary>Whether the restarts that a run or its reference still lacks could break a bound.</summary>
+    public static bool MayBreak(SetLimit bound, Measurement? run, Measurement? reference)
+    {
+        bool isOwnCut = run?.EndsBeforeRollout is true, isReferenceCut = reference?.EndsBeforeRollout is true;
+        (MetricDefinition metric, double? min, double? max) = bound.Limit;
+        if (!(isOwnCut || isReferenceCut) || IsBefore(metric)) return false;
+        if (!OnlyGrows(metric)) return true;
+        // No run can fall below a floor that it has reached, but a change falls if the reference grows.
+        return (isOwnCut && max is not null) || (isReferenceCut && min is not null);
+    }
 
     /// <summary>Withholds a verdict that the remaining restarts could reverse.</summary>
     public static Claim Reserved(Claim claim, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
     {
         bool favoursCut = (claim is Claim.Better && isSetCut) || (claim is Claim.Worse && isReferenceCut);
-        return favoursCut && PeriodMetrics.Find(metric.Name)?.Period is not Period.Before ? Claim.Incomplete : claim;
+        return favoursCut && !IsBefore(metric) ? Claim.Incomplete : claim;
     }
+
+    private static bool WasStoppedByRollout(ProcessStart process, RunSpec plan) => process.EndedBy is StopCause.Plan
+        && plan.Upgrade!.Rollouts.Any(rollout => rollout.From.TotalSeconds <= process.EndedAtSeconds
+            && plan.Upgrade.Images[rollout.Image].Name != process.Image
+            && rollout.Nodes.Members.ToArray().Any(node => plan.Nodes[node].Name == process.Node));
+
+    private static bool IsBefore(MetricDefinition metric) => PeriodMetrics.Find(metric.Name)?.Period is Period.Before;
+
+    /// <summary>Whether a metric is a count, a total or a maximum, rather than a typical value or a ratio.</summary>
+    private static bool OnlyGrows(MetricDefinition metric)
+    {
+        if (OfFinalState.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
+        if (metric.IsOfWindow || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
+            return true;
+        return metric.Criterion.Good is Good.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
+    }
+
+    private static bool IsCut(Measurement run) =>
+        run.Periods is { } periods && periods.Disturbances.Any(IsUnfinished) && !CensoredValues.EndsHalted(run);
 
     private static bool IsUnfinished(Disturbance one) =>
         one.Kind is DisturbanceKind.Rollout or DisturbanceKind.Restart && one.Until == SimTime.Never;

@@ -30,6 +30,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
+    /// <remarks>Expectations follow the same rule. Neither another value of an input nor the command's selection
+    /// changes it.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
         && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one)));
 
@@ -50,6 +52,9 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>Whether the limit allows no symptom. One run with a symptom breaks it, so it needs no interval.
     /// </summary>
     internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
+
+    /// <summary>Whether the bound judges a set's runs under a condition.</summary>
+    internal bool Judges(string set, string condition) => AppliesTo(set) && HoldsIn(condition);
 
     /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
     internal bool AppliesTo(string set)

@@ -161,7 +161,7 @@ public static class DivergenceMetrics
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "undetectable re-execution errors" };
 
-    private static readonly IReadOnlyList<ClassMetrics> Classes =
+    internal static readonly IReadOnlyList<ClassMetrics> Classes =
         [.. Enum.GetValues<RejoinClass>()[1..].Select(one => new ClassMetrics(one))];
 
     /// <summary>All metrics, in report order.</summary>

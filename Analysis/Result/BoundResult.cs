@@ -59,6 +59,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     {
         get
         {
+            if (Check.IsCancelled) return null;
             if (!IsOfEveryRun) return Check.Estimate is { } one ? new Bounded(one.Value, one.Bound) : (Bounded?)null;
             // An unknown run may be the worst.
             return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;

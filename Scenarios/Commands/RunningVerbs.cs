@@ -77,7 +77,8 @@ internal static class CheckVerb
         Option<string?> seeds = new("--new-seeds")
         {
             Description = "Also simulate each set with this many new seeds, derived from the date. Lists their "
-                + "halts, divergence and missed expectations, and pools them over the nights.",
+                + "halts, divergence and missed expectations, and pools them over the nights. A cap of 0 on "
+                + "divergence under 'expect' fails the check if only new seeds miss it.",
         };
         Option<string?> budget = new("--budget")
         {

@@ -32,6 +32,12 @@ internal static class BoundText
     public static string? Reason(BoundResult bound)
     {
         if (bound.Cause is not { } cause) return null;
+        if (bound.Check.IsCancelled)
+        {
+            string what = bound.Condition is JudgedThere.Calm ? "variant" : "condition";
+            return $"not tested, as the set{(bound.Than is null ? "" : " or its reference")} overrides the {what}";
+        }
+
         int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Found.Cause == cause);
         return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {Sample(bound)}"));
     }
@@ -44,6 +50,7 @@ internal static class BoundText
         UnknownCause.Untested => "the set, or its reference, is not exposed to what the metric tests",
         UnknownCause.NotStored => SymptomText.NotStored,
         UnknownCause.Halt => "a halt hid the value",
+        UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
         UnknownCause.Compression => "time compression may hide stalls",
         UnknownCause.NotMeasured => "not measured",
@@ -57,9 +64,12 @@ internal static class BoundText
     };
 
     /// <summary>How to get the value of an unknown bound.</summary>
-    public static string Remedy(BoundResult bound) => bound.Requires is { } need
-        ? $"the metric requires {need}, so add that, or give the bound a 'set' that has it"
-        : Remedy(bound.Cause!.Value);
+    public static string Remedy(BoundResult bound) => bound switch
+    {
+        { Requires: { } need } => $"the metric requires {need}, so add that, or give the bound a 'set' that has it",
+        { Check.IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
+        _ => Remedy(bound.Cause!.Value),
+    };
 
     public static string Remedy(UnknownCause cause) => cause switch
     {
@@ -68,6 +78,7 @@ internal static class BoundText
         UnknownCause.Untested => "bound another metric, or narrow the bound with 'set' or 'in'",
         UnknownCause.NotStored => "simulate the scenario again",
         UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
+        UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => "write 'time-compression: 1'",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",

@@ -57,16 +57,17 @@ internal static class ExpectationText
         string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => MetricCatalogue.Named(one.Metric).Called)
             .Distinct()];
         int held = all.Count(one => one.Runs > 0);
+        string others = all.All(one => one.IsPlain) ? "sets" : "sets or conditions";
+        string skipped = held < all.Count ? Invariant($"; not checked: {all.Count - held} about other {others}") : "";
         // Without a curve, the sentence on the problem names the sets.
         string[] points = [.. result.Problems.Where(one => one.Kind is ProblemKind.ExpectationMissed)
             .Select(one => one.Set).OfType<string>().Distinct()];
         string whose = result.Curve is null || points is [] ? "" : $" with {new ReadoutNames(result).Sets(points)}";
         yield return missed is not [] ? $"Expectations not met{whose}: {Joined(missed, "and")}."
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
-            : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {all.Count}.")
+            : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {held}{skipped}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
-            : Invariant($"{held} of {held} expectations hold in {Checked(result)}")
-                + (held < all.Count ? Invariant($"; not checked: {all.Count - held} about other sets.") : ".");
+            : Invariant($"{held} of {held} expectations hold in {Checked(result)}{skipped}.");
     }
 
     private static string Unmet(ScenarioResult result, BoundResult bound)

@@ -20,8 +20,8 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 {
     /// <summary>
     /// A line for each run with a new (date-derived) seed that fails the check by a halt, a fork, an invariant
-    /// violation or symptoms that <c>expect</c> forbids. Halts that the scenario allows are left out. So are known
-    /// failures, which occur with every seed of the scenario file.
+    /// violation, or symptoms or divergence that <c>expect</c> forbids. Halts that the scenario allows are left out. So
+    /// are known failures, which occur with every seed of the scenario file.
     /// </summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 

@@ -91,8 +91,7 @@ internal sealed class NewSeeds(
                     {
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
-                    if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word, WrongRun.Text(word));
-                    else FindSymptom(planned, record);
+                    if ((NewHarm(planned, record) ?? NewDivergence(planned, record)) is { } text) Add(planned, text);
                 }
                 else if (broken.Contains(planned.Key))
                 {
@@ -105,33 +104,45 @@ internal sealed class NewSeeds(
             }
         }
 
-        foreach (FinishedRun done in batch.Broken) Find(done.Run, WrongRun.Broken, WrongRun.Text(WrongRun.Broken));
+        foreach (FinishedRun done in batch.Broken.Where(one => !IsKnown(one.Run, WrongRun.Broken)))
+            Add(done.Run, WrongRun.Text(WrongRun.Broken));
         Failed = batch.Failed;
         return code;
 
-        void Find(PlannedRun planned, string word, string text)
-        {
-            if (!IsKnown(planned, word)) Add(planned, text);
-        }
-
         void Add(PlannedRun planned, string text) =>
             found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
-
-        void FindSymptom(PlannedRun planned, RunRecord record)
-        {
-            IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
-            // A miss that the file's seeds have without a symptom excuses no symptom.
-            bool isNew = symptoms.Count > 0 && LinesOf(planned).Any(one => one.Unexpected.Count == 0);
-            foreach ((Expectation cap, RunCheck check) in WrongRun.Unmet(planned, record))
-            {
-                if (!cap.Limit.IsFailedBySymptom(record.Measurement)) continue;
-                if (!isNew && IsKnown(planned, WrongRun.CodeOf(cap))) continue;
-                Add(planned, symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text
-                    : $"{cap.Metric} {Expected.Miss(cap, check)}");
-                return;
-            }
-        }
     }
+
+    /// <summary>A fork, a halt or a capped symptom that the file's seeds do not all have; null for none.</summary>
+    private string? NewHarm(PlannedRun planned, RunRecord record)
+    {
+        if (WrongRun.OfChain(planned, record) is { } word) return IsKnown(planned, word) ? null : WrongRun.Text(word);
+        IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
+        // A miss that the file's seeds have without a symptom excuses no symptom.
+        bool isNew = symptoms.Count > 0 && LinesOf(planned).Any(one => one.Unexpected.Count == 0);
+        foreach ((Expectation cap, RunCheck check) in WrongRun.Unmet(planned, record))
+        {
+            if (check.AwaitsRollout || !cap.Limit.IsFailedBySymptom(record.Measurement)) continue;
+            if (!isNew && IsKnown(planned, WrongRun.CodeOf(cap))) continue;
+            return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : MissOf(cap, check);
+        }
+
+        return null;
+    }
+
+    /// <summary>A miss of a cap of 0 on divergence that all of the file's seeds meet; null for none.</summary>
+    private string? NewDivergence(PlannedRun planned, RunRecord record)
+    {
+        foreach ((Expectation cap, RunCheck check) in WrongRun.Unmet(planned, record))
+        {
+            if (check.Verdict is not BoundVerdict.Missed || !cap.Limit.ForbidsDivergence()) continue;
+            if (!LinesOf(planned).Any(one => one.Is(WrongRun.CodeOf(cap)))) return MissOf(cap, check);
+        }
+
+        return null;
+    }
+
+    private static string MissOf(Expectation cap, RunCheck check) => $"{cap.Metric} {Expected.Miss(cap, check)}";
 
     private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
 

@@ -137,8 +137,8 @@ internal sealed class ScenarioHistory
     {
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
         int unfinished = pooled.Sum(one => one.Check.Find(set.Set.Name)?.Unfinished?.Count ?? 0);
-        bool expects = set.Scenario.World is null && set.Scenario.Expectations.Any(one =>
-            (one.Set ?? set.Set.Name) == set.Set.Name);
+        bool expects = set.Scenario.Expectations.Any(one =>
+            one.Than is null && one.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
         return
             from kind in RunEvent.All
             let without = Array.FindAll(all, run => !run.Has(kind))

@@ -90,6 +90,8 @@ internal sealed class Tonight(
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, unmet);
+            foreach (OnRecord challenge in on.In([.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
+                KeepAcceptedMisses(challenge.Scenario);
             if (on.Scenario.Challenge.Count > 0 && on.Runs.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
@@ -202,17 +204,26 @@ internal sealed class Tonight(
         foreach (BoundResult bound in new BoundEvaluation(on).All)
         {
             Scenario there = on.In([bound.Condition]).FirstOrDefault(on).Scenario;
-            Expectation? expectation = bound.Key is BoundKey.Expect ? there.Expectations[bound.Entry] : null;
-            // A condition has the same baseline whether it is checked alone or with its scenario.
-            if (expectation?.HoldsIn(there) is false) continue;
             bounds.Add(new CheckedBound(there.Name, bound));
-            if (expectation is null) continue;
+            if (bound.Key is not BoundKey.Expect) continue;
+            Expectation expectation = there.Expectations[bound.Entry];
             unmet.AddRange(bound.Check.Failing.Select(one => (one.Key, expectation)));
             missed.AddRange(
                 Expected.Lines(there, bound).SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
         }
 
         return unmet.ToLookup(one => one.Run, one => one.Expectation);
+    }
+
+    /// <summary>Bounds judge a variant under <c>challenge</c> only if the command selects it. Any other check leaves
+    /// its accepted misses as they are, so that both can share a baseline.</summary>
+    private void KeepAcceptedMisses(Scenario challenge)
+    {
+        foreach (RunLine accepted in baseline.Runs.Where(one => one.Key.Scenario == challenge.Name))
+        {
+            if (made.TryGetValue(accepted.Key, out RunLine? now) && now.Digest == accepted.Digest)
+                made[now.Key] = now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(WrongRun.IsMissed))] };
+        }
     }
 
     /// <summary>

@@ -36,7 +36,6 @@ public static class WrongRun
     /// <summary>The expectations that a run fails by itself, which excludes those with <c>than</c>.</summary>
     internal static IEnumerable<(Expectation Expectation, RunCheck Check)> Unmet(PlannedRun run, RunRecord record) =>
         from expectation in run.Scenario.Expectations
-        where expectation.HoldsIn(run.Scenario)
         let check = Expected.Check(run.Scenario, expectation, record.Measurement)
         where check is { Fails: true }
         select (expectation, check);

@@ -189,22 +189,22 @@ public sealed record Expectation(Place At, string Metric, string? Set, double? M
 
     internal string? Than => Written?.Than?.Text;
 
-    internal SetLimit AsSetLimit => (Written?.AsSetLimit ?? new(Limit, null, [])) with { Limit = Limit, Set = Set };
+    /// <summary>The bound, which without <c>in</c> applies in the base case.</summary>
+    internal SetLimit AsSetLimit
+    {
+        get
+        {
+            SetLimit bound = (Written?.AsSetLimit ?? new(Limit, null, [])) with { Limit = Limit, Set = Set };
+            return HasConditions ? bound : bound with { In = [JudgedThere.Calm] };
+        }
+    }
 
-    /// <summary>Whether it has <c>in</c>. Otherwise it is about the base case.</summary>
+    /// <summary>Whether <c>in</c> is written.</summary>
     internal bool HasConditions => Written?.HasConditions is true;
 
     internal static Expectation Of(WrittenLimit bound) =>
         new(bound.Set?.At ?? bound.At, bound.Limit.Metric.Name, bound.Set?.Text, bound.Limit.Min, bound.Limit.Max)
         { Written = bound };
-
-    /// <summary>Whether it applies to the base case or to a condition. Other model variants have none.</summary>
-    internal bool HoldsIn(Scenario there)
-    {
-        if (!HasConditions) return there.World is null;
-        bool isCondition = there.Condition == (there.World ?? JudgedThere.Calm);
-        return isCondition && AsSetLimit.HoldsIn(there.Condition);
-    }
 }
 
 /// <summary>An entry of <c>expect</c>.</summary>

@@ -13,7 +13,7 @@ internal static class LoneVariant
 
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
     /// <remarks>Only a study's sets get the values of <c>overrides-sets</c>, as others may come from a sweep.</remarks>
-    /// <param name="keepsExpectations">Whether a variant gets the expectations of the base case too.</param>
+    /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
     public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
         YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Of(file, scenario), scenario);
@@ -39,7 +39,7 @@ internal static class LoneVariant
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
             .With("expect", Entries(written.Find("expect")).Zip(scenario.Expectations)
-                .Where(one => one.Second.HoldsIn(scenario) || (keepsExpectations && !one.Second.HasConditions))
+                .Where(one => keepsExpectations && one.Second.AsSetLimit.HoldsIn(scenario.Condition))
                 .Select(one => one.First.With("in", null)))
             .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
                 .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))

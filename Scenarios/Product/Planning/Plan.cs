@@ -73,6 +73,8 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
             run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
         run = Symptoms.Counted(run, ClockOf(run));
+        if (CutRollouts.EndsBeforeRollout(run, Spec) && Scenario.Criteria.IsScripted)
+            run = run with { EndsBeforeRollout = true };
         return Scenario.MeasuresLiveness ? LivenessValues.Of(run, Spec, Set.Timeline.FinishedEpochs > 0) : run;
     }
 

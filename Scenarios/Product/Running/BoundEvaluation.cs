@@ -7,6 +7,8 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
+/// <remarks>These are the runs of what the command selected, and of the conditions that it simulates with that.
+/// </remarks>
 internal sealed class BoundEvaluation(OnRecord records)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
@@ -33,15 +35,12 @@ internal sealed class BoundEvaluation(OnRecord records)
     private BoundResult[] Selected => field ??= InOrder(there => Expectations(there.OfAsked));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
-    /// <param name="isMain">Whether these runs are what the command is about, as a condition is if it is run alone.
-    /// </param>
     /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
     public static IEnumerable<BoundResult> Expectations(
-        Scenario scenario, RunsThere there, bool isMain, Func<string, RunsThere>? paired = null) =>
+        Scenario scenario, RunsThere there, Func<string, RunsThere>? paired = null) =>
         from entry in scenario.Expectations.Index()
-        where entry.Item.HoldsIn(scenario) || (isMain && !entry.Item.HasConditions)
         let bound = entry.Item.AsSetLimit
-        from set in SetsOf(there).Where(bound.AppliesTo)
+        from set in SetsJudgedBy(bound, there)
         let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : there
         let check = Expected.JudgeOf(scenario).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
@@ -61,8 +60,9 @@ internal sealed class BoundEvaluation(OnRecord records)
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
     }
 
-    private static IEnumerable<string> SetsOf(RunsThere there) => there.Runs.Select(run => run.Key)
-        .Concat(there.Violations).Select(run => run.Set).Distinct();
+    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, RunsThere there) => there.Runs
+        .Select(run => run.Key).Concat(there.Violations).Select(run => run.Set).Distinct()
+        .Where(set => bound.Judges(set, there.Condition));
 
     private BoundResult[] InOrder(Func<OnRecord, IEnumerable<BoundResult>> judge) =>
     [
@@ -85,16 +85,14 @@ internal sealed class BoundEvaluation(OnRecord records)
     }
 
     private IEnumerable<BoundResult> Expectations(OnRecord there) =>
-        Expectations(there.Scenario, there.AsRuns(there.Measured), ReferenceEquals(there.Scenario, records.Scenario),
-            than => there.WithReference(than).Paired);
+        Expectations(there.Scenario, there.AsRuns(there.Measured), than => there.WithReference(than).Paired);
 
     private IEnumerable<BoundResult> Limits(OnRecord there)
     {
         if (records.Scenario.Limits.Count == 0) return [];
         RunsThere runs = there.Paired;
         return from entry in records.WrittenLimits.Index()
-               where entry.Item.HoldsIn(runs.Condition)
-               from set in SetsOf(runs).Where(entry.Item.AppliesTo)
+               from set in SetsJudgedBy(entry.Item, runs)
                let check = BoundJudge.OfLimits.Judge(entry.Item, set, runs)
                select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
     }

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Checks run results against a scenario's expectations.</summary>
 public static partial class Expected
 {
-    /// <summary>One message per run and expectation that it does not meet. An expectation with <c>than</c> has one per
-    /// set.</summary>
+    /// <summary>One message per run and expectation that it does not meet. An expectation with <c>than</c>, or an
+    /// untested one, has one per set.</summary>
     public static IReadOnlyList<string> Missed(Scenario scenario, IReadOnlyList<Measurement> runs) =>
-        [.. BoundEvaluation.Expectations(scenario, new RunsThere(scenario.Condition, runs), isMain: true)
+        [.. BoundEvaluation.Expectations(scenario, new RunsThere(scenario.Condition, runs))
             .SelectMany(bound => Lines(scenario, bound), (_, line) => line.Text)];
 
     /// <summary>The expectations on single runs that a run does not meet.</summary>
@@ -29,10 +29,14 @@ public static partial class Expected
     internal static RunCheck? Check(Scenario scenario, Expectation expectation, Measurement run)
     {
         SetLimit bound = expectation.AsSetLimit;
-        if (bound.Than is not null || !bound.AppliesTo(run.Key.Set)) return null;
-        if (expectation.HasConditions && !expectation.HoldsIn(scenario)) return null;
+        if (bound.Than is not null || !bound.Judges(run.Key.Set, scenario.Condition)) return null;
         return JudgeOf(scenario).Judge(bound, run.Key, run);
     }
+
+    /// <summary>The first expectation that a run does not meet; null for none. Those that only await the end of a
+    /// rollout come last, so that a shorter run keeps its failure.</summary>
+    internal static Expectation? FirstMissedBy(Scenario scenario, Measurement run) => MissedBy(scenario, run)
+        .OrderBy(one => Check(scenario, one, run)!.AwaitsRollout).FirstOrDefault();
 
     internal static BoundJudge JudgeOf(Scenario scenario) => new(IsExpectation: true)
     {
@@ -46,10 +50,10 @@ public static partial class Expected
         if (bound.Verdict is BoundVerdict.Met) return [];
         Expectation expectation = scenario.Expectations[bound.Entry];
         string start = $"{expectation.At}: expectation missed: ";
-        bool isUnder = expectation.HasConditions && bound.Condition is not JudgedThere.Calm;
+        bool isUnder = bound.Condition is not JudgedThere.Calm;
         string set = $"set {bound.Set}" + (isUnder ? $" under {bound.Condition}" : "");
         IReadOnlyList<RunCheck> runs = bound.Check.Failing;
-        if (bound.Than is not null)
+        if (bound.Than is not null || bound.Cause is UnknownCause.Untested)
         {
             string text = $"{start}{bound.Bound} with {set}: {BoundText.Evidence(bound)}";
             return [([.. runs.Select(run => run.Key)], text)];

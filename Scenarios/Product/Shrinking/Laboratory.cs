@@ -166,8 +166,8 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
 
     private string MissedLine(Measurement run)
     {
-        Place at = Run.Scenario.Expectations.First(one => !Expected.IsMet(Run.Scenario, one, run)).At;
-        return Expected.Missed(Run.Scenario, [run])[0][$"{at}: ".Length..];
+        Expectation missed = Expected.FirstMissedBy(Run.Scenario, run)!;
+        return Expected.Missed(Run.Scenario with { Expectations = [missed] }, [run])[0][$"{missed.At}: ".Length..];
     }
 }
 
@@ -241,8 +241,7 @@ public abstract record Symptom
         if (!scenario.MayHalt && run.Halted is { } halt)
             return new Stopped(halt.Since > SimTime.Zero, halt.Timeout is not null);
         if (!scenario.MayHalt && run.UnsealedSince is { } since) return new Unsealed(since > SimTime.Zero);
-        if (scenario.Expectations.FirstOrDefault(one => !Expected.IsMet(scenario, one, run)) is not { } missed)
-            return null;
+        if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
         Bounded? figure = missed.Limit.ValueOf(run);
         return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null)
         {

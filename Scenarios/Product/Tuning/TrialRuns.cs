@@ -171,7 +171,7 @@ public sealed partial class TrialRuns
         WrittenLimit limit, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> made)
     {
         SetLimit bound = limit.AsSetLimit;
-        if (!bound.HoldsIn(run.Scenario.Condition) || !bound.AppliesTo(run.Set.Name)) return false;
+        if (!bound.Judges(run.Set.Name, run.Scenario.Condition)) return false;
         Measurement? reference = bound.Than is { } than ? made(than, run.Scenario) : null;
         return BoundJudge.OfLimits.Judge(bound, run.Key, measured, reference).Fails;
     }

@@ -52,9 +52,8 @@ internal sealed class MisleadingBound(
             .Prepend(main).Select(one => new BoundPeriods(one))];
         return
         [
-            .. Under(BoundKey.Expect, [.. main.Expectations.Select(one => one.Written!)], (entry, there) =>
-                main.Expectations[entry] is { HasConditions: true } one ? one.AsSetLimit.HoldsIn(there.Condition)
-                    : ReferenceEquals(there, main)),
+            .. Under(BoundKey.Expect, [.. main.Expectations.Select(one => one.Written!)],
+                (entry, there) => main.Expectations[entry].AsSetLimit.HoldsIn(there.Condition)),
             .. Under(BoundKey.Limits, main.Limits,
                 (entry, there) => main.Limits[entry].AsSetLimit.HoldsIn(there.Condition)),
         ];

@@ -102,7 +102,9 @@ internal static class QuestionRules
             RefuseUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), scenario.Conditions.Count == 0
                 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
-        foreach (Expectation expected in scenario.Expectations.Where(one => one.HoldsIn(scenario)))
+        // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
+        IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? [] : scenario.Expectations;
+        foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RefuseUnpaired(expected, scenario);
             if (scenario.Format.MayExpectAnything) continue;

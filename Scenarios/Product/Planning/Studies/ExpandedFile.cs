@@ -63,7 +63,8 @@ public static class ExpandedFile
         List<YamlMapping> written = [];
         foreach (Scenario variant in study.World is null ? all : [study])
         {
-            YamlMapping own = LoneVariant.Of(file.Files.Root, variant, keepsExpectations: false);
+            bool isJudged = variant.World == study.World || study.Conditions.Contains(variant.World);
+            YamlMapping own = LoneVariant.Of(file.Files.Root, variant, keepsExpectations: isJudged);
             if (variant.World is not null)
             {
                 string name = LoneVariant.NameOf(variant);

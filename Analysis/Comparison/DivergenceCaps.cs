@@ -1,0 +1,32 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Recognizes the bounds that allow no divergence.</summary>
+internal static class DivergenceCaps
+{
+    /// <summary>The outcomes in which a node's state or result differs from the specified one, or from another's.
+    /// </summary>
+    private static readonly string[] Outcomes =
+    [
+        "lone-execution-forks", "split-execution-forks", "catch-up-forks", "all-executors-wrong",
+        "unnoticed-wrong-seals", "missing-approvals", "wrong-approvals", "proposals-refused", "replicas-left-behind",
+        "followers-stopped", "leader-disputes",
+    ];
+
+    /// <summary>Every count and rate of divergence. Exposure is none, as an exposed node may stay correct.</summary>
+    internal static readonly IReadOnlyList<MetricDefinition> Metrics =
+    [
+        DivergenceMetrics.DivergedNodes, DivergenceMetrics.Manifest, DivergenceMetrics.Undetected,
+        DivergenceMetrics.ScriptsWrong, DivergenceMetrics.HistoryWrong, DivergenceMetrics.HistoryWrongTold,
+        DivergenceMetrics.HistoryUnseen, PipelineMetrics.DivergedExecutors, PipelineMetrics.ChunkFaults,
+        PipelineMetrics.ExecutionForks, EpochMetrics.StateMismatches, WindowMetrics.Diverged, WindowMetrics.Verifiers,
+        ExposureMetrics.Diverged, .. RateMetrics.All.Except([RateMetrics.FallbackRun]),
+        .. DivergenceMetrics.Classes.SelectMany(one => (MetricDefinition[])[one.Manifest, one.Undetected]),
+        .. Outcomes.Select(MetricCatalogue.Named),
+    ];
+
+    public static bool ForbidsDivergence(this Limit limit) => limit.Max is 0 && Metrics.Contains(limit.Metric);
+}
