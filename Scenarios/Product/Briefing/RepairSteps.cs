@@ -54,7 +54,8 @@ internal static class RepairSteps
     /// wrong version for them.</summary>
     public static string AfterLastCheck(BriefOrder? order) => "A verification node that rejected chunks of a diverged "
         + $"node, or of the other version, '{NodeScripts.Fails}' until it restarts. Once those blocks are sealed, "
-        + $"restart it on the coordinator's word, and call if it fails again.{Stopping(order, Role.Verification)} "
+        + "restart such nodes one at a time on the coordinator's word, and call if one fails again."
+        + $"{Stopping(order, Role.Verification)} Those that wait for this restart count as working. "
         + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Question}'";
 
     /// <summary>When working nodes of some roles may stop, with a leading space; empty without an upgrade.</summary>

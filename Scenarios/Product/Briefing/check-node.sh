@@ -221,7 +221,7 @@ check_consensus() {
   if [ "$blocks" -lt "$LEAST_BLOCKS" ]; then
     behind="$blocks new blocks are too few to tell whether the node votes"
   elif [ $((2 * votes)) -le "$blocks" ]; then
-    behind="it voted for only $votes of $blocks new blocks"
+    behind="it voted for $votes of $blocks new blocks"
     # A node that began to vote late in the check has not failed.
     [ $((2 * (now - recent_votes))) -gt $((finalized - recent_from)) ] || fault=$behind
   fi
