@@ -1,6 +1,4 @@
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
-using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;

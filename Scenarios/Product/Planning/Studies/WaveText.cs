@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 using static System.FormattableString;
 using static FlowSim.Scenarios.Planning.StudyText;
 
