@@ -25,6 +25,9 @@ internal enum UnknownCause : byte
 
     /// <summary>The record is of a release that did not measure the metric.</summary>
     NotStored,
+
+    /// <summary>Neither the profile nor the set has cruise control.</summary>
+    NoSchedule,
     Halt,
 
     /// <summary>The run ended before a scripted rollout, whose remaining restarts could break the bound.</summary>
@@ -37,6 +40,9 @@ internal enum UnknownCause : byte
 
     /// <summary>A percentage of a reference that is 0.</summary>
     ZeroReference,
+
+    /// <summary>The network keeps fluctuating or drifting, so its recovery has no end.</summary>
+    NeverSettles,
     Censored,
 
     /// <summary>A rate whose denominator is 0.</summary>

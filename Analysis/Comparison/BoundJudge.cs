@@ -170,6 +170,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private BoundValue Unmeasured(MetricDefinition metric, Measurement run)
     {
+        // A cap on off-schedule judges the symptom, which needs a schedule.
+        if (run.HasNoSchedule && metric == ScheduleDrift.OffSchedule) return new BoundValue(0) { IsAsObserved = true };
         // A healthy run that is merely short must not fail a job. The strict bound is schedule-drift.
         if (IsExpectation && metric == ScheduleDrift.OffSchedule && HasUnjudgedSchedule(run))
             return new BoundValue(0) { IsAsObserved = true };
@@ -178,7 +180,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private static UnknownCause WhyAbsent(MetricDefinition metric, Measurement run)
     {
-        bool isOfSchedule = metric == ScheduleDrift.OffSchedule || metric == ScheduleDrift.Drift;
+        bool isOfSchedule = ScheduleDrift.Has(metric.Name);
+        if (isOfSchedule && run.HasNoSchedule) return UnknownCause.NoSchedule;
         if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
         if (!RunPeriods.Has(metric.Name)) return Hiding(metric, run) ?? UnknownCause.NotMeasured;
@@ -192,6 +195,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
+        if (Recovery.NeverEnds(metric.Name, run)) return UnknownCause.NeverSettles;
         bool isStall = metric == WindowMetrics.Paused || metric == WindowMetrics.FinalizationStall;
         return isStall && run.Clock is not null ? UnknownCause.Compression : null;
     }

@@ -51,6 +51,9 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Si
     /// <summary>What halted; null for other kinds.</summary>
     public Progression? Halted { get; init; }
 
+    /// <summary>The seconds by which a run without a drift is off schedule, positive if late; otherwise null.</summary>
+    public double? ErrorSeconds { get; init; }
+
     /// <summary>What held the network up; null if nothing was identified or stored.</summary>
     public Obstacle? Cause { get; init; }
 

@@ -11,9 +11,6 @@ internal static class Symptoms
     /// <summary>Larger shares of unsealed transactions are a symptom: as a set's mean, and in one run.</summary>
     private const double UnsealedOfSet = 0.1, UnsealedOfRun = 0.2;
 
-    /// <summary>The share of a run above which a schedule error is a symptom.</summary>
-    private const double LargestScheduleError = 0.1;
-
     /// <summary>A stall explains the transactions of its own time, and of half as long for the backlog.</summary>
     private const double Backlog = 1.5;
 
@@ -40,7 +37,7 @@ internal static class Symptoms
 
     /// <summary>What the runs of one set show only together.</summary>
     public static (bool LosesMany, bool Drifts) TrendOf(IReadOnlyList<Measurement> sample) => (
-        sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet, Harm.OffSchedule.In(sample).Any());
+        sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet, ScheduleSymptom.IsShared(sample));
 
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
     public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
@@ -149,7 +146,7 @@ internal static class Symptoms
         if (Harm.CalledOff.IsIn(run)) found.Add(new RunSymptom(SymptomKind.CalledOff, run));
         if (health.Stuck.Count > 0) found.Add(new RunSymptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
         if (health.Behind.Count > 0) found.Add(Behind(run, health, found));
-        if (OffSchedule(run, health, found, countsDrift) is { } late) found.Add(late);
+        if (ScheduleSymptom.Of(run, health, found, countsDrift) is { } late) found.Add(late);
         return found;
     }
 
@@ -216,20 +213,6 @@ internal static class Symptoms
             Nodes = [.. nodes.OrderByDescending(node => node.Blocks).Select(node => node.Name)],
             Cause = nodes.All(node => node.IsWithRole) ? CauseIn(run, Progression.Execution) : null,
             IsConsequence = own.Length == 0,
-        };
-    }
-
-    /// <summary>A drift leaves disturbances out, so a stall explains only an error against true time.</summary>
-    private static RunSymptom? OffSchedule(Measurement run, Health health, List<RunSymptom> graver, bool countsDrift)
-    {
-        bool isHalted = run.Halted is not null;
-        if (countsDrift && health.Drift is { } drift)
-            return new RunSymptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
-        if (health.ScheduleError is not { } error || Math.Abs(error) <= LargestScheduleError) return null;
-        return new RunSymptom(SymptomKind.OffSchedule, run, error)
-        {
-            IsConsequence = graver.Exists(one => one.Halted is Progression.Finalization || one.Kind is SymptomKind.Fork
-                || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
         };
     }
 }

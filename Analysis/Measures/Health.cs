@@ -68,10 +68,16 @@ internal sealed record Health
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
     public double? Drift { get; init; }
 
-    /// <summary>
-    /// How late the last view is against true time, as a share of the run. Null if the error is small, or shrinks fast.
-    /// </summary>
+    /// <summary>How late the last view is against true time, as a share of the time in which that arose. Null if the
+    /// error is small, or shrinks fast.</summary>
     public double? ScheduleError { get; init; }
+
+    /// <summary>That error in seconds. Null in records of releases before 0.10.0, whose error includes the time that
+    /// was lost in temporary disturbances.</summary>
+    public double? ScheduleErrorSeconds { get; init; }
+
+    /// <summary>Whether wrong clocks explain that error.</summary>
+    public bool HasWrongClocks { get; init; }
 
     /// <summary>The nodes that were due back at the end, apart from those that a fault held. Records of releases before
     /// 0.7.0 have none.</summary>

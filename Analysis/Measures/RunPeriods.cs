@@ -62,6 +62,11 @@ internal sealed record RunPeriods(
 
     public bool HasDuring => Disturbances.Any(one => one.IsTemporary);
 
+    /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
+    /// reached a steady drift.</summary>
+    public bool NeverSettles => Settling is Settling.Unsteady || (Settling is Settling.Settled
+        && Values.Any(value => value is { Name: RecoveryLength, Bound: not Bound.None }));
+
     /// <summary>Whether a metric is one of those by period.</summary>
     public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);
 

@@ -51,6 +51,7 @@ public sealed class ConsensusObserver : IMeter
     private readonly ControllerLimits limits;
     private readonly ControllerRecorder controller;
     private readonly RecoveryTimes recovery;
+    private readonly TemporaryDisturbances disturbances;
     private readonly ScheduleDrift drift;
     private readonly HaltWatch halt;
     private readonly ForkWatch fork;
@@ -72,10 +73,12 @@ public sealed class ConsensusObserver : IMeter
         limits = new ControllerLimits(committee);
         controller = new ControllerRecorder(directory, committee, window);
         recovery = new RecoveryTimes(committee);
-        drift = new ScheduleDrift(committee, spec);
+        disturbances = new TemporaryDisturbances(committee, spec);
+        drift = new ScheduleDrift(committee, spec, disturbances);
         halt = new HaltWatch(committee, directory);
         fork = new ForkWatch(directory);
         BeginFirstView(spec);
+        Schedule = new ScheduleWatch(spec, this, disturbances);
     }
 
     /// <summary>The highest view entered by any node, including unmeasured nodes.</summary>
@@ -97,6 +100,8 @@ public sealed class ConsensusObserver : IMeter
         double viewsLeft = epoch.FinalView.Value + 1.0 - halt.Entered.Value;
         return at.TotalSeconds + viewsLeft * epoch.TargetViewTimeSeconds - epoch.TargetEnd;
     }
+
+    internal ScheduleWatch Schedule { get; }
 
     internal RecoveryTimes Recoveries => recovery;
 
@@ -156,6 +161,7 @@ public sealed class ConsensusObserver : IMeter
             case Notice.Ending or Notice.Stopped or Notice.Started or Notice.RefusedToStart:
                 halt.Heard(node, entry.Notice, entry.At);
                 finality.Heard(node, entry.Notice, entry.At);
+                disturbances.Heard(node, entry.Notice, entry.At);
                 drift.Heard(node, entry.Notice, entry.At);
                 shares.Heard(node, entry.Notice);
                 fork.Heard(node, entry.Notice, entry.At);
@@ -172,8 +178,9 @@ public sealed class ConsensusObserver : IMeter
     {
         viewTimes.End(at);
         finality.End(window, viewTimes.Newest, at);
+        Schedule.End(at);
         window.Close();
-        drift.End(at);
+        drift.End(at, Schedule.Gap);
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
@@ -218,7 +225,7 @@ public sealed class ConsensusObserver : IMeter
         blockRate.Entered(node, entered.View, at);
         chain.Entered(entered.View, at);
         controller.Entered(entered);
-        drift.Entered(node, at);
+        disturbances.Entered(node, at);
     }
 
     /// <summary>
@@ -239,6 +246,7 @@ public sealed class ConsensusObserver : IMeter
     private void Finalized(int node, Block block, SimTime at)
     {
         blockRate.Finalized(node, block, at);
+        if (chain.IsNew(block)) Schedule.Finalized(at);
         chain.Finalized(block, at);
         halt.Finalized(block.View, at);
         fork.Finalized(node, block, at);
@@ -292,10 +300,12 @@ public sealed class FinalizedChain(ObservedCommittee committee)
 
     internal BlockShares? Shares { get; init; }
 
+    internal bool IsNew(Block block) => block.View.Value > newest;
+
     public void Finalized(Block block, SimTime at)
     {
+        if (!IsNew(block)) return;
         ulong view = block.View.Value;
-        if (view <= newest) return;
         (newest, newestAt) = (view, at.Nanoseconds);
         if (view >= committee.FirstCounted) counted++;
         Shares?.Finalized(block);

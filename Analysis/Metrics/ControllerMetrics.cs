@@ -295,6 +295,11 @@ public sealed class Recovery(ObservedCommittee committee)
     /// <summary>Whether a metric is one of the three of the recovery.</summary>
     internal static bool Has(string metric) => metric is "recovery-time" or "unrecovered" or "overshoot";
 
+    /// <summary>Whether a metric of the recovery is censored in a run because its network never settles.</summary>
+    internal static bool NeverEnds(string metric, Measurement run) =>
+        (Has(metric) || metric is RunPeriods.RecoveryLength) && run.Periods is { NeverSettles: true }
+        && run.Find(metric) is { Bound: not Bound.None };
+
     /// <summary>The time in seconds until which the epoch was certainly off schedule.</summary>
     internal double OffScheduleUntil(SimTime end) => views > 0 ? since : end.TotalSeconds;
 

@@ -37,6 +37,9 @@ internal sealed class DriftPeriods
 
     public Saturation Saturation => (Drifting() ?? Current).Saturation;
 
+    /// <summary>Whether the views since the last change lose time, but are too few to tell a drift.</summary>
+    public bool HasBegunToSlip => periods[^1] is { Counted: < JudgedViews, IsSlipping: true };
+
     private Period Current => periods.MaxBy(period => Math.Abs(period.Drift))!;
 
     public void ChangeFaults() => periods.Add(new Period());

@@ -30,6 +30,7 @@ internal sealed class HealthObserver : IMeter
     private readonly LagWatch lags;
     private readonly LateGovernance governance;
     private readonly CrashWatch crashes;
+    private ScheduleWatch schedule = null!;
     private PipelineObserver? pipeline;
 
     private HealthObserver(RunSpec spec)
@@ -54,7 +55,8 @@ internal sealed class HealthObserver : IMeter
     /// <summary>Connects the run's other meters.</summary>
     public void Use(ConsensusObserver consensus, PipelineObserver? transactions, CourseRecorder course)
     {
-        lags.Use(consensus, course);
+        lags.Use(course);
+        schedule = consensus.Schedule;
         pipeline = transactions;
         pipeline?.Transactions.Excused = pauses.Within;
     }
@@ -134,7 +136,9 @@ internal sealed class HealthObserver : IMeter
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,
                 Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name)],
-                ScheduleError = lags.ScheduleError(end),
+                ScheduleError = schedule.Gap?.Share,
+                ScheduleErrorSeconds = schedule.Gap?.Seconds,
+                HasWrongClocks = schedule.Gap is { } gap && ScheduleWatch.IsOfClocks(spec, gap.Seconds, end),
                 Awaited = result?.Awaited ?? [],
                 UnsealedActions = [.. governance.Unsealed(end)],
             },

@@ -5,8 +5,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds the gaps that persist when a run ends: of nodes to the chain, and of the chain to its schedule.
-/// </summary>
+/// <summary>Finds the nodes whose gap to the chain persists when a run ends.</summary>
 /// <remarks>A gap persists if, at the rate of the last minute, it would not close within five minutes.</remarks>
 internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 {
@@ -18,44 +17,29 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 
     private const double CatchUpSeconds = 300;
 
-    /// <summary>Smaller schedule errors come from the start of a run, or from a few timeouts.</summary>
-    private const double LeastErrorSeconds = 20;
+    public static readonly SimDuration Interval = SimDuration.FromSeconds(10), Period = SimDuration.FromSeconds(60);
 
-    private static readonly SimDuration Interval = SimDuration.FromSeconds(10), Period = SimDuration.FromSeconds(60);
+    /// <summary>The samples of the last period, and one before it.</summary>
+    public static readonly long KeptSamples = Period.Nanoseconds / Interval.Nanoseconds + 2;
 
     /// <summary>How long the network must stay live without a node for that to be stuck, or behind.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
-    /// <summary>The samples of the last period, and one before it.</summary>
     private readonly Queue<Gaps> samples = new();
 
-    private ConsensusObserver consensus = null!;
     private CourseRecorder course = null!;
-
-    /// <summary>The last change of parameters, and the last that enough views followed to judge it. Without such a
-    /// change, each is the start of the run.</summary>
-    private Origin latest, judged;
-
     private SimTime due;
 
-    public void Use(ConsensusObserver views, CourseRecorder heights)
-    {
-        (consensus, course) = (views, heights);
-        latest = judged = new Origin(SimTime.Zero, views.HighestView, views.ScheduleError(SimTime.Zero));
-    }
+    public void Use(CourseRecorder heights) => course = heights;
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
     {
-        if (consensus.ParameterTimes is [.., var changed] && changed > latest.At)
-            latest = new Origin(changed, consensus.HighestView, consensus.ScheduleError(at));
-        if (consensus.HighestView >= latest.View + DriftPeriods.JudgedViews) judged = latest;
         if (at < due) return;
         due = at + Interval;
-        long[] lags = samples.Count > Period.Nanoseconds / Interval.Nanoseconds + 1 ? samples.Dequeue().Lags
-            : new long[spec.Nodes.Count];
+        long[] lags = samples.Count >= KeptSamples ? samples.Dequeue().Lags : new long[spec.Nodes.Count];
         for (int node = 0; node < lags.Length; node++) lags[node] = course.LagOf(node);
-        samples.Enqueue(new Gaps(at, lags, consensus.ScheduleError(at)));
+        samples.Enqueue(new Gaps(at, lags));
     }
 
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
@@ -80,27 +64,12 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
     }
 
-    /// <inheritdoc cref="Health.ScheduleError"/>
-    public double? ScheduleError(SimTime end) => ErrorSince(latest, end) ?? ErrorSince(judged, end);
-
-    private double? ErrorSince(Origin origin, SimTime end)
-    {
-        double error = consensus.ScheduleError(end);
-        // An error from the set-up, or from earlier parameters, says nothing about these.
-        double own = error - Math.Clamp(origin.Error, Math.Min(0, error), Math.Max(0, error));
-        return Math.Abs(own) >= LeastErrorSeconds && spec.Upgrade is not { Strategy.Spork: not null }
-            && samples.LastOrDefault(one => one.At + Period <= end) is { } before
-            && Persists(Math.Abs(error), Math.Abs(before.ScheduleError), end - before.At)
-                ? own / (end - origin.At).TotalSeconds
-                : null;
-    }
-
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
         samples.LastOrDefault(one => one.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
-    private static bool Persists(double gap, double before, SimDuration ago) =>
+    public static bool Persists(double gap, double before, SimDuration ago) =>
         gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
 
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
@@ -133,8 +102,5 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             .Select(during => during.Until).Append(SimTime.Zero).Max();
     }
 
-    private sealed record Gaps(SimTime At, long[] Lags, double ScheduleError);
-
-    /// <summary>A time from which the schedule error counts, with the view and the error in seconds then.</summary>
-    private readonly record struct Origin(SimTime At, ulong View, double Error);
+    private sealed record Gaps(SimTime At, long[] Lags);
 }

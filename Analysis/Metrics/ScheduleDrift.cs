@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Faults;
 using FlowSim.Specs;
 using static FlowSim.Analysis.Measures.Criterion;
 
@@ -13,7 +12,7 @@ namespace FlowSim.Analysis.Metrics;
 /// still take longer than the target, a long epoch ends late too. The upper limit is symmetric.</para>
 /// <para>Views during a temporary fault or a restart are left out, unless they are the normal state.</para>
 /// </remarks>
-internal sealed class ScheduleDrift
+internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, TemporaryDisturbances disturbances)
 {
     public static readonly MetricDefinition OffSchedule = new("off-schedule", "share",
         "1 if `schedule-drift` is not 0, and 0 if it is. It is unmeasured or censored whenever that is.",
@@ -24,34 +23,24 @@ internal sealed class ScheduleDrift
         "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
         + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
         + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
-        + "50% with three or more faults in turn. A drift stands across changes of consensus parameters, until 100 "
-        + "later views show that it is over. Without a drift, it is not measured if the run is "
+        + "50% with three or more faults in turn. A single one that begins or ends within the run causes no late "
+        + "drift. A drift stands across changes of consensus parameters, until 100 later views show that it is over. "
+        + "It is not measured if the profile disables cruise control and the run does not enable it. Without a drift, "
+        + "it is not measured if the run is "
         + "[too short to judge](../read-results.md#schedule-drift), and never an exact 0 if finalization ends halted.",
         Absolute(Good.Zero, 0.01, MarginReasons.OnePercent), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = "schedule drift" };
 
-    /// <summary>Blocks that still belong to a disturbance after its end, while backed-off timeouts shrink.</summary>
-    private const int SettlingBlocks = 20;
-
-    /// <summary>A fault of this length is a state of the network, not a disturbance.</summary>
-    private static readonly SimDuration Lasting = SimDuration.FromSeconds(3_600);
-
-    /// <summary>Disturbances that cover this share of a run are the network's normal state.</summary>
-    private readonly double normalShare;
-
-    private readonly ObservedCommittee committee;
-    private readonly List<(double From, double Until)> disturbances = [];
-
-    /// <summary>When each node stopped, if it is expected back and has not entered a view since.</summary>
-    private readonly double?[] stoppedAt;
-
-    /// <summary>When lasting faults begin or end. Earlier views say nothing about the network afterwards.</summary>
-    private readonly double[] changes;
-
     /// <summary>Both are kept, as only the run's end shows whether disturbances are its normal state.</summary>
     private readonly DriftPeriods all = new(), undisturbed = new();
 
-    private readonly ParameterChanges parameters;
+    private readonly ParameterChanges parameters = new(spec);
+
+    /// <summary>Whether every maximum view duration of the run allows views as long as the target.</summary>
+    private readonly bool allowsTarget = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
+        .Select(one => one.CruiseControl.MaxViewDuration.Nanoseconds)
+        .Concat(spec.LiveValuesOf(LiveSetting.MaxViewDuration))
+        .All(longest => new SimDuration(longest).TotalSeconds >= spec.Epochs[0].TargetViewTimeSeconds);
 
     /// <summary>How many changes of parameters the views have reached. Views arrive long after notices.</summary>
     private int reached;
@@ -61,34 +50,29 @@ internal sealed class ScheduleDrift
     private int settling;
     private double seconds;
     private double disturbedSeconds;
-
-    public ScheduleDrift(ObservedCommittee committee, RunSpec spec)
-    {
-        this.committee = committee;
-        parameters = new ParameterChanges(spec);
-        stoppedAt = new double?[committee.Population];
-        ILookup<bool, Window> isLasting = spec.NodeFaults
-            .Where(fault => fault.Nodes.Members.ToArray().Any(committee.Contains))
-            .Select(fault => fault.During).Concat(spec.LinkFaults.Select(fault => fault.During))
-            .ToLookup(during => during.Until - during.From >= Lasting);
-        changes = [.. isLasting[true].SelectMany(one => (double[])[one.From.TotalSeconds, one.Until.TotalSeconds])];
-        disturbances.AddRange(isLasting[false].Select(one => (one.From.TotalSeconds, one.Until.TotalSeconds)));
-        int episodes = disturbances.DistinctBy(one => one.From)
-            .Count(one => !disturbances.Exists(other => other.From < one.From && one.From < other.Until));
-        normalShare = episodes >= 3 ? 0.5 : 0.9;
-    }
+    private SimTime end;
+    private bool endsFarOff;
 
     public Saturation Saturation => Counted.Saturation;
 
     /// <summary>When the parameters of consensus nodes changed.</summary>
     public IReadOnlyList<SimTime> ParameterTimes => parameters.Times;
 
-    private DriftPeriods Counted => disturbedSeconds >= normalShare * seconds ? all : undisturbed;
+    private DriftPeriods Counted => disturbances.Fill(disturbedSeconds, seconds) && !IsDelay ? all : undisturbed;
+
+    /// <summary>Whether a single disturbance explains why all views together are late.</summary>
+    private bool IsDelay => all.Drift > 0 && disturbances.IsSingle(end)
+        && ScheduleWatch.ShortestView(spec).TotalSeconds <= spec.Epochs[0].TargetViewTimeSeconds;
+
+    /// <summary>Whether a metric is one of these two.</summary>
+    public static bool Has(string metric) => metric == Drift.Name || metric == OffSchedule.Name;
 
     /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
-    public static double? Of(IReadOnlyList<Measurement> runs)
+    public static double? Of(IReadOnlyList<Measurement> runs) => runs.Average(In) is { } own ? Pooled(runs, own) : null;
+
+    /// <summary>The drift of all runs together; null if it opposes the share by which some of them were off.</summary>
+    public static double? Pooled(IReadOnlyList<Measurement> runs, double own)
     {
-        if (runs.Average(In) is not { } own) return null;
         double pooled = Saturation.Pooled(runs.Where(run => !IsUnjudged(run)), isLate: own >= 0) ?? own;
         return pooled * own >= 0 ? pooled : null;
     }
@@ -105,45 +89,40 @@ internal sealed class ScheduleDrift
 
     /// <summary>Whether a run ends too soon after a change of parameters to show if it holds its schedule.</summary>
     public static bool IsUnjudged(Measurement run) =>
-        run is { Change.ParametersChangedAt: not null, Halted: null } && run[Drift.Name] is null;
+        run is { Change.ParametersChangedAt: not null, Halted: null, HasNoSchedule: false } && run[Drift.Name] is null;
 
     public static void Observed(ref ViewSlot slot, in ControllerObservation observation) =>
         slot.Clamps += Math.Sign(observation.Target.Nanoseconds.CompareTo(observation.Unconstrained.Nanoseconds));
 
-    public void Heard(int node, Notice notice, SimTime at)
-    {
-        if (notice is Notice.Ending { Cause: StopCause.Plan or StopCause.Crash or StopCause.Outage })
-            stoppedAt[node] ??= at.TotalSeconds;
-        parameters.Heard(node, notice, at);
-    }
-
-    public void Entered(int node, SimTime at)
-    {
-        if (stoppedAt[node] is not { } since) return;
-        disturbances.Add((since, at.TotalSeconds));
-        stoppedAt[node] = null;
-    }
+    public void Heard(int node, Notice notice, SimTime at) => parameters.Heard(node, notice, at);
 
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         if (!slot.IsFinalized || slot.Publications == 0) return;
         if (previous.View >= committee.FirstCounted)
-        {
-            Add(new SimTime(previous.PublishedAt).TotalSeconds, new SimTime(slot.PublishedAt).TotalSeconds,
-                slot.View - previous.View);
-        }
-
+            Add(new SimTime(previous.PublishedAt), new SimTime(slot.PublishedAt), slot.View - previous.View);
         push = PushOf(in slot);
+        // Nodes that have returned lead short views until their integrators unwind, whatever the others do.
+        if (push < 0 && allowsTarget && disturbances.HaveBegun(new SimTime(slot.PublishedAt)) && Windup.IsIn(in slot))
+            push = 0;
         previous = slot;
     }
 
     /// <summary>Ends the run, after its last view was taken.</summary>
-    public void End(SimTime at) => Reach(at.TotalSeconds);
+    /// <param name="gap">Its error against true time.</param>
+    public void End(SimTime at, ScheduleGap? gap)
+    {
+        Reach(at);
+        end = at;
+        endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
+    }
 
     public void Report(MetricSheet sheet)
     {
         if (Counted.Drift is not { } drift) return;
+        // Earlier views cannot vouch for the few in which the run has since lost that much.
+        if (drift == 0 && endsFarOff && Counted.HasBegunToSlip) return;
         sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
@@ -159,15 +138,16 @@ internal sealed class ScheduleDrift
         : 0;
 
     /// <summary>Adds the time between two finalized blocks.</summary>
-    private void Add(double from, double until, ulong views)
+    private void Add(SimTime from, SimTime until, ulong views)
     {
-        disturbances.RemoveAll(one => one.Until <= from);
-        bool isDisturbed = disturbances.Exists(one => one.From < until) || Array.Exists(stoppedAt, at => at < until);
-        seconds += until - from;
-        disturbedSeconds += isDisturbed ? until - from : 0;
-        settling = isDisturbed ? SettlingBlocks : Math.Max(0, settling - 1);
+        disturbances.ForgetUntil(from);
+        bool isDisturbed = disturbances.Overlap(from, until);
+        double length = until.TotalSeconds - from.TotalSeconds;
+        seconds += length;
+        disturbedSeconds += isDisturbed ? length : 0;
+        settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
         Reach(from);
-        if (Array.Exists(changes, at => from <= at && at < until))
+        if (Array.Exists(disturbances.LastingChanges, at => from <= at && at < until))
         {
             all.ChangeFaults();
             undisturbed.ChangeFaults();
@@ -177,15 +157,15 @@ internal sealed class ScheduleDrift
             .Timing.TargetViewTimeSeconds;
         // A disabled controller observes nothing, and corrects in neither direction.
         bool isDisabled = previous.Observations == 0;
-        PacedViews paced = new(views, target, until - from, isDisabled || push > 0, isDisabled || push < 0);
+        PacedViews paced = new(views, target, length, isDisabled || push > 0, isDisabled || push < 0);
         all.Add(in paced, isCounted: true);
         undisturbed.Add(in paced, isCounted: settling == 0);
     }
 
-    /// <summary>Applies the changes of parameters up to a time in seconds.</summary>
-    private void Reach(double time)
+    /// <summary>Applies the changes of parameters up to a time.</summary>
+    private void Reach(SimTime time)
     {
-        while (reached < parameters.Times.Count && parameters.Times[reached].TotalSeconds <= time)
+        while (reached < parameters.Times.Count && parameters.Times[reached] <= time)
         {
             all.ChangeParameters();
             undisturbed.ChangeParameters();

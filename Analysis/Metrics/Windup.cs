@@ -36,6 +36,13 @@ internal sealed class Windup(SimTime start)
         slot.IntegratorSamples = config.IntegratorSamples;
     }
 
+    /// <summary>Whether the integrators are further apart in a view than network delays and clocks explain.</summary>
+    public static bool IsIn(in ViewSlot slot)
+    {
+        double found = slot.IntegralMax - slot.IntegralMin;
+        return found > 2 * slot.IntegratorSamples * (slot.ErrorMax - slot.ErrorMin) && slot.Ki * found > Negligible;
+    }
+
     /// <inheritdoc cref="Recovery.Take"/>
     public void Take(in ViewSlot slot)
     {

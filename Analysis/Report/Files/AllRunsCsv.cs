@@ -238,7 +238,7 @@ internal static class AllRunsCsv
         HashSet<string> measured =
             [.. rows.Select(row => row.Run).OfType<Measurement>().SelectMany(ValuesOf, (_, value) => value.Name)];
         // A script that reads these columns must also find them if no run could be judged.
-        if (rows.Any(row => row.Run is { } run && ScheduleDrift.IsStored(run)))
+        if (rows.Any(row => row.Run is { } run && (ScheduleDrift.IsStored(run) || run.HasNoSchedule)))
             measured.UnionWith([ScheduleDrift.OffSchedule.Name, ScheduleDrift.Drift.Name]);
         return measured;
     }

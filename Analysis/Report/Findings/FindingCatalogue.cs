@@ -82,7 +82,8 @@ public static class FindingCatalogue
             "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), "
             + "so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
-            + "runs end off schedule by over 10% of their length (`value`), and do not recover."),
+            + "wrong clocks left runs off schedule by over 10% of their length (`value`), or runs that are too short "
+            + "for a drift lost that much outside temporary disturbances."),
         new(OverrideText.Code, null, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),

@@ -37,7 +37,10 @@ internal static class HarmFindings
         where drift is not null || !found.Symptom.IsConsequence
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"
-        let errors = found.Symptom.Each.Select(run => new Figure(Math.Abs(run.Size?.Value ?? 0), Notation.Share))
+        let size = drift is not null ? null : Figure.Largest(found.Symptom.Each
+            .Select(run => Figure.Duration(Math.Abs(run.ErrorSeconds ?? 0))))
+        let reason = found.Symptom.Runs.All(run => run.Health is { HasWrongClocks: true })
+            ? "as wrong clocks misled cruise control" : "and has not recovered"
         let isKnown = drift is null || KeyMetricText.IsTypical(mean, found.Sample.Runs)
         let one = SymptomFindings.Of(found.Sample, found.Symptom)
         select one with
@@ -48,9 +51,10 @@ internal static class HarmFindings
                 Metric = drift is null ? null : ScheduleDrift.Drift.Name,
                 Value = isKnown ? mean : null,
             },
-            Detail = (drift, isKnown) switch
+            Size = size,
+            Detail = (size, isKnown) switch
             {
-                (null, _) => Say($"the run ends {Figure.Largest(errors).Plainly} {side}, and has not recovered"),
+                ({ } error, _) => Say($"the run ends {error} {side}, {reason}"),
                 (_, false) => $"epochs may end {side}; longer runs would tell",
                 _ => Say($"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
                     + $"{Figure.Duration(Math.Abs(mean) * WeekSeconds)} in a week"),

@@ -52,7 +52,8 @@ internal static class ProblemLabels
         [.. all.GroupBy(one => code switch
         {
             "halt" => HaltEnding(one),
-            "outage" or "collection-outage" or "off-schedule" or "rule-clamped" => one.Evidence.Cause,
+            "outage" or "collection-outage" or "rule-clamped" => one.Evidence.Cause,
+            "off-schedule" => one.Evidence.Cause + one.Evidence.Metric,
             "overload" => one.Overload?.Stage.ToString(),
             "early-end" => UnfinishedFindings.LeadOf(one),
             "plan-deviation" => UpgradeFindings.Deviation(one).What,
@@ -106,7 +107,10 @@ internal static class ProblemLabels
             Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
         UplinkFindings.Code => UplinkFindings.Sized(some),
         DropFindings.Code => Say($"{Largest(some)} of transactions {DropFindings.Predicate}"),
-        "off-schedule" when some.Any(one => one.Evidence.Value is null) => "the epoch ran off schedule",
+        "off-schedule" when some.All(one => one.Size is not null) =>
+            Say($"the epoch ran {Figure.Largest(some.Select(one => one.Size!))} {Stages(some, side => side)}"),
+        "off-schedule" when some.Any(one => one.Evidence.Value is null || one.Size is not null) =>
+            "the epoch ran off schedule",
         "off-schedule" =>
             Say($"the epoch ran at a rate that ends it {Largest(some)} {Stages(some, side => side)}"),
         "rule-clamped" => Say($"your {Stages(some, rule => rule)} rule was clamped in {Largest(some)} of its calls"),

@@ -9,6 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Words the value and verdict of an expectation or limit, for the answer and for a check's reports.</summary>
 internal static class BoundText
 {
+    public const string NeverSettles = "the network never settles", NoSchedule = "the profile has no epoch schedule";
+
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
     public static string Name(BoundResult bound) => (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound;
 
@@ -49,12 +51,14 @@ internal static class BoundText
         UnknownCause.NoReference => "the reference set has no run with these seeds",
         UnknownCause.Untested => "the set, or its reference, is not exposed to what the metric tests",
         UnknownCause.NotStored => SymptomText.NotStored,
+        UnknownCause.NoSchedule => NoSchedule,
         UnknownCause.Halt => "a halt hid the value",
         UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
         UnknownCause.Compression => "time compression may hide stalls",
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
+        UnknownCause.NeverSettles => NeverSettles,
         UnknownCause.Censored => "censored by the end of the run",
         UnknownCause.NoCase => "no case to count",
         UnknownCause.ShortTail => "the runs are too short for this quantile",
@@ -77,12 +81,15 @@ internal static class BoundText
         UnknownCause.NoReference => "run that set too",
         UnknownCause.Untested => "bound another metric, or narrow the bound with 'set' or 'in'",
         UnknownCause.NotStored => "simulate the scenario again",
+        UnknownCause.NoSchedule => "use a profile with cruise control, or write 'cruise-ctl-enabled: true'",
         UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
         UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => "write 'time-compression: 1'",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
+        UnknownCause.NeverSettles =>
+            "remove the lasting fault, load or drift that keeps the network from settling, or bound a latency instead",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
         UnknownCause.FewSeeds => Invariant($"use at least {Median.Fewest} seeds"),
@@ -121,6 +128,7 @@ internal static class BoundText
         int unjudged = runs.Count(run => run.Found.IsAsObserved);
         if (unjudged == 0) return text;
         if (worst.Value == 0) text = $"none observed in {Sample(bound)}";
+        if (measured.All(run => run.HasNoSchedule)) return $"{text}; {NoSchedule}";
         return $"{text}; the schedule could not be judged in {Strings.Count(unjudged, "run")}";
     }
 

@@ -28,6 +28,7 @@ internal static class KeyMetricText
     public static Prose Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
+        if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
         double? pooled = ScheduleDrift.Of(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));

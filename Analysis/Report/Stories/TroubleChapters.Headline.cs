@@ -121,7 +121,7 @@ internal sealed partial class TroubleChapters
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
                 $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {LiveChapters.StateOfCruiseControl(spec)}",
-            (SymptomKind.OffSchedule, _) when one.Size?.Value * log.EndedAt.TotalSeconds is { } error => $"{clause}: "
+            (SymptomKind.OffSchedule, _) when one.ErrorSeconds is { } error => $"{clause}: "
                 + $"it was still {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
             _ => clause,
         };

@@ -232,6 +232,8 @@ internal sealed class ArmText(ScenarioResult result)
             "Give every set such starts, or name another metric under 'decides'.",
         var decision when decision.Open.Any(IsCensoredByHalts) =>
             "More seeds cannot rank the sets. Remove the cause of the halts, or write 'decides: [halted]'.",
+        var decision when decision.Open.Any(one => InconclusiveText.NeverSettles(result, one)) =>
+            $"More seeds cannot rank the sets, as {BoundText.NeverSettles}. Name another metric under 'decides'.",
         var decision when IsCensored(decision) =>
             "More seeds cannot rank the sets. Lengthen 'duration', or name another metric under 'decides'.",
         _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "

@@ -45,7 +45,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (Measuring.Length > 0 && Counted is { } tally)
             return [Digits.Capitalized(tally.Event) + " in no run within the observed period."];
         if (result.Decides is []) return [Prose.Say($"No run measured {MetricCatalogue.Named(shown).Called}.")];
-        return [Digits.Capitalized(DecisionText.NotMeasured(shown)) + "."];
+        return [Digits.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
 
     /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>

@@ -9,6 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
+    private const string Another = "name another metric under 'decides'";
+
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
         Claims claims = new(Topic.Study) { Tables = [ResultBlocks.Details(result)] };
@@ -82,10 +84,22 @@ internal static class DecisionText
 
     private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
 
-    public static string NotMeasured(string metric) => RateMetrics.Find(metric) is not { IsOfExposed: false }
-        ? $"no run measured {metric}; lengthen the runs, or "
-            + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'")
-        : $"no run measured {metric}, as no node of its role had such a start; name another metric under 'decides'";
+    public static string NotMeasured(ScenarioResult result, string metric) =>
+        ScheduleDrift.Has(metric) && LacksSchedule(result)
+            ? $"no run measured {metric}, as {BoundText.NoSchedule}; {Another}"
+            : NotMeasured(metric);
+
+    public static string NotMeasured(string metric)
+    {
+        string lead = $"no run measured {metric}";
+        if (RateMetrics.Find(metric) is { IsOfExposed: false })
+            return $"{lead}, as no node of its role had such a start; {Another}";
+        return $"{lead}; lengthen the runs, or "
+            + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
+    }
+
+    public static bool LacksSchedule(ScenarioResult result) =>
+        result.Samples.SelectMany(sample => sample.Runs).Any(run => run.HasNoSchedule);
 
     private static string Undecided(ScenarioResult result)
     {

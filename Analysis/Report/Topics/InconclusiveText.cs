@@ -20,7 +20,7 @@ internal static class InconclusiveText
         if (decision.Unfinished.Intersect(decision.At(SetPlace.Unbeaten)).ToArray() is [_, ..] cut)
             return $"runs of {OverrideText.Named(cut)} ended before the rollout did";
         if (ShortRuns.Obstacle(result) is { } tooShort) return tooShort;
-        if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(unmeasured);
+        if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(result, unmeasured);
         return decision.Leader is null ? $"no set is shown to meet the limits; {LimitText.Advice(result)}" : null;
     }
 
@@ -90,11 +90,18 @@ internal static class InconclusiveText
             || result.Find(WindowMetrics.Halted.Name, set, contrast.Condition)?.Estimate?.Value > 0;
     }
 
+    /// <summary>Whether most runs of either set have no end to the recovery that the metric measures.</summary>
+    public static bool NeverSettles(ScenarioResult result, Contrast contrast) =>
+        ((string[])[contrast.Set, contrast.Reference]).Any(set =>
+            KeyMetricText.RunsOf(result, set, contrast.Condition) is [_, ..] runs
+            && 2 * runs.Count(run => Recovery.NeverEnds(contrast.Metric, run)) >= runs.Length);
+
     public static string WhyIncomplete(ScenarioResult result, Contrast contrast)
     {
         if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "some halted or ended first";
+        if (NeverSettles(result, contrast)) return BoundText.NeverSettles;
         Period? period = PeriodMetrics.Find(contrast.Metric)?.Period;
         if (period is Period.After) return "that period is too short; lengthen 'duration'";
         if (period is not null && contrast is { SetValue: null } or { ReferenceValue: null })

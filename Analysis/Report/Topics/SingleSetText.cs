@@ -77,7 +77,7 @@ internal static class SingleSetText
         {
             return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
                 ? Say($"{Digits.Capitalized(alone.Subject)} {alone.Text(only)}{Digits.Under(there.Condition, result)}.")
-                : Unmeasured(main.Metric);
+                : Unmeasured(result, main.Metric);
         }
 
         Digits amounts = new(main.Metric, [estimate.Value]);
@@ -97,9 +97,13 @@ internal static class SingleSetText
         return $"{start}{remark}{under}.";
     }
 
-    private static string Unmeasured(string metric) => metric == ScheduleDrift.Drift.Name
-        ? "The runs are too short to judge the schedule."
-        : $"No run measured {metric}; name another metric under 'decides'.";
+    private static string Unmeasured(ScenarioResult result, string metric)
+    {
+        if (metric != ScheduleDrift.Drift.Name)
+            return $"No run measured {metric}; name another metric under 'decides'.";
+        return DecisionText.LacksSchedule(result) ? $"{Digits.Capitalized(BoundText.NoSchedule)}."
+            : "The runs are too short to judge the schedule.";
+    }
 
     private static bool IsReached(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };

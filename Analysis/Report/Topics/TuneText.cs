@@ -177,6 +177,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         SetPlace.LimitUnconfirmed => $"is not shown to meet the limits; {LimitText.Advice(result)}.",
         SetPlace.MissingRuns => "lacks runs; repeat the command.",
         _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
+        _ when gain is { Verdict: Claim.Incomplete } && InconclusiveText.NeverSettles(result, gain) =>
+            $"is ahead, but {BoundText.NeverSettles}; name another metric under 'decides'.",
         _ when gain is { Verdict: Claim.Incomplete } => "is ahead, but runs ended too early; lengthen 'duration'.",
         _ when gain is { IsDueToSlowness: true } => "changes the latency only by changing the network's speed.",
         _ when gain is { Verdict: Claim.Differs } => "is ahead, but stalls for longer.",
@@ -214,7 +216,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             ? " within the limits." : ".");
 
     private string Unconfirmed(TuneChoice choice) =>
-        choice.Decision.Unmeasured is [var metric, ..] ? DecisionText.NotMeasured(metric)
+        choice.Decision.Unmeasured is [var metric, ..] ? DecisionText.NotMeasured(result, metric)
         : choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
             : $"today's values are not shown to meet the limits, and no set found is better; "
                 + LimitText.Advice(result);

@@ -58,7 +58,7 @@ public sealed record HistoryEntry(
             where RatioOfSums.HasCase(measured, rate.Name)
             select KeyValuePair.Create(rate.Name + CountWord.Suffix, CountWord.Of(measured.Counts![rate.Name])))
             .ToDictionary();
-        if (!ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = Unjudged;
+        if (run.HasSchedule && !ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = Unjudged;
         return values;
     }
 

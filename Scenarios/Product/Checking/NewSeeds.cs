@@ -206,7 +206,8 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
     /// <param name="replay">The command that replays the run.</param>
     /// <param name="driftCounts">False if the set's other runs make up any drift of this one.</param>
     public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true) => Of(run,
-        [.. EventsOf(run, record).Where(one => driftCounts || one.Event != RunEvent.OffSchedule)],
+        [.. EventsOf(run, record).Where(one => one.Event != RunEvent.OffSchedule || driftCounts
+            || record.Measurement.Health is { HasWrongClocks: true })],
         HistoryEntry.ValuesOf(run, record.Measurement), replay);
 
     public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,

@@ -18,7 +18,7 @@ internal static class RedefinedMetrics
     /// <param name="known">The metrics that the baseline's release had.</param>
     public static bool Has(string metric, RunLine before, RunLine now, HashSet<string> known)
     {
-        if (WasUnobservedZero(metric, before, now)) return true;
+        if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
 
         // Naming a period, or no longer naming it, changes no run.
         bool isInBoth = before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric);
@@ -53,6 +53,18 @@ internal static class RedefinedMetrics
         static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
         bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
+    }
+
+    /// <summary>Before 0.10.0, a temporary delay was a symptom, and a profile without a schedule had a drift.</summary>
+    private static bool WasFalselyOffSchedule(string metric, RunLine before, RunLine now)
+    {
+        bool hasNoSchedule = now.Planned is { HasSchedule: false };
+        if (ScheduleDrift.Has(metric)) return hasNoSchedule;
+        if (metric != HealthObserver.Symptoms.Name || before.Digest != now.Digest) return false;
+        if (!before.Figures.TryGetValue(metric, out Bounded was) || !now.Figures.TryGetValue(metric, out Bounded value))
+            return false;
+        bool hadDrift = before.Figures.GetValueOrDefault(ScheduleDrift.Drift.Name).Value != 0;
+        return was.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
     }
 
     /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>

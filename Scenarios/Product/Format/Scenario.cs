@@ -22,6 +22,9 @@ public sealed record Scenario
     /// <summary>The name of the base profile.</summary>
     public required string Profile { get; init; }
 
+    /// <summary>False if the profile disables cruise control.</summary>
+    internal bool ProfileHasSchedule { get; init; } = true;
+
     /// <summary>All nodes, ordered by name.</summary>
     public required IReadOnlyList<NodeSpec> Nodes { get; init; }
 

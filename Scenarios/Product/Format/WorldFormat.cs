@@ -55,6 +55,9 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
     /// <summary>The roles whose node count is assumed rather than sourced.</summary>
     internal IReadOnlyList<Role> AssumedCounts { get; init; } = [];
 
+    /// <summary>False if the profile's network has no cruise control, and so no epoch schedule.</summary>
+    internal bool HasSchedule { get; init; } = true;
+
     /// <summary>Names of the built-in profiles, from the Profiles folder.</summary>
     public static readonly IReadOnlyList<string> BuiltIn = InputFile.BuiltInNames("Profiles", ".yaml");
 
@@ -117,8 +120,13 @@ public static class ProfileFormat
             Outages = at.Or(Outages, null!),
             OutageKeys = at.Node(Outages),
             AssumedCounts = at.Or(AssumedCounts, []),
+            HasSchedule = HasCruiseControl(world),
         };
     }
+
+    private static bool HasCruiseControl(YamlMapping world) =>
+        world.Find(WorldFormat.Parameters.Key) is not YamlMapping parameters
+        || parameters.Find(ParameterFormat.Enabled.Key) is not { } enabled || Scalars.Truth.Read(enabled);
 }
 
 /// <summary>The name of a built-in profile, or the path of a profile file.</summary>

@@ -54,6 +54,12 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     /// <summary>The run's planned end time.</summary>
     internal SimTime End => PlannedLength.Of(Set, Scenario.Length).End;
 
+    /// <summary>Whether the epoch is meant to keep its target. That holds even for a set that disables cruise control,
+    /// unless its profile does too.</summary>
+    internal bool HasSchedule => Scenario.ProfileHasSchedule
+        || Spec.ImageParameters.Append(Spec.Parameters).Any(one => one.CruiseControl.Enabled)
+        || Spec.LiveValuesOf(LiveSetting.CruiseEnabled).Contains(1);
+
     /// <summary>Identifies the run in reports.</summary>
     public RunKey Key => new() { Origin = Scenario.Origin, Set = Set.Name, Seed = Spec.Seed };
 
@@ -72,6 +78,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         // Releases before 0.5.0 did not store whether a run began in fallback mode.
         if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
             run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
+        run = HasSchedule ? ScheduleSymptom.WithClocks(run, Spec) : ScheduleSymptom.WithoutSchedule(run);
         run = Symptoms.Counted(run, ClockOf(run));
         if (CutRollouts.EndsBeforeRollout(run, Spec) && Scenario.Criteria.IsScripted)
             run = run with { EndsBeforeRollout = true };

@@ -237,6 +237,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
             DifferingValues = new(() => SetValues.Of(text, written, sets, world)),
             Profile = profile.Name,
+            ProfileHasSchedule = profile.HasSchedule,
             Nodes = nodes,
             IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
             NodesAt = world.PlaceOf(WorldFormat.Nodes),

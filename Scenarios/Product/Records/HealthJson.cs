@@ -12,7 +12,8 @@ internal static class HealthJson
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
-        Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops";
+        Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
+        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks";
 
     public static JsonObject? Of(Health? health)
     {
@@ -38,6 +39,8 @@ internal static class HealthJson
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
+            (ErrorSeconds, health.ScheduleErrorSeconds),
+            (Clocks, health.HasWrongClocks ? true : null),
             (Awaited, Rows(health.Awaited, one =>
                 new JsonArray(one.Node, one.Since.Nanoseconds, one.Cause.ToString(), one.Start.Nanoseconds))),
             (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
@@ -80,6 +83,8 @@ internal static class HealthJson
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
             Drift = Member(Drift)?.GetDouble(),
             ScheduleError = Member(Error)?.GetDouble(),
+            ScheduleErrorSeconds = Member(ErrorSeconds)?.GetDouble(),
+            HasWrongClocks = Member(Clocks)?.GetBoolean() ?? false,
             Awaited = List(Awaited, row =>
                 new AwaitedNode(row[0].GetInt32(), Time(row[1]), Named<StopCause>(row[2]), Time(row[3]))),
             UnsealedActions = List(Actions, Time),

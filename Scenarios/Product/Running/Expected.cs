@@ -88,6 +88,8 @@ public static partial class Expected
         return value.Bound switch
         {
             Bound.None => number,
+            Bound.AtLeast when check.Found.Cause is UnknownCause.NeverSettles =>
+                $"at least {number} ({BoundText.NeverSettles})",
             Bound.AtLeast => $"at least {number} (censored)",
             Bound.AtMost => $"at most {number} (censored)",
             Bound.InPart => $"unknown ({number} until the halt)",

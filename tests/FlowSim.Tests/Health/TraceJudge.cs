@@ -229,8 +229,10 @@ internal sealed class TraceJudge
     {
         double error = ErrorAt(trace.End), share = error / trace.End;
         bool isStalled = trace.End - trace.Views.Last.At > LastStall.Healthy;
+        bool mayBeDelay = spec.NodeFaults.Select(fault => fault.During)
+            .Concat(spec.LinkFaults.Select(fault => fault.During)).Any(during => during.Until != SimTime.Never);
         Rate(SymptomKind.OffSchedule, share > Late.Healthy || isStalled,
-            share > Late.Broken && Stays(error, ErrorAt(trace.End - Minute)),
+            !mayBeDelay && share > Late.Broken && Stays(error, ErrorAt(trace.End - Minute)),
             [SymptomKind.Halt, SymptomKind.FinalizationStall, SymptomKind.EpochFallback], needsAllRuns: true);
 
         double ErrorAt(double time)

@@ -201,6 +201,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         PrintedNumber[] numbers = PrintedNumber.In(label.Split('(')[0]);
         if (!CodeIn(label).Says("outage|unsealed|off-schedule") || numbers is not [.., var size]) return [];
+        // An error against true time is printed in seconds, and stored as a share.
+        if (CodeIn(label) is "off-schedule" && !label.Says("at a rate")) return [];
         bool isLargest = size.Is(findings.Max(one => Math.Abs(one.Number("evidence.value") ?? 0)));
         return isLargest ? [] : [$"wrong size: {label}"];
     }

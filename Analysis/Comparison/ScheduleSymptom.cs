@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Decides whether a run is off schedule: by its drift if that has a verdict, and otherwise by its error
+/// against true time. An error from wrong clocks always counts, as no drift shows it.</summary>
+internal static class ScheduleSymptom
+{
+    /// <param name="graver">The run's other symptoms.</param>
+    /// <param name="setDrifts">False if the set's other runs make up the time that this one lost.</param>
+    public static RunSymptom? Of(Measurement run, Health health, List<RunSymptom> graver, bool setDrifts)
+    {
+        bool isHalted = run.Halted is not null;
+        if (setDrifts && health.Drift is { } drift)
+            return new RunSymptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
+        if (ErrorOf(run) is not { } error || !(setDrifts || isHalted || health.HasWrongClocks)) return null;
+        return new RunSymptom(SymptomKind.OffSchedule, run, error)
+        {
+            ErrorSeconds = health.ScheduleErrorSeconds ?? error * health.End?.TotalSeconds ?? 0,
+            IsConsequence = graver.Exists(one => one.Halted is Progression.Finalization || one.Kind is SymptomKind.Fork
+                || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
+        };
+    }
+
+    /// <summary>Whether a set's runs lose or gain time together, and not only its unlucky ones.</summary>
+    public static bool IsShared(IReadOnlyList<Measurement> sample)
+    {
+        if (sample.Any(Harm.OffSchedule.IsIn)) return Harm.OffSchedule.In(sample).Any();
+        if (sample.Average(ErrorOf) is not { } error) return false;
+        return sample.Count == 1 || ScheduleDrift.Pooled(sample, error) is not null;
+    }
+
+    /// <summary>Takes the verdicts on the schedule from a run that has none.</summary>
+    public static Measurement WithoutSchedule(Measurement run) => run with
+    {
+        HasNoSchedule = true,
+        Saturation = null,
+        Values = [.. run.Values.Where(value => !ScheduleDrift.Has(value.Name))],
+        Health = run.Health is { } health ? health with { Drift = null, ScheduleError = null } : null,
+    };
+
+    /// <summary>Adds whether wrong clocks explain the error, which records of releases before 0.10.0 lack.</summary>
+    public static Measurement WithClocks(Measurement run, RunSpec spec)
+    {
+        if (run.Health is not { ScheduleError: { } error, ScheduleErrorSeconds: null, End: { } end } health) return run;
+        return run with { Health = health with { HasWrongClocks = ScheduleWatch.IsOfClocks(spec, error, end) } };
+    }
+
+    /// <summary>The error as a share; null if it is no symptom even in a run on its own.</summary>
+    private static double? ErrorOf(Measurement run)
+    {
+        if (run.Health is not { ScheduleError: { } error } health) return null;
+        if (Math.Abs(error) <= ScheduleWatch.LargestShare) return null;
+        if (health.HasWrongClocks) return error;
+        if (ScheduleDrift.IsKnown(run)) return null;
+        // Releases before 0.10.0 included the time that was lost in temporary disturbances.
+        bool mayBeDelay = health.ScheduleErrorSeconds is null && error > 0
+            && run.Periods?.Disturbances.Any(one => one is { IsTemporary: true, IsOfConsensus: true }) is true;
+        return mayBeDelay ? null : error;
+    }
+}

@@ -1,0 +1,153 @@
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>An error of the schedule against true time that persists when a run ends; positive if late.</summary>
+/// <param name="Share">As a share of the time in which it arose.</param>
+internal readonly record struct ScheduleGap(double Seconds, double Share);
+
+/// <summary>Finds the errors of the schedule that <see cref="ScheduleDrift"/> cannot: those of runs that are too short
+/// for it, and those from wrong clocks, which cruise control does not see.</summary>
+/// <remarks>Time that is lost in temporary disturbances does not count.</remarks>
+internal sealed class ScheduleWatch
+{
+    /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
+    private const double LeastSeconds = 20;
+
+    /// <summary>The share above which an error is a symptom.</summary>
+    public const double LargestShare = 0.1;
+
+    private readonly RunSpec spec;
+    private readonly ConsensusObserver consensus;
+    private readonly TemporaryDisturbances disturbances;
+
+    /// <summary>The share of any time that is lost as the parameters allow no view as short as the target.</summary>
+    private readonly double forcedShare;
+
+    /// <summary>The errors of the last period, and one before it.</summary>
+    private readonly Queue<(SimTime At, double Error)> samples = new();
+
+    /// <summary>The time since the last change of parameters, and since the last that enough views followed to judge
+    /// it. Without such a change, each is the whole run.</summary>
+    private Stretch latest, judged;
+
+    private (SimTime At, double Error) last;
+    private int settling;
+    private SimTime due;
+
+    public ScheduleWatch(RunSpec spec, ConsensusObserver consensus, TemporaryDisturbances disturbances)
+    {
+        (this.spec, this.consensus, this.disturbances) = (spec, consensus, disturbances);
+        double shortest = ShortestView(spec).TotalSeconds, target = spec.Epochs[0].TargetViewTimeSeconds;
+        forcedShare = shortest > target ? 1 - target / shortest : 0;
+        last = (SimTime.Zero, consensus.ScheduleError(SimTime.Zero));
+        latest = judged = new Stretch(SimTime.Zero, consensus.HighestView, last.Error);
+    }
+
+    /// <summary>The error at the end of the run; null if it is small, or shrinks fast.</summary>
+    public ScheduleGap? Gap { get; private set; }
+
+    /// <summary>The view duration below which the parameters allow none; 0 if they change during the run.</summary>
+    public static SimDuration ShortestView(RunSpec spec) => spec.Parameters.CruiseControl switch
+    {
+        _ when !spec.HasOneSetting => SimDuration.Zero,
+        { Enabled: true } limits => limits.MinViewDuration,
+        var disabled => disabled.FallbackProposalDelay,
+    };
+
+    /// <summary>Whether the committee's clocks were ever wrong enough to steer the schedule to an error's side.
+    /// </summary>
+    public static bool IsOfClocks(RunSpec spec, double error, SimTime end)
+    {
+        NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
+        // Clocks that are ahead make the epoch early.
+        return skews.Any(one => -Math.Sign(error) * MeanOffset(one.During.From) >= LeastSeconds / 2);
+
+        double MeanOffset(SimTime at) => skews.Where(one => one.During.Contains(at))
+            .Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes))
+            / spec.Nodes.Count(node => node.IsParticipant);
+
+        bool Votes(int node) => spec.Nodes[node].IsParticipant;
+    }
+
+    /// <summary>Handles a block that the first node has finalized.</summary>
+    public void Finalized(SimTime at)
+    {
+        Advance(at);
+        if (consensus.ParameterTimes is [.., var changed] && changed > latest.From)
+            latest = new Stretch(changed, consensus.HighestView, last.Error);
+        if (consensus.HighestView >= latest.View + DriftPeriods.JudgedViews) judged = latest;
+        if (at < due) return;
+        due = at + LagWatch.Interval;
+        if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
+        samples.Enqueue(last);
+    }
+
+    public void End(SimTime at)
+    {
+        Advance(at);
+        if (spec.Upgrade is { Strategy.Spork: not null } || !Persists(at)) return;
+        Gap = GapOver(latest, at) ?? GapOver(judged, at);
+    }
+
+    private void Advance(SimTime at)
+    {
+        double error = consensus.ScheduleError(at), seconds = (at - last.At).TotalSeconds;
+        bool isDisturbed = disturbances.Overlap(last.At, at);
+        settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
+        Step step = new(isDisturbed ? seconds : 0, settling > 0 ? seconds : 0,
+            settling > 0 ? error - last.Error - forcedShare * seconds : 0);
+        latest.Add(step, error);
+        if (judged != latest) judged.Add(step, error);
+        last = (at, error);
+    }
+
+    private bool Persists(SimTime end) =>
+        samples.Where(one => one.At + LagWatch.Period <= end).ToArray() is [.., var before]
+        && LagWatch.Persists(Math.Abs(last.Error), Math.Abs(before.Error), end - before.At);
+
+    private ScheduleGap? GapOver(Stretch stretch, SimTime end)
+    {
+        double own = stretch.Own(last.Error), seconds = (end - stretch.From).TotalSeconds;
+        bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle(end);
+        if (own > 0 && !isNormal && !IsOfClocks(spec, own, end))
+        {
+            own -= stretch.Delay;
+            // A loss that the parameters force arises during a disturbance too.
+            if (forcedShare == 0) seconds -= stretch.ExcusedSeconds;
+        }
+
+        return Math.Abs(own) >= LeastSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
+    }
+
+    /// <summary>The time between two finalized blocks, in seconds.</summary>
+    /// <param name="Excused">Its length if it is disturbed, or follows a disturbance closely; otherwise 0.</param>
+    /// <param name="Delay">The growth of the error that a disturbance explains.</param>
+    private readonly record struct Step(double Disturbed, double Excused, double Delay);
+
+    /// <summary>The time since one moment, which had a view and an error in seconds.</summary>
+    private sealed class Stretch(SimTime from, ulong view, double inherited)
+    {
+        public SimTime From => from;
+
+        public ulong View => view;
+
+        public double DisturbedSeconds { get; private set; }
+
+        public double ExcusedSeconds { get; private set; }
+
+        /// <summary>The seconds that were lost in disturbances, and not made up since.</summary>
+        public double Delay { get; private set; }
+
+        /// <summary>An error from the set-up, or from earlier parameters, says nothing about these.</summary>
+        public double Own(double error) => error - Math.Clamp(inherited, Math.Min(0, error), Math.Max(0, error));
+
+        public void Add(Step step, double error)
+        {
+            DisturbedSeconds += step.Disturbed;
+            ExcusedSeconds += step.Excused;
+            Delay = Math.Clamp(Delay + step.Delay, 0, Math.Max(0, Own(error)));
+        }
+    }
+}
