@@ -39,7 +39,7 @@ internal sealed class BoundShape : Shape<double>
         "a number in the metric's unit, a duration such as 20s, or a percentage such as 5%";
 
     public static bool HasUnit(YamlNode node) =>
-        node is YamlScalar { Text: var text } && Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z");
+        node is YamlScalar { Text: var text } && Regex.IsMatch(Keyboard.Typed(text), "^[-+0-9.,].*[%A-Za-zµ]\\z");
 
     public override JsonObject Schema(bool isPartial) => number.Schema(isPartial).Also(Spellings.Duration);
 
@@ -86,7 +86,8 @@ public static class AmountFormat
     public static double? Bound(Values at, Field<double> field, MetricDefinition metric)
     {
         if (at.Node(field) is not { } node) return null;
-        if (node is not YamlScalar { Text: var text } || !BoundShape.HasUnit(node)) return at.Get(field);
+        if (node is not YamlScalar written || !BoundShape.HasUnit(node)) return at.Get(field);
+        string text = Keyboard.Typed(written.Text);
         try
         {
             if (!text.EndsWith('%') && metric.Unit is "s")

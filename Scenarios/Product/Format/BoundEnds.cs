@@ -37,8 +37,9 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
 
     public static BoundEnd Of(string key, YamlScalar written)
     {
-        if (Spelt.Match(Keyboard.Typed(written.Text)) is not { Success: true, Groups: var parts })
-            return new BoundEnd(key, written, written, PercentKind.Plain);
+        string typed = Keyboard.Typed(written.Text);
+        if (Spelt.Match(typed) is not { Success: true, Groups: var parts })
+            return new BoundEnd(key, written, written with { Text = typed }, PercentKind.Plain);
         return new BoundEnd(key, written, written with { Text = $"{parts["number"].Value}%" },
             parts["points"].Success ? PercentKind.Points : PercentKind.Relative);
     }

@@ -60,28 +60,6 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         return new TableText(rows.All.ToArray(), separator) { Commented = commented, Gaps = rows.Gaps };
     }
 
-    /// <summary>A row with a cell for each heading that it leaves blank. Aligned text shows those only by spaces.
-    /// </summary>
-    internal IReadOnlyList<YamlScalar> Under(IReadOnlyList<YamlScalar> header, IReadOnlyList<YamlScalar> row)
-    {
-        if (!IsAligned) return row;
-        List<YamlScalar> cells = [];
-        int end = 1, missing = header.Count - row.Count;
-        foreach (YamlScalar cell in row)
-        {
-            // Spaces that merely separate two cells leave nothing out.
-            for (; missing > 0 && cell.At.Column > end + Separator.Length && Skips(header[cells.Count]); missing--)
-                cells.Add(cell with { Text = "", At = cell.At with { Column = header[cells.Count].At.Column } });
-            cells.Add(cell);
-            end = cell.At.Column + cell.Text.Length;
-
-            bool Skips(YamlScalar heading) =>
-                heading.At.Column >= end && heading.At.Column + heading.Text.Length < cell.At.Column;
-        }
-
-        return cells;
-    }
-
     /// <summary>The decimal separator of the cells' numbers; unknown if none reveals it.</summary>
     public static DecimalSign SignIn(IEnumerable<YamlScalar> cells) => cells
         .Where(cell => cell.Text.AsSpan().ContainsAny('.', ','))

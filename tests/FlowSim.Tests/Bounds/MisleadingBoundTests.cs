@@ -42,6 +42,18 @@ public sealed class MisleadingBoundTests
         }
     }
 
+    [TestCase("metric: block-rate, min: −5%")]
+    [TestCase("metric: block-rate, min: –5% relative")]
+    [TestCase("metric: lost-views, min: −5%, max: 1%")]
+    [TestCase("metric: mean-view-time, min: −40ms, max: 1s")]
+    public void A_typographic_minus_is_a_minus(string bound)
+    {
+        string plain = bound.Replace('−', '-').Replace('–', '-');
+        string[] both = [.. ((string[])[bound, plain])
+            .Select(one => Load(Sets, $"limits: [{{ {one}, than: a }}]").Scenarios[0].Limits[0].AsSetLimit.Text)];
+        Assert.That(both[0], Is.EqualTo(both[1]));
+    }
+
     [TestCase(Gate, $"metric: '{Latency}:run', max: 5%")]
     [TestCase("metric: block-rate, max: 5%", "metric: block-rate, max: 5%, min: none")]
     [TestCase("metric: lost-views, max: 10%", "metric: lost-views, max: 10pp")]

@@ -35,12 +35,12 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     public static SetGrid Of(TableText table)
     {
         int start = table.Rows.Take(MostTitles).Index()
-            .MaxBy(row => row.Item.Count(cell => SetColumn.Find(cell) is not null)).Index;
+            .MaxBy(row => RankAsHeader(row.Item)).Index;
         var inColumns = SetsInColumns.Find(table);
         if (inColumns is null) return InRows(table, start);
         if (!IsHeader(table, start)) return inColumns.Grid();
         SetGrid grid = InRows(table, start);
-        return grid with { Notes = [.. grid.Ambiguity()] };
+        return grid with { Notes = [.. grid.Notes, .. grid.Ambiguity()] };
     }
 
     /// <summary>Whether a row is a comment, a Markdown fence, the header again, or a sentence below an empty line.
@@ -76,18 +76,26 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         ? $"column '{Sets[set][0].Text}'"
         : Invariant($"column {Columns![set]}");
 
+    /// <summary>The header has the most known headings. In a tie, a title such as "## Timeouts" loses.</summary>
+    private static (int Known, bool IsNoComment) RankAsHeader(Line row)
+    {
+        int known = row.Count(cell => SetColumn.Find(cell) is not null);
+        return (known, known > 0 && !IsComment(row));
+    }
+
     private static SetGrid InRows(TableText table, int start)
     {
         Line header = table.Rows[start];
         int[] rows = [.. Enumerable.Range(start + 1, table.Rows.Count - start - 1)
             .Where(i => !IsNote(table.Rows[i], table.Rows[i - 1], header))];
-        Line[] sets = [.. rows.Select(i => table.Under(header, table.Rows[i]))];
+        (Line[] sets, var notes) = AlignedRows.Of(table, header, [.. rows.Select(i => table.Rows[i])]);
         bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
         int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
         Place[] gaps = [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
         return new SetGrid(header, hasUnits ? sets[1..] : sets)
         {
             Units = hasUnits ? sets[0] : [],
+            Notes = notes,
             Gap = gaps is [var at, ..] ? (at, Invariant($"row {at.Line}")) : null,
         };
     }

@@ -27,8 +27,8 @@ internal sealed class SetsInColumns
         @"^(#|no\.?|nr\.?|(description|note|comment|remark|reason|source|type|group|section|component)s?"
         + @"|meaning|purpose|explanation|rationale|why|category)\z", AnyCase);
 
-    /// <summary>Headings of columns that a spreadsheet derives from the sets.</summary>
-    private static readonly Regex Derived = new(@"^\W*(change|diff|difference|delta|Δ|ratio)\W*\z", AnyCase);
+    /// <summary>Two values at the end of a cell, in a row that lacks the table's separator.</summary>
+    private static readonly Regex RunTogether = new(@"([ ,;|][-+]?\.?[0-9][0-9.]*[a-zµ%]*){2}\z", AnyCase);
 
     private readonly TableText table;
 
@@ -56,7 +56,7 @@ internal sealed class SetsInColumns
     {
         Line[] rows = [.. table.Rows.Take(Sampled)];
         int key = Enumerable.Range(0, MostLeading).MaxBy(column => (
-            rows.Count(row => column < row.Count && SetColumn.IsInput(row[column])),
+            rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column])),
             rows.Any(row => column < row.Count && IsOfInputs(row[column]))));
         SetsInColumns layout = new(table, key);
         return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
@@ -66,7 +66,8 @@ internal sealed class SetsInColumns
     public SetGrid Grid()
     {
         RefuseValuesAsNames();
-        Line[] rows = [.. Body()];
+        RefuseRunTogether();
+        (Line[] rows, IReadOnlyList<string> notes) = AlignedRows.Of(table, Header, [.. Body()]);
         if (rows.Length > SetTable.MostColumns)
         {
             throw rows[0][0].At.Error(
@@ -87,6 +88,7 @@ internal sealed class SetsInColumns
             [.. sets.Select(column => Column(lines, column))])
         {
             Columns = [.. sets.Select(column => column + 1)],
+            Notes = notes,
             Units = units is [var unit] ? Column(lines, unit) : [],
             Gap = others[0] < sets[0] ? (Cell(rows[0], others[0]).At, Invariant($"column {others[0] + 1}")) : null,
         };
@@ -94,6 +96,9 @@ internal sealed class SetsInColumns
 
     private static bool IsOfInputs(YamlScalar cell) => cell.Text.Length < 100 && OfInputs.IsMatch(cell.Text)
         && SetColumn.Find(cell) is null;
+
+    /// <summary>Whether a row gives no values, even if it is named like an input, as "## Timeouts" is.</summary>
+    private static bool IsTitle(Line row) => row.Count == 1 || SetGrid.IsComment(row);
 
     private static YamlScalar Cell(Line row, int column) =>
         column < row.Count ? row[column] : row[^1] with { Text = "" };
@@ -103,14 +108,14 @@ internal sealed class SetsInColumns
     private string HeadingOf(int column) => Header.ElementAtOrDefault(column)?.Text ?? "";
 
     private bool IsIndented(int row) => table.IsAligned && key == 0 && table.Rows.Skip(row + 1)
-        .FirstOrDefault(below => SetColumn.IsInput(below[0])) is [var input, _, ..]
+        .FirstOrDefault(below => !IsTitle(below) && SetColumn.IsInput(below[0])) is [var input, ..]
         && table.Rows[row][0].At.Column > input.At.Column + input.Text.Length;
 
     /// <summary>The row above the first input that says "Parameter" or "name", or else the first of the widest. Any row
     /// between them must name an input, so a misspelt one is never dropped.</summary>
     private int HeaderRow()
     {
-        int first = table.Rows.Take(Sampled).TakeWhile(row => key >= row.Count
+        int first = table.Rows.Take(Sampled).TakeWhile(row => key >= row.Count || IsTitle(row)
             || SetColumn.Find(row[key]) is null or { Name: SetColumn.OfNames }).Count();
         int[] candidates = [.. Enumerable.Range(0, first).Where(i => IsIndented(i) || MayBeHeader(table.Rows[i]))];
         if (candidates is []) return -1;
@@ -134,15 +139,20 @@ internal sealed class SetsInColumns
         {
             (Line row, Line above) = (table.Rows[i], table.Rows[Math.Max(0, i - 1)]);
             if (SetGrid.IsNote(row, above, header)) continue;
-            if (SetGrid.IsRemark(row[0], above) && !SetColumn.IsInput(Cell(row, key))) continue;
-            yield return table.Under(Header, row);
+            if (!IsSentence(row, above)) yield return row;
         }
     }
+
+    /// <summary>Whether a row is a remark that its commas have split. One that may have values is none.</summary>
+    private bool IsSentence(Line row, Line above) => SetGrid.IsRemark(row[0], above)
+        && !SetColumn.IsInput(Cell(row, key)) && row.Count < (start < 0 ? above : Header).Count
+        && row.Skip(1).All(cell => cell.Text.Contains(' ') && !cell.Text.Any(char.IsAsciiDigit));
 
     /// <summary>Whether most rows with values begin with an input. Below a header, half of them suffice.</summary>
     private bool HasMostlyInputs()
     {
-        YamlScalar[] names = [.. Body().Take(Sampled).Where(row => row.Count > key + 1).Select(row => row[key])];
+        Line[] rows = AlignedRows.Of(table, Header, [.. Body().Take(Sampled)]).Rows;
+        YamlScalar[] names = [.. rows.Where(row => row.Count > key + 1).Select(row => row[key])];
         int inputs = names.Count(SetColumn.IsInput), known = names.Count(name => SetColumn.Find(name) is not null);
         return inputs > 0 && 2 * known >= names.Length + (start < 0 ? 1 : 0);
     }
@@ -161,9 +171,12 @@ internal sealed class SetsInColumns
     private bool IsSet(int column, Line[] rows)
     {
         string heading = HeadingOf(column);
-        if (Derived.IsMatch(heading))
-            throw Header[column].At.Error($"'{heading}' seems to compare other columns; remove or rename this column");
-        if (heading is not "") return true;
+        if (heading is not "")
+        {
+            DerivedHeadings.Refuse(Header[column], Header);
+            return true;
+        }
+
         if (Column(rows, column).FirstOrDefault(cell => !SetGrid.IsEmpty(cell)) is not { } value) return false;
         if (start < 0) return true;
         throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ") + SetTable.NoHeading(value));
@@ -177,6 +190,16 @@ internal sealed class SetsInColumns
         if (!hasValue && Nearest.Closest(Header[key].Text, [.. InputList.Names]) is null) return;
         throw Header[key].At.Error($"'{Header[key].Text}' is not an input; write 'parameter' here if this row names "
             + $"the sets, or else the input's name; {InputList.Advice(Header[key].Text)}");
+    }
+
+    private void RefuseRunTogether()
+    {
+        foreach (Line row in table.Rows.Skip(start + 1))
+        {
+            if (row is not [var only] || SetGrid.IsComment(row) || !RunTogether.IsMatch(only.Text)) continue;
+            throw only.At.Error($"'{only.Text}' is a single cell that seems to have values; separate them as in the "
+                + "other rows, or begin a remark with #");
+        }
     }
 
     private void RefuseUnnamed(Line row, int[] sets)

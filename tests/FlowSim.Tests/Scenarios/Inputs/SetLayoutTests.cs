@@ -19,6 +19,11 @@ public sealed class SetLayoutTests
     [TestCase($"                      Current  Proposed\nKI                             0.06\n"
         + $"{Timeout}  2.5s     1.2s")]
     [TestCase($"name      KI    {Timeout}\nCurrent         2.5s\nProposed  0.06  1.2s")]
+    [TestCase($"    name    KI  {Timeout}\n Current                        2.5s\n"
+        + "Proposed  0.06                  1.2s")]
+    [TestCase($"## Timeouts\n\n| Parameter | Current | Proposed |\n|-|-|-|\n"
+        + $"| KI | | .06 |\n| {Timeout} | 2.5s | 1.2s |")]
+    [TestCase($"Timeouts\nParameter,Current,Proposed\nKI,,0.06\n{Timeout},2.5s,1.2s\n\nSource: our meeting, in May")]
     [TestCase($$"""
         [{"input": "{{Timeout}}", "Current": "2.5s", "Proposed": "1.2s"}, {"input": "KI", "Proposed": 0.06}]
         """)]
@@ -43,6 +48,11 @@ public sealed class SetLayoutTests
     [TestCase("| KP | KI |\n|-|-|\n| 1 | 2 |", "set-1", null)]
     [TestCase("KP,KI\n1,2\n,\n3,4\n,", "set-1 set-2", null)]
     [TestCase("name,KI\n,\na,1", "a", null)]
+    [TestCase("## Timeouts\nKI\n1\n2", "set-1 set-2", null)]
+    [TestCase("Parameter,No change,Max throughput\nKI,1,2", "no-change max-throughput", null)]
+    [TestCase("name  KP  KI  KD\nbaseline   2   0.6\nb          1   0.2", "baseline b", "'2' belongs to 'KP'")]
+    [TestCase("name  KP  KI  KD\nbaseline  2  0.6\nb  1  0.2", "baseline b", null)]
+    [TestCase("Parameter  a  b\nKP  1  2\nKI            3", "a b", "'3' belongs to 'a'")]
     public void What_may_be_meant_otherwise_gets_a_note(string table, string sets, string? note)
     {
         IReadOnlyList<PlannedRun> runs = Planned(table);
@@ -51,6 +61,30 @@ public sealed class SetLayoutTests
             note is null ? Is.Empty : Has.One.Contains(note));
     }
 
+    [TestCase("name  KP  KI  KD\nbaseline   2   0.6\nb          1   0.2")]
+    [TestCase("name KP KI KD\nbaseline 2 0.6\nb 1 0.2")]
+    [TestCase("name  KP  KI  KD\nbaseline  2  0.6\nb         1   0.2")]
+    public void A_table_that_is_not_aligned_is_read_in_order(string table) => Assert.That(
+        Planned(table).Select(run => run.Id),
+        Is.EqualTo(Ids("sets: [{ name: baseline, KP: 2, KI: 0.6 }, { name: b, KP: 1, KI: 0.2 }]")));
+
+    [TestCase("Change (ms)", "compare")]
+    [TestCase("Delta vs current", "compare")]
+    [TestCase("abs_diff", "compare")]
+    [TestCase("Δ%", "compare")]
+    [TestCase("Proposed − Current", "compare")]
+    [TestCase("Min", "give the range")]
+    [TestCase("Max. value (ms)", "give the range")]
+    [TestCase("Upper limit", "give the range")]
+    public void A_difference_or_a_range_is_no_set(string heading, string words)
+    {
+        using Written files = With($"Parameter,{heading},Current,Proposed\nKP,1,2,3");
+        Assert.That(files.Mistake(), Does.Contain($"'{heading}' seems to {words}"));
+    }
+
+    [TestCase("Parameter,a,b\nKP,2,3\n,,\nMinimum HotStuff view timeout (ms),1500,2000", "row 'Minimum HotStuff view")]
+    [TestCase("Parameter,a,b\nKP,2,3\n\nHotStuff: leader rule,reputation", "row 'HotStuff: leader rule' is neither")]
+    [TestCase("Parameter,a,b\nKP,2,3\nKD,2,3\nKI;1;2", "'KI;1;2' is a single cell")]
     [TestCase("Title\n\nParameter,a,b\nKI,1,low", "sets.csv:4:6: row 4 ('KI'), column 'b': 'low' is not a number")]
     [TestCase("KP,1,2\nKI,1,low", "row 2 ('KI'), column 3: 'low'")]
     [TestCase("Parameter,a,b\nhotstuf-min-timeout,1s,2s", "row 'hotstuf-min-timeout' is neither an input")]

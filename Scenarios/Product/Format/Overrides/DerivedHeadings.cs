@@ -1,0 +1,41 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Recognizes columns whose numbers would pass for a set's: differences, ratios and an input's range.
+/// </summary>
+internal static class DerivedHeadings
+{
+    private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    /// <summary>A word of comparison anywhere, except in names such as "No change" and "After the change".</summary>
+    private static readonly Regex Compares = new(
+        @"(?<!\b(no|before|after|pre|post|with|without)\W(the )?)"
+        + @"\b(change|chg|diff|difference|delta|ratio|increase|decrease|reduction|deviation|vs|versus)s?\b"
+        + @"|[Δ∆±]|\+/-|^\W*(%|percent|factor)\W*(\z|of\b)", AnyCase);
+
+    /// <summary>An end of a range, with an optional unit. "Max throughput" names a set.</summary>
+    private static readonly Regex Limits = new(
+        @"^((allowed|valid|safe|recommended) )?(((min|max)(imum)?|lower|upper|range|bounds?|limits?|step)\b\W*)+"
+        + @"(values?|allowed|size)?\W*((in )?([nuµm]?s|sec|seconds)\W*|[(\[].*)?\z", AnyCase);
+
+    /// <exception cref="ScenarioException">The heading seems to name no set.</exception>
+    public static void Refuse(YamlScalar heading, IReadOnlyList<YamlScalar> header)
+    {
+        const string Remedy = "remove this column, or rename it if it is a set";
+        string text = Keyboard.Typed(heading.Text).Replace('_', ' ');
+        if (Compares.IsMatch(text) || IsFormula(text, header))
+            throw heading.At.Error($"'{heading.Text}' seems to compare other columns; {Remedy}");
+        if (Limits.IsMatch(text))
+            throw heading.At.Error($"'{heading.Text}' seems to give the range of each input; {Remedy}");
+    }
+
+    /// <summary>Whether a heading joins two others, as in "Proposed - Current".</summary>
+    private static bool IsFormula(string text, IReadOnlyList<YamlScalar> header) =>
+        Regex.Split(Bare(text), " minus | - |[/÷]", AnyCase) is [_, _] parts
+        && parts.All(part => header.Any(other =>
+            other.Text is not "" && Bare(other.Text).Equals(part.Trim(), StringComparison.OrdinalIgnoreCase)));
+
+    private static string Bare(string heading) => heading.Split('(', '[')[0].Replace('_', ' ').Trim();
+}
