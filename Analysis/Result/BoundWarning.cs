@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Result;
 /// <c>warnings</c> in result.json and check.json.</summary>
 /// <param name="Cause">The stable name of its kind.</param>
 /// <param name="Message">What the bound does, what to write instead, and how to keep its meaning.</param>
-/// <param name="Write">The entries to write instead, as YAML; several if conditions need different ones.</param>
+/// <param name="Write">The entries to write instead, as YAML; several if it needs several periods.</param>
 internal sealed record BoundWarning(string Cause, string Message, IReadOnlyList<string> Write)
 {
     internal BoundKey Key { get; init; }

@@ -31,8 +31,7 @@ internal static class ExpectationText
         }
 
         if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
-        if (!all.All(one => one.IsPlain))
-            return all.Length == 1 ? "The expectation is met." : Invariant($"All {all.Length} expectations are met.");
+        if (!all.All(one => one.IsPlain)) return Met(result, all.Length);
         string[] clauses = [.. all.GroupBy(one => one.Metric).Select(same => Clause(result, [.. same]))];
         return $"In {Checked(result)}, {Joined(clauses, "and")}, as expected.";
     }
@@ -68,6 +67,15 @@ internal static class ExpectationText
             : !all.All(one => one.IsPlain) ? Invariant($"Expectations met: {held} of {held}{skipped}.")
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
             : Invariant($"{held} of {held} expectations hold in {Checked(result)}{skipped}.");
+    }
+
+    private static string Met(ScenarioResult result, int met)
+    {
+        if (!result.Caveats.Any(one => one.Cause is PlanCaveat.SkippedExpectation))
+            return met == 1 ? "The expectation is met." : Invariant($"All {met} expectations are met.");
+        int skipped = result.Expectations.Count - met;
+        return Invariant($"{Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and {skipped} ")
+            + $"{(skipped == 1 ? "was" : "were")} skipped.";
     }
 
     private static string Unmet(ScenarioResult result, BoundResult bound)

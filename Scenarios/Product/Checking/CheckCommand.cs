@@ -207,8 +207,9 @@ public sealed class CheckCommand(
     {
         string answer = $"{CheckText.Answer(check)}\n";
         foreach (string line in check.Searches) output.Write($"{line}\n");
-        if (check.Bounds.Count > 0) output.Write("\nBounds:\n");
-        foreach (string line in CheckText.Bounds(check)) output.Write($"  {line}\n");
+        string[] bounds = [.. check.Skipped.Select(one => CheckText.Line(one.Finding)), .. CheckText.Bounds(check)];
+        if (bounds.Length > 0) output.Write("\nBounds:\n");
+        foreach (string line in bounds) output.Write($"  {line}\n");
         if (check.IsUnchanged)
         {
             foreach (string line in NewSeedText.Terminal(check)) output.Write($"{line}\n");

@@ -18,7 +18,7 @@ public static class CheckText
     /// <summary>The verdict in one sentence.</summary>
     public static string Answer(Check check) => OfBaseline(check)
         + string.Concat(Unexpected(check.Runs).Concat(Violated(check.Bounds)).Select(line => $"; {line}"))
-        + NewSeedText.Clause(check) + Misleading(check);
+        + NewSeedText.Clause(check) + Misleading(check) + Skipped(check);
 
     /// <summary>A line on the violations that leave some expectations unknown; none without any.</summary>
     internal static string[] Violated(IEnumerable<CheckedBound> bounds) => bounds.Any(bound => bound.HasViolation)
@@ -39,6 +39,9 @@ public static class CheckText
         ? $"; {Strings.Count(bounds, "bound")} may pass a regression, see the warnings under Bounds"
         : "";
 
+    private static string Skipped(Check check) =>
+        check.Skipped.Count > 0 ? $"; the selection skips {Strings.Count(check.Skipped.Count, "expectation")}" : "";
+
     /// <summary>A line on the symptoms of some runs that miss an expectation; none without any.</summary>
     internal static string[] Unexpected(IReadOnlyList<ComparedRun> runs) =>
         Symptoms.Shared(runs.SelectMany(run => run.Now?.Unexpected ?? []), runs.Count) is [_, ..] all
@@ -46,10 +49,12 @@ public static class CheckText
             : [];
 
     /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
+    /// <remarks>The terminal lists skipped expectations under Bounds instead, which a passing check has too.</remarks>
     internal static IEnumerable<string> Warnings(Check check)
     {
         const int Most = 3;
-        string[] all = [.. check.Findings.Where(one => one.Finding.Severity is not FindingSeverity.Note)
+        string[] all = [.. check.Findings.Except(check.Skipped)
+            .Where(one => one.Finding.Severity is not FindingSeverity.Note)
             .OrderBy(one => one.Finding.Severity).Select(one => $"Warning in {one.Scenario}: {Line(one.Finding)}")];
         return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
     }

@@ -18,6 +18,7 @@ public static class CheckXml
                 [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
             .. CheckedSet.Of(check).GroupBy(set => set.Scenario).Select(scenario =>
                 Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
+            .. check.Skipped.GroupBy(one => one.Scenario, one => one.Finding.Message).Select(SkippedSuite),
             .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
                     FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
                 .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
@@ -37,6 +38,11 @@ public static class CheckXml
 
     private static XElement Suite(string name, XElement[] cases) =>
         new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
+
+    /// <summary>A skipped test case for each expectation that the selected variant does not judge.</summary>
+    private static XElement SkippedSuite(IGrouping<string, string> messages) => Suite($"{messages.Key}, skipped",
+        [.. messages.Select((message, i) =>
+            Case(messages.Key, FormattableString.Invariant($"skipped expectation {i + 1}"), "skipped", [message]))]);
 
     /// <summary>
     /// A JUnit test case. GitLab shows a failure's text but not its message attribute, so the text has every line.
@@ -81,6 +87,9 @@ public static class CheckXml
         new("tests", within.Sum(one => one.DescendantsAndSelf("testcase").Count())),
         new("failures", within.Sum(one => one.Descendants("failure").Count())),
         new("errors", within.Sum(one => one.Descendants("error").Count())), new("time", 0),
+        .. within.Sum(one => one.Descendants("skipped").Count()) is > 0 and var skipped
+            ? [new XAttribute("skipped", skipped)]
+            : (XAttribute[])[],
     ];
 
     /// <summary>Replaces characters that XML forbids, which file names may contain, with spaces.</summary>

@@ -203,8 +203,8 @@ internal static class Evaluation
             Samples = [.. on.Samples],
             Cancelled = [.. on.Cancelled],
             Unchanged = UnchangedSearch.Of(on),
-            Caveats = PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
-                .Select(there => there.Runs.Select(run => run.Run))),
+            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
+                .Select(there => there.Runs.Select(run => run.Run)))],
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
                 there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),

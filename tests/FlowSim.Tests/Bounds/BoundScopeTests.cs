@@ -91,6 +91,31 @@ public sealed class BoundScopeTests
         Assert.That(code, Is.EqualTo(expected.EndsWith("missed", StringComparison.Ordinal) ? 1 : 0));
     }
 
+    [TestCase(null, 0, "All 2 expectations are met.")]
+    [TestCase("far", 1, "1 expectation is met, and 1 was skipped.")]
+    [TestCase("bad", 2, "skips the expectation block-rate")]
+    public void Every_report_names_the_skipped_expectations(string? variant, int skipped, string answer)
+    {
+        const string Advice = "write 'in: all' to judge it there too";
+        using Tiny job = Job.Of([.. Network,
+            "expect: [ { metric: mean-view-time, max: 2s }, { metric: block-rate, min: 0.1, in: [far] } ]"]);
+        string[] scenario = variant is null ? [] : ["--scenario", $"tiny@{variant}"];
+        (int code, string output, _) = job.AsTyped("run", scenario);
+        Assert.That((code, Mentions(output)), Is.EqualTo((0, skipped)), output);
+        Assert.That(output, Does.Contain(answer));
+
+        job.Call("check", [.. scenario, "--accept", "first"]);
+        (code, output, _) = job.Call("check", scenario);
+        Assert.That((code, Mentions(output)), Is.EqualTo((0, skipped)), output);
+        Assert.That(output.Contains($"the selection skips {skipped} expectation"), Is.EqualTo(skipped > 0));
+        foreach (string ending in (string[])["md", "json"])
+            Assert.That(Mentions(File.ReadAllText(job.CheckFile(ending))), Is.EqualTo(skipped), ending);
+        Assert.That(job.JUnit().Descendants("skipped").Count(one => Mentions(one.Value) == 1), Is.EqualTo(skipped));
+        Assert.That((int?)job.JUnit().Attribute("skipped"), Is.EqualTo(skipped > 0 ? skipped : null));
+
+        static int Mentions(string text) => Regex.Replace(text, @"\s+", " ").Split(Advice).Length - 1;
+    }
+
     [TestCase("metric: symptoms, max: 0, set: own")]
     [TestCase("metric: block-rate, min: 100, set: own")]
     [TestCase("metric: block-rate, min: -90%, set: b, than: own")]

@@ -90,12 +90,26 @@ public sealed class MisleadingBoundTests
     }
 
     [Test]
+    public void A_brief_fault_does_not_hide_a_lasting_one()
+    {
+        const string Both = "faults: [{ slow-link: { extra: 1ms }, during: 5s..8s }, "
+            + "{ crash: { count: 1 }, during: 10s.. }]";
+        const string Limit = $"limits: [{{ {Gate}, than: a }}]";
+        const string During = $"{{ metric: {Latency}:during, max: 5%, than: a }}";
+        Assert.That(Warnings(Both, Limit).Single().Write,
+            Is.EqualTo([During, $"{{ metric: {Latency}:after, max: 5%, than: a }}"]));
+        Assert.That(Warnings($"conditions: [{{ name: bad, {Both} }}]", Limit).Single().Write,
+            Is.EqualTo([During, $"{{ metric: {Latency}:after, max: 5%, than: a, in: [bad] }}"]));
+    }
+
+    [Test]
     public void An_upgrade_disturbs_its_runs()
     {
         ScenarioFile file = Load(AllRoles, "upgrade-study: { strategies: [hcu, rolling] }",
             "expect: [{ metric: wait-to-finality-p99, max: 5%, than: hcu }]");
         Assert.That(file.Scenarios[0].BoundWarnings.Value.Single().Write,
-            Is.EqualTo(["{ metric: wait-to-finality-p99:during, max: 5%, than: hcu }"]));
+            Is.EqualTo(["{ metric: wait-to-finality-p99:during, max: 5%, than: hcu }",
+                "{ metric: wait-to-finality-p99:after, max: 5%, than: hcu }"]));
     }
 
     [TestCase("metric: block-rate, min: -5pp, than: a", "block-rate has the unit 1/s")]

@@ -29,7 +29,7 @@ internal sealed class MisleadingBound(
         _ => null,
     };
 
-    /// <summary>The conditions by the period that they need; empty unless the whole run dilutes the bound.</summary>
+    /// <summary>The conditions by each period that they need; empty unless the whole run dilutes the bound.</summary>
     private IGrouping<Period, string>[] Periods => field ??= NeededPeriods();
 
     /// <summary>The only end, if it is on the better side, and no other entry bounds the worse one.</summary>
@@ -113,10 +113,15 @@ internal sealed class MisleadingBound(
     private IGrouping<Period, string>[] NeededPeriods()
     {
         if (!PeriodMetrics.IsLatency(metric.Name) || bound.IsOfWholeRun) return [];
-        Period?[] needed = [.. variants.Select(one => one.Of(bound.AsSetLimit))];
-        if (Array.Find(needed, period => period is not null) is not { } first) return [];
+        Period[][] needed = [.. variants.Select(one => one.Of(bound.AsSetLimit))];
+        if (Array.Find(needed, periods => periods.Length > 0) is not [var first, ..]) return [];
         // Undisturbed runs have the same value in every period.
-        return [.. needed.Zip(variants).GroupBy(one => one.First ?? first, one => one.Second.Scenario.Condition)];
+        return
+        [
+            .. from one in needed.Zip(variants)
+               from period in one.First.DefaultIfEmpty(first)
+               group one.Second.Scenario.Condition by period,
+        ];
     }
 
     /// <summary>Whether another entry bounds one side of the same change, in at least the same sets.</summary>
@@ -131,7 +136,7 @@ internal sealed class MisleadingBound(
     {
         YamlMapping entry = bound.Source! with { Entries = [.. bound.Source.Entries.Select(Corrected)] };
         if (Periods is []) return [entry];
-        return Periods.Select(same => (Periods.Length == 1 ? entry : entry.With("in", Yaml.List(same)))
+        return Periods.Select(same => (same.Count() == variants.Count ? entry : entry.With("in", Yaml.List(same)))
             .With("metric", PeriodMetrics.In(metric.Name, same.Key).Name));
     }
 
