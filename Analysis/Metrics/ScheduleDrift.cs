@@ -24,7 +24,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
         + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
         + "50% with three or more faults in turn. A single one that begins or ends within the run causes no late "
-        + "drift. A drift stands across changes of consensus parameters, until 100 later views show that it is over. "
+        + "drift, unless the run loses time without it too. "
+        + "A drift stands across changes of consensus parameters, until 100 later views show that it is over. "
         + "It is not measured if the profile disables cruise control and the run does not enable it. Without a drift, "
         + "it is not measured if the run is "
         + "[too short to judge](../read-results.md#schedule-drift), and never an exact 0 if finalization ends halted.",
@@ -61,7 +62,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     private DriftPeriods Counted => disturbances.Fill(disturbedSeconds, seconds) && !IsDelay ? all : undisturbed;
 
     /// <summary>Whether a single disturbance explains why all views together are late.</summary>
-    private bool IsDelay => all.Drift > 0 && disturbances.IsSingle(end)
+    private bool IsDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle(end)
         && ScheduleWatch.ShortestView(spec).TotalSeconds <= spec.Epochs[0].TargetViewTimeSeconds;
 
     /// <summary>Whether a metric is one of these two.</summary>

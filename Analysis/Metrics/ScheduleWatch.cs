@@ -56,17 +56,16 @@ internal sealed class ScheduleWatch
         var disabled => disabled.FallbackProposalDelay,
     };
 
-    /// <summary>Whether the committee's clocks were ever wrong enough to steer the schedule to an error's side.
-    /// </summary>
+    /// <summary>Whether the committee's clocks end wrong enough to steer the schedule to an error's side. Once they are
+    /// right again, cruise control sees the error.</summary>
     public static bool IsOfClocks(RunSpec spec, double error, SimTime end)
     {
-        NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
+        double offsets = spec.NodeFaults.OfType<NodeFault.Skew>()
+            .Where(one => one.During.From < end && end <= one.During.Until)
+            .Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes));
+        double meanOffset = offsets / spec.Nodes.Count(node => node.IsParticipant);
         // Clocks that are ahead make the epoch early.
-        return skews.Any(one => -Math.Sign(error) * MeanOffset(one.During.From) >= LeastSeconds / 2);
-
-        double MeanOffset(SimTime at) => skews.Where(one => one.During.Contains(at))
-            .Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes))
-            / spec.Nodes.Count(node => node.IsParticipant);
+        return -Math.Sign(error) * meanOffset >= LeastSeconds / 2;
 
         bool Votes(int node) => spec.Nodes[node].IsParticipant;
     }
@@ -96,8 +95,7 @@ internal sealed class ScheduleWatch
         double error = consensus.ScheduleError(at), seconds = (at - last.At).TotalSeconds;
         bool isDisturbed = disturbances.Overlap(last.At, at);
         settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
-        Step step = new(isDisturbed ? seconds : 0, settling > 0 ? seconds : 0,
-            settling > 0 ? error - last.Error - forcedShare * seconds : 0);
+        Step step = new(seconds, isDisturbed, IsExcused: settling > 0, error - last.Error - forcedShare * seconds);
         latest.Add(step, error);
         if (judged != latest) judged.Add(step, error);
         last = (at, error);
@@ -111,7 +109,7 @@ internal sealed class ScheduleWatch
     {
         double own = stretch.Own(last.Error), seconds = (end - stretch.From).TotalSeconds;
         bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle(end);
-        if (own > 0 && !isNormal && !IsOfClocks(spec, own, end))
+        if (own > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsOfClocks(spec, own, end))
         {
             own -= stretch.Delay;
             // A loss that the parameters force arises during a disturbance too.
@@ -121,14 +119,22 @@ internal sealed class ScheduleWatch
         return Math.Abs(own) >= LeastSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
     }
 
-    /// <summary>The time between two finalized blocks, in seconds.</summary>
-    /// <param name="Excused">Its length if it is disturbed, or follows a disturbance closely; otherwise 0.</param>
-    /// <param name="Delay">The growth of the error that a disturbance explains.</param>
-    private readonly record struct Step(double Disturbed, double Excused, double Delay);
+    /// <summary>The time between two finalized blocks.</summary>
+    /// <param name="IsExcused">Whether it is disturbed, or follows a disturbance closely.</param>
+    /// <param name="Loss">The growth of the error in seconds, beyond what the parameters force.</param>
+    private readonly record struct Step(double Seconds, bool IsDisturbed, bool IsExcused, double Loss);
 
     /// <summary>The time since one moment, which had a view and an error in seconds.</summary>
     private sealed class Stretch(SimTime from, ulong view, double inherited)
     {
+        /// <summary>In less time, the error of one view would pass for a symptom's share.</summary>
+        private const double LeastCalmSeconds = 8;
+
+        /// <summary>A disturbance explains a loss if it raises the rate of loss by more than this factor.</summary>
+        private const double HarmlessRise = 1.5;
+
+        private double calmSeconds, calmLoss, excusedLoss;
+
         public SimTime From => from;
 
         public ulong View => view;
@@ -140,14 +146,21 @@ internal sealed class ScheduleWatch
         /// <summary>The seconds that were lost in disturbances, and not made up since.</summary>
         public double Delay { get; private set; }
 
+        /// <summary>Whether the network loses time about as fast without its disturbances as with them.</summary>
+        public bool LosesTimeAnyway => calmSeconds >= LeastCalmSeconds && calmLoss > LargestShare * calmSeconds
+            && excusedLoss <= HarmlessRise * calmLoss / calmSeconds * ExcusedSeconds;
+
         /// <summary>An error from the set-up, or from earlier parameters, says nothing about these.</summary>
         public double Own(double error) => error - Math.Clamp(inherited, Math.Min(0, error), Math.Max(0, error));
 
         public void Add(Step step, double error)
         {
-            DisturbedSeconds += step.Disturbed;
-            ExcusedSeconds += step.Excused;
-            Delay = Math.Clamp(Delay + step.Delay, 0, Math.Max(0, Own(error)));
+            if (step.IsDisturbed) DisturbedSeconds += step.Seconds;
+            if (step.IsExcused)
+                (ExcusedSeconds, excusedLoss) = (ExcusedSeconds + step.Seconds, excusedLoss + step.Loss);
+            else
+                (calmSeconds, calmLoss) = (calmSeconds + step.Seconds, calmLoss + step.Loss);
+            Delay = Math.Clamp(Delay + (step.IsExcused ? step.Loss : 0), 0, Math.Max(0, Own(error)));
         }
     }
 }

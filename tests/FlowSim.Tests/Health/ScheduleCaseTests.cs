@@ -37,6 +37,21 @@ public sealed class ScheduleCaseTests
         Assert.That(run["schedule-drift"], Is.Not.Zero);
     }
 
+    [TestCase("10s..230s", "4m")]
+    [TestCase("20s..70s", "90s")]
+    public void A_harmless_fault_hides_no_lasting_one(string during, string duration)
+    {
+        Measurement run = Run("parameters: { hotstuff-min-timeout: 3s }; faults: [ { slow-link: { extra: 500ms }, "
+            + $"during: 0s.. }}, {{ slow-link: {{ extra: 1ms }}, during: {during} }} ]; duration: {duration}");
+        Assert.That(Symptoms.Of(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
+    }
+
+    [TestCase("clock-skew: -2m, of: { role: consensus, count: 1 }, during: 5s..6s")]
+    [TestCase("crash: { role: consensus, count: 1 }, during: 0s..")]
+    public void Another_fault_makes_no_drift_of_a_partition(string fault) => Assert.That(
+        Result($"{Partition}120s..170s }}, {{ {fault} }} ]; duration: 175s; {Healthy}").Status,
+        Is.EqualTo(ResultStatus.Ok));
+
     [Test]
     public void An_error_from_wrong_clocks_is_told_in_seconds()
     {
@@ -75,7 +90,7 @@ public sealed class ScheduleCaseTests
 
     [TestCase($"{Partition}10s..20s }} ]", 0)]
     [TestCase("", 1)]
-    [TestCase("faults: [ { clock-skew: -10m, of: { role: consensus }, during: 10s..20s } ]", 1)]
+    [TestCase("faults: [ { clock-skew: -10m, of: { role: consensus }, during: 10s..30s } ]", 1)]
     public void An_older_record_keeps_an_error_unless_a_disturbance_may_explain_it(string faults, int symptoms)
     {
         string keys = $"{faults}; duration: 25s";
