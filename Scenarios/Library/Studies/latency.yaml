@@ -142,6 +142,18 @@ scenarios:
       - { name: views-600ms, epoch: *short }
       - { name: shorter-limits, epoch: *short, cruise-ctl-max-view-duration: 710ms, hotstuff-min-timeout: 845ms }
 
+  - name: quarter-offline
+    question: Do 600 ms views hold the schedule with 23 of 94 nodes offline?
+    profile: mainnet-2026
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    duration: { views: 2000 }
+    faults: [ { crash: { role: consensus, count: 23 }, during: 0s.. } ]
+    may-halt: true
+    decides: [schedule-drift]
+    seeds: 11..16
+    sets: *limits
+
   - name: packet-loss
     question: Do 600 ms views and a shorter timeout hold up if every link loses 1% of its packets?
     profile: mainnet-2026
@@ -151,6 +163,18 @@ scenarios:
     faults: [ { packet-loss: 1%, during: 0s.. } ]
     decides: [wait-to-finality-p50, lost-views]
     seeds: 11..20
+    sets: *limits
+
+  - name: packet-loss-large
+    question: Do 600 ms views still gain at 1% packet loss if proposals have 100 kB instead of 20 kB?
+    profile: mainnet-2026
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    network: { sizes: { proposal: 100kB } }
+    epoch: { views: 10000, target-view-time: 800ms }
+    duration: { views: 500 }
+    faults: [ { packet-loss: 1%, during: 0s.. } ]
+    decides: [wait-to-finality-p50, lost-views, schedule-drift]
+    seeds: 11..15
     sets: *limits
 
   - name: peak-load

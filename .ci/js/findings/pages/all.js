@@ -33,6 +33,7 @@ export const pages = [
   written('README.md', readme),
   written('docs/findings.md', {
     'Releases that change results': s => s.fill`about ${significant(1, 100)(drainThreshold())}% of chunks`,
+    'Lower latency with new software': s => s.given('While 25%'),
     'Late and offline consensus nodes': s => s.given('at most 15%'),
     'How to read a finding': s => s.given('95% confidence', '99th', 'first 10 s', 'over 30 s'),
   }),

@@ -95,7 +95,9 @@ function limits(s) {
   s.claim('as short as 300 ms', online.symptom('off-schedule', 'tau0-300').value === 0);
   s.claim('With 1% packet loss, they need 350 ms',
     lossy.symptom('off-schedule', '300ms').value > 0 && lossy.symptom('off-schedule', '350ms').value === 0);
-  s.given('than 350 ms if 10%', 'all 94', 'from 2024');
+  const large = study('latency/packet-loss-large');
+  s.claim('even 800 ms views fall behind schedule', large.symptom('off-schedule', 'shipped').value === large.seeds);
+  s.given('than 350 ms if 10%', 'all 94', 'from 2024', '20 kB', 'proposals of 100 kB');
 }
 
 /** @param {Section} s */

@@ -103,15 +103,51 @@ function overloadsAtPeak(set) {
   return `${counts.length === 0 ? 0 : common(counts)} of ${peak.seeds}`;
 }
 
-/** @param {string} set */
-function scheduleWithoutRegion(set) {
-  const region = study('latency/region-offline'), late = region.symptom('off-schedule', set);
+/** @param {Study} one
+ * @param {string} set */
+function lateRuns(one, set) {
+  const late = one.symptom('off-schedule', set);
   if (late.value === 0) return outOf(late);
-  return `${outOf(late)}, by up to ${percent(most(region.values('schedule-drift', { set })))}%`;
+  return `${outOf(late)}, by up to ${percent(most(one.values('schedule-drift', { set })))}%`;
 }
 
 /** @param {string} set */
+const scheduleWithoutRegion = set => lateRuns(study('latency/region-offline'), set);
+
+/** @param {string} set */
 const latencyWithLoss = set => `${hundredths(study('latency/packet-loss').estimate('wait-to-finality-p50', set))} s`;
+
+const VIEW_SETTINGS = [
+  ['shipped', '800 ms views'], ['views-600ms', '600 ms views'],
+  ['shorter-limits', '600 ms views and the two consensus flags'],
+];
+
+/** @param {Section} s */
+function largeProposals(s) {
+  const large = study('latency/packet-loss-large'), latency = 'wait-to-finality-p50';
+  s.table(['Settings', 'Median finality latency', 'Lost views per 1,000', 'Runs that fell behind schedule'],
+    () => VIEW_SETTINGS.map(([set, label]) => [label, `${hundredths(large.estimate(latency, set))} s`,
+      whole(large.estimate('lost-views', set)), lateRuns(large, set)]));
+  s.claim('Every setting then falls behind schedule',
+    VIEW_SETTINGS.every(([set]) => large.symptom('off-schedule', set).value === large.seeds));
+  s.claim('shorter views gain nothing',
+    ['views-600ms', 'shorter-limits'].every(set => gainOf(large, set, 'calm', latency) < 0.01));
+  const [usual, changed] = ['views-600ms', 'shorter-limits'].map(set => large.estimate('lost-views', set).value);
+  s.fill`lose ${tenths(changed / usual)} times as many views`;
+  s.claim('lose more views if large proposals', changed > usual);
+  s.given('proposals of 20 kB', 'proposals of 100 kB');
+}
+
+/** @param {Section} s */
+function largerOutage(s) {
+  const one = study('latency/quarter-offline');
+  const [lateWithFlags, lateToday] = ['shorter-limits', 'shipped'].map(set => outOf(one.symptom('off-schedule', set)));
+  s.fill`schedule in ${lateWithFlags} runs, and 800 ms views did so in ${lateToday}`;
+  const [today, without, withFlags] = VIEW_SETTINGS.map(([set]) => one.values('schedule-drift', { set }));
+  s.claim('In every seed, they lagged further than 800 ms views, but less than 600 ms views without them',
+    withFlags.every((drift, i) => today[i] < drift && drift < without[i]));
+  s.given("23 of 94 nodes offline instead of the region's 20");
+}
 
 /** @param {Section} s */
 function shorterViews(s) {
@@ -130,6 +166,7 @@ function shorterViews(s) {
       ...['shipped', 'views-600ms'].map(latencyWithLoss)],
     ['The same, with the two consensus flags', 'Median finality latency', '–', latencyWithLoss('shorter-limits')],
   ]);
+  largeProposals(s);
   s.table(['Length of a view', 'Views per epoch', 'In the staking phase', 'In each phase of the DKG'],
     () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
@@ -140,6 +177,7 @@ function shorterViews(s) {
   const lossy = study('latency/packet-loss');
   s.claim(`none of the ${lossy.seeds} runs per setting lost a view or fell behind schedule`,
     lossy.never('lost-views') && lossy.rows('symptoms.csv').length === 0);
+  largerOutage(s);
   s.given('62 transactions', 'For 600 ms', 'views of 800 ms', 'shrinks by 25%');
 }
 

@@ -27,7 +27,7 @@ function limits(s) {
 /** @type {Fillers} */
 export const readme = {
   FlowSim: s => s.given('.NET 10'),
-  'How do parameters change latency?': s => s.given('20 s behind', '20 nodes'),
+  'How do parameters change latency?': s => s.given('20 s behind', '20 nodes', '99th'),
   'How often do nodes diverge?': s => s.given('18 nodes, of which 7', '0.5% of', '520 nodes'),
   'What else it does': () => {},
   Findings: findings,

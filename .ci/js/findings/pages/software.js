@@ -109,11 +109,13 @@ function otherConditions(s) {
 /** @param {Section} s */
 function longOutage(s) {
   const one = study('latency/long-outage'), change = one.change(FINAL, 'proposed');
-  s.table(['Settings', 'Median time to finality (90% CI)', 'Runs with a stall', 'Runs that ended with sealing halted'],
+  s.table(['Settings', 'Median time to finality (90% CI)', 'Runs with a stall',
+    'Runs that ended over 3 min into a stall'],
     () => [["flow-go's defaults", 'shipped'], ['The new-software set', 'proposed']].map(([label, set]) => [
       label, hundredths.withInterval(one.estimate(FINAL, set), ' s'),
       ...['finalization-stall', 'halt'].map(kind => outOf(one.symptom(kind, set)))]));
-  s.claim('but not while 25% of the consensus nodes stay offline', isInconclusive(change));
+  s.claim('While 25% of the consensus nodes stay offline, stalls dominate and the gain is inconclusive',
+    isInconclusive(change) && one.symptom('finalization-stall', 'proposed').value === one.seeds);
   s.fill`The paired change is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
   s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
   const [usual, changed] = ['shipped', 'proposed'].map(set => one.values('longest-finality-gap', { set }));
