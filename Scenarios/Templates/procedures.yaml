@@ -1,4 +1,5 @@
 # Which procedure loses the least time in a height-coordinated upgrade?
+# It takes about 20 CPU-minutes. Removing the condition 'early' saves about two thirds of that.
 # Not in flow-go: the last two sets, with verification nodes that stop (like-execution) and with max-version.
 # The release changes many chunks, so that 24 seeds see outages. Mainnet's usual upgrade loses far less time.
 format: 2

@@ -1,4 +1,5 @@
 # Which set of parameters should the network run?
+# It takes about 5 CPU-minutes.
 format: 2
 scenarios:
   - name: tune
