@@ -4,11 +4,13 @@ using System.Net;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A printable briefing for readers who do not know FlowSim.</summary>
-/// <param name="Lead">The opening paragraph.</param>
+/// <param name="Lead">The opening. An empty line separates its paragraphs.</param>
 /// <param name="Parts">The questions, most urgent first.</param>
 /// <param name="Small">The small print: assumptions and sources.</param>
 public sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> Parts, IReadOnlyList<string> Small)
 {
+    internal const string ParagraphBreak = "\n\n";
+
     /// <summary>Labelled key facts for quick reference.</summary>
     public IReadOnlyList<(string Name, string Text)> Facts { get; init; } = [];
 
@@ -17,6 +19,8 @@ public sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> P
 
     /// <summary>Labelled sentences that follow the lead: what every reader should expect.</summary>
     internal IReadOnlyList<(string Name, string Text)> Summary { get; init; } = [];
+
+    internal IReadOnlyList<string> LeadParagraphs => Lead.Split(ParagraphBreak);
 
     /// <summary>The number of the first step in the part with the given index.</summary>
     internal int FirstStepOf(int part) => 1 + Parts.Take(part).Sum(earlier => earlier.Steps.Count);
@@ -67,7 +71,7 @@ public static class SheetHtml
         {
             "title" => Text(sheet.Title),
             "caution" => sheet.Caution.Length == 0 ? "" : $"<p class=\"caution\">{Text(sheet.Caution)}</p>\n",
-            "lead" => Text(sheet.Lead),
+            "lead" => string.Join("</p>\n<p>", sheet.LeadParagraphs.Select(Text)),
             "policy" => $"default-src 'none'; style-src {Template.Hash(Style)}; base-uri 'none'; form-action 'none'",
             "style" => Style,
             "summary" => string.Concat(sheet.Summary.Select(line =>
@@ -122,7 +126,8 @@ public static class SheetText
     public static void Write(TextWriter text, Sheet sheet)
     {
         string caution = sheet.Caution.Length == 0 ? "" : $"**{Line(sheet.Caution)}**\n\n";
-        text.Write($"# {Line(sheet.Title)}\n\n{caution}{Line(sheet.Lead)}\n");
+        string lead = string.Join(Sheet.ParagraphBreak, sheet.LeadParagraphs.Select(Line));
+        text.Write($"# {Line(sheet.Title)}\n\n{caution}{lead}\n");
         if (sheet.Summary.Count + sheet.Facts.Count > 0) text.Write("\n");
         foreach ((string name, string fact) in sheet.Summary.Concat(sheet.Facts))
             text.Write($"- **{Line(name)}:** {Line(fact)}\n");
@@ -152,8 +157,12 @@ public static class SheetText
     internal static void WriteOpening(TextWriter text, Sheet sheet, int? columns)
     {
         int width = columns is null ? int.MaxValue : StatementWriter.WidthFor(columns);
-        StatementWriter.WriteLine(text, sheet.Lead, Tone.Plain, width, "");
-        text.Write("\n");
+        foreach (string paragraph in sheet.LeadParagraphs)
+        {
+            StatementWriter.WriteLine(text, paragraph, Tone.Plain, width, "");
+            text.Write("\n");
+        }
+
         foreach ((string name, string line) in sheet.Summary)
             StatementWriter.WriteLine(text, $"{name}: {line}", Tone.Plain, width, "  ");
         if (sheet.Caution.Length > 0) StatementWriter.WriteLine(text, sheet.Caution, Tone.Plain, width, "");

@@ -113,7 +113,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(order, plan, turns));
         if (order.Playbook is BySpork) parts.Add(BySpork.Steps(order));
         HeightSteps? height = order.Playbook is ByHeight ? new(order) : null;
-        parts.AddRange(height is null ? RestartText.Part(plan) : [height.Upgrade]);
+        parts.AddRange(height is null ? RestartText.Part(plan, order.RestartRule) : [height.Upgrade]);
         parts.AddRange([.. duties[1..], .. Activation()]);
         parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(order, outcomes)]);
         return parts;

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report.Page;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -12,7 +13,8 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
 
     public BoundaryConflict? Conflict { get; } = BoundaryConflict.Of(order);
 
-    public string Text => string.Join(' ', Sentences().Select(one => one.Trim()).Where(one => one.Length > 0));
+    /// <summary>Any warnings, and then the answer in a paragraph of its own.</summary>
+    public string Text => Join(Sheet.ParagraphBreak, Paragraphs().Select(sentences => Join(" ", sentences)));
 
     public HaltRisk? Risk => order.Playbook is not ByHeight ? null
         : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
@@ -44,18 +46,21 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
         ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal) { Condition = Condition }.Text
         : new LongAnswer(order, Planned, checks).Text);
 
-    private string[] Sentences()
+    private static string Join(string separator, IEnumerable<string> texts) =>
+        string.Join(separator, texts.Select(one => one.Trim()).Where(one => one.Length > 0));
+
+    private string[][] Paragraphs()
     {
-        if (Conflict is { Blocks: true }) return [Conflict.Text];
+        if (Conflict is { Blocks: true }) return [[Conflict.Text]];
         string conflict = Conflict?.Text ?? "", restarts = StopText.Warning(order), fatal = checks.Fatal ?? "";
         string premise = order.Playbook is ByProtocolVersion ? ByProtocolVersion.Premise(order) : "";
         if (order.Plan.Steps.Count == 0)
-            return [conflict, LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise];
-        if (outcomes.Count == 0) return [conflict, restarts, BriefSheet.Draft, fatal, premise];
+            return [[conflict], [LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise]];
+        if (outcomes.Count == 0) return [[conflict, restarts], [BriefSheet.Draft, fatal, premise]];
         if (Conflict is not null)
-            return [conflict, "The simulation leaves that boundary out.", restarts, Warning, fatal, premise];
-        if (premise is "") return [restarts, Warning, MayHalt, Simulated];
-        return [restarts, Warning, MayHalt, "That depends on the build.", premise,
-            "If it passes that check:", Simulated];
+            return [[conflict, "The simulation leaves that boundary out."], [restarts, Warning, fatal, premise]];
+        if (premise is "") return [[restarts, Warning], [MayHalt, Simulated]];
+        return [[restarts, Warning],
+            [MayHalt, "That depends on the build.", premise, "If it passes that check:", Simulated]];
     }
 }

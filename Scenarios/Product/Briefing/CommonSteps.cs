@@ -24,7 +24,7 @@ internal static class CommonSteps
             new(Checking, Who.Owner, $"Report the output to the coordinator.{Idle(order)}", NodeScripts.State,
                 "HEALTHY, with the version that you started.", WhileStarting(order.Playbook)
                     + $" If a consensus node exits with '{KeyMissing}', call, and go to '{WithoutKey}'."),
-            StartWithoutKey(order.RestartRule.Count(Role.Consensus)),
+            StartWithoutKey(order.RestartRule),
         ],
     };
 
@@ -56,14 +56,14 @@ internal static class CommonSteps
             : node.Role is Role.Consensus or Role.Collection or Role.Verification;
     }
 
-    /// <remarks>A QC needs the beacon signatures of about half the nodes (flow-go, module/signature/threshold.go).
-    /// </remarks>
-    private static SheetStep StartWithoutKey(int nodes) => new(WithoutKey, "coordinator, only after that exit",
+    private static SheetStep StartWithoutKey(RestartRule rule) => new(WithoutKey, "coordinator, only after that exit",
         "The node missed the last DKG, or lost its key. The release is not the cause, and any other version exits "
             + "too. Count the consensus nodes that hold a key: they are running without --require-beacon-key=false, "
             + "and did not restart during the last DKG.",
-        null, Invariant($"At least {(nodes / 2) + 1} of {nodes}. Then have this node started with ")
-            + "--require-beacon-key=false, and checked: it votes without a key. Drop the flag in the next epoch.",
+        null,
+        Invariant($"At least {rule.LeastKeyHolders} of {rule.Count(Role.Consensus)}. Then have this node started ")
+            + "with --require-beacon-key=false, and checked: it votes without a key. Drop the flag in the next epoch."
+            + (StopText.Keys(rule) is [_, ..] keys ? $"{keys} If fewer would, it waits for that epoch." : ""),
         "Stop no other consensus node, and call governance: finalization needs the keys of about half the nodes.");
 
     private static IEnumerable<SheetStep> Before(BriefOrder order)
@@ -95,6 +95,7 @@ internal static class CommonSteps
         }
 
         if (order.Playbook is BySpork) yield break;
+        if (order.Plan.IsDowngrade) yield return FindBackup(order.Plan);
 
         // The backup's restart may be what first opens an admin port.
         yield return new("Watch sealing", Who.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}.",
@@ -107,11 +108,20 @@ internal static class CommonSteps
 
     private static SheetStep CallBackup(RestartRule rule) => new("Call each backup", Who.Coordinator,
         $"{StopText.Condition(rule, Role.Execution)} {StopText.Condition(rule, Role.Verification)} So first have the "
-            + "role's other nodes checked. Without --admin-addr, it is enough that the metric "
-            + "execution_runtime_last_executed_block_height or verification_verifier_result_approvals_total rises.",
-        null, "Enough other nodes are HEALTHY.",
-        "The node does not stop, as sealing could stall for the whole copy. If another node cannot return, write the "
-            + "runbook again without it: the verdict then states any cost.");
+            + "role's other nodes checked. A node without --admin-addr counts if its metric "
+            + "execution_runtime_last_executed_block_height or verification_verifier_result_approvals_total rises. "
+            + "That does not show whether it has diverged or rejects chunks, so back up such nodes first.",
+        null, "Enough other nodes work.",
+        "The node does not stop, as sealing could stall for the whole copy. If another execution node cannot return, "
+            + "write the runbook again without it: the verdict then states any cost. A verification node that cannot "
+            + "return is still assigned chunks, so each other one's backup can stall sealing for the whole copy. "
+            + "Announce those stalls, or postpone the upgrade.");
+
+    private static SheetStep FindBackup(FleetSchedule plan) => new("Find your backup",
+        "execution and verification operators",
+        "A downgrade takes no backup, but 'Re-verify' and a failed rollback need one.", null,
+        $"You have a backup from before the node ran {plan.Abandoned}.",
+        "Tell the coordinator, and go on: the downgrade does not wait. Those repairs are not possible on this node.");
 
     private static SheetStep Backup => new("Back up", "execution and verification operators",
         "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger service. "

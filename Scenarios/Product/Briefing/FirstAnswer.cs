@@ -11,6 +11,9 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
 {
     internal const string AsPlanned = "if all goes as planned";
 
+    /// <summary>The answer if the network did not return from a planned stop.</summary>
+    internal const string Unplanned = "Yes, and it may not recover from the planned stop.";
+
     private readonly int n = planned.Runs.Count;
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
@@ -24,10 +27,12 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
     /// <summary>The runs whose stall is long enough to be a symptom.</summary>
     private int Outages => pauses.Count(seconds => seconds >= Analysis.Comparison.RunStall.Minute);
 
+    private string Stop() => planned.Stuck > 0 ? Unplanned
+        : pauses.Length > 0 ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
+        : "Yes, as planned.";
+
     private string Gist() =>
-        isStop ? pauses.Length > 0
-            ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
-            : "Yes, as planned."
+        isStop ? Stop()
         : planned.Halted > 0 ? "Possibly, and without recovering."
         : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
         : Outages == n ? "It stalls, but resumes."

@@ -19,9 +19,13 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         .Where(sentence => sentence.Length > 0));
 
     /// <summary>A sentence on a spork's downtime.</summary>
-    private string Stop() => Median.Of([.. planned.Pauses], "s") is { } pause
-        ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value)}."
-        : $"Yes, as planned: no new blocks for more than {window}.";
+    private string Stop()
+    {
+        if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
+        return Median.Of([.. planned.Pauses], "s") is { } pause
+            ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value)}."
+            : $"Yes, as planned: no new blocks for more than {window}.";
+    }
 
     private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
         + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");

@@ -37,17 +37,22 @@ internal static class NodeScripts
     public const string Caution = "This runbook is a draft: rehearse it on a test network first. FlowSim's runbooks "
         + "have not been used on a real network.";
 
+    /// <summary>What the conditions of <see cref="StopText"/> mean by a node that works.</summary>
+    private const string Working = "A node 'works' if it is HEALTHY. While nothing is sealed, STALLED counts too, but "
+        + "for a consensus node only if the line 'votes' covers most of the new blocks.";
+
     private const string AdminAddress = "localhost:9002", Metrics = "http://localhost:8080/metrics";
 
     /// <summary>The section that explains the script's answers.</summary>
-    public static SheetPart Answers => new("What do the script's answers mean?", Untried)
+    public static SheetPart Answers => new("What do the script's answers mean?", $"{Untried} {Working}")
     {
         Table =
         [
             ["Answer", "Meaning", "Unless your step says otherwise"],
             [
-                "HEALTHY", "The node has caught up and does its job, and sealing is live. A consensus node votes, an "
-                    + "execution node matches the seal, and a verification node has rejected no chunk", "Go on",
+                "HEALTHY", "The node has caught up and does its job, and sealing is live. A consensus node sends "
+                    + "votes, which does not show that others accept them. An execution node matches the seal, and a "
+                    + "verification node has rejected no chunk", "Go on",
             ],
             [
                 $"LAGGING: the node {Fails}", "It does not vote, or has left chunks unapproved since its start",
@@ -68,8 +73,10 @@ internal static class NodeScripts
     /// <remarks>See flow-go's cmd/Dockerfile, Makefile and .github/workflows/tools.yml.</remarks>
     /// <param name="versions">The versions whose tool is needed, as a phrase.</param>
     public static SheetStep FetchTool(string who, string versions, string otherwise) => new(Fetching, who,
-        $"Node images do not contain flow-go's 'util'. Get it for {versions}: unpack that release's util.tar, or "
-            + "run 'make cmd/util/util' in its source. Try it on the machine that needs it.", "util --help",
+        $"Node images do not contain flow-go's 'util'. Get it for {versions}. On amd64, unpack "
+            + "gs://flow-genesis-bootstrap/tools/TAG/util.tar, where TAG is the release's tag. If that is missing, or "
+            + "on other processors, run 'make cmd/util/util' in the release's source. Put it on the PATH of the "
+            + "machine that needs it.", "util --help",
         "A list of commands.", otherwise);
 
     /// <summary>The scripts that a runbook's steps call.</summary>

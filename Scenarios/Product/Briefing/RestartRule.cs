@@ -72,6 +72,10 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
         return total - Quorum.ToCertify(total);
     }
 
+    /// <summary>How many consensus nodes with a random beacon key must run. A QC needs the beacon signatures of about
+    /// half the nodes (flow-go, module/signature/threshold.go).</summary>
+    public int LeastKeyHolders => (Count(Role.Consensus) / 2) + 1;
+
     /// <summary>Whether a role's nodes have unequal weights.</summary>
     public bool AreWeighed(Role role) => inventory.Of(role).Select(node => node.Weight).Distinct().Count() > 1;
 

@@ -12,7 +12,7 @@ internal static class RestartText
     public const string Rechecking = "Check the role again";
 
     /// <summary>The section with each role's batches; empty if the plan has none.</summary>
-    public static SheetPart[] Part(FleetSchedule plan)
+    public static SheetPart[] Part(FleetSchedule plan, RestartRule rule)
     {
         IReadOnlyList<string>[] rows = [.. plan.Steps.SelectMany(step => step.Batches).Select(Row)];
         if (rows.Length == 0) return [];
@@ -21,12 +21,15 @@ internal static class RestartText
         SheetStep[] again = CheckAgain(plan);
         SheetStep call = new("Call each batch", Who.Coordinator,
             $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
-                + (again.Length > 0 ? $" and '{Rechecking}'." : "."),
+                + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
+                + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
             null, "Every node of the previous batch is HEALTHY"
                 + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
             $"If a node {NodeScripts.Fails}, stop the restarts of all roles, and go to '{StallSteps.Question}' For "
                 + "any other node, wait, even if that is late. If a node was offline before the upgrade and cannot "
-                + "return, restart one node of its role at a time, and expect stalls.");
+                + "return, restart one node of its role at a time, and expect stalls. Even then, over two thirds of "
+                + "the consensus weight and of each cluster must stay online, and one node of each other role. A "
+                + "restart that would leave less waits until the offline node is replaced.");
         IReadOnlyList<string> heads = ["Role", "At most", "Batches"];
         return [new(Question, answer) { Table = [heads, .. rows], Steps = [.. again, call] }];
     }

@@ -48,9 +48,9 @@ internal static class StallSteps
         },
         new("How to repair?", "Take only the steps that the coordinator announces. In a stall, do not wait for "
             + "HEALTHY until the execution nodes run again. While sealing goes on, every step has the conditions of "
-            + "'Repair in turn'. If offline nodes rule out a step's stops, the coordinator announces a stall, and has "
-            + "one node stop at a time. PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, "
-            + "--chunk-data-pack-dir and --triedir.")
+            + "'Repair in turn'. If offline nodes or missing keys rule out a step's stops, the coordinator announces "
+            + "a stall, and has one node stop at a time. Use the 'util' of the version that the node ran last. "
+            + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")
         { Steps = [.. RepairSteps.For(order)] },
     ];
 
@@ -64,8 +64,9 @@ internal static class StallSteps
         [
             $"A consensus node on {order.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
                 + "nodes restarted, and none has exited.",
-            $"Stop the rollout. Restart the nodes that do not vote with {before} at once; after a halt, all consensus "
-                + $"nodes on {order.Inventory.To}. If they still do not vote, check their network, clock and weight.",
+            $"Stop the rollout. Return each node that does not vote to {before}. After a halt, return every "
+                + $"{(order.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {before}. If they still "
+                + "do not vote, check their network, clock and weight.",
         ];
     }
 }

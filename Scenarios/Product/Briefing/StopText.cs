@@ -12,21 +12,13 @@ internal static class StopText
     private static readonly Role[] BackedUp = [Role.Execution, Role.Verification];
 
     /// <summary>The sentence for a step that stops working nodes of a role.</summary>
-    public static string Condition(RestartRule rule, Role role)
-    {
-        string name = NodesFormat.NameOf(role);
-        if (!rule.CanSpareAny(role))
-        {
-            return $"Announce each stop of {(role == Role.Execution ? "an" : "a")} {name} node, and stop it only "
-                + $"while all others work: {Cost(role)} until it is back.";
-        }
+    public static string Condition(RestartRule rule, Role role) =>
+        Limit(rule, role) + (role == Role.Consensus ? Keys(rule) : "");
 
-        if (role == Role.Execution) return "A working execution node stops only while two others work.";
-        int most = rule.MostTogether(role);
-        return most == 1 ? $"A working {name} node stops only while all others work."
-            : Invariant($"At most {most} {name} nodes may be offline, failing or catching up, including those that ")
-                + "stop.";
-    }
+    /// <summary>The sentence that keeps enough beacon keys online, with a leading space; empty if the committee is so
+    /// small that no node could ever stop.</summary>
+    public static string Keys(RestartRule rule) => rule.LeastKeyHolders >= rule.Count(Role.Consensus) ? ""
+        : Invariant($" A node with a beacon key stops only if {rule.LeastKeyHolders} others with one keep running.");
 
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
     public static string Warning(BriefOrder order) => RestartWarning(order) + BackupWarning(order);
@@ -43,6 +35,22 @@ internal static class StopText
                    + $"{Cost(needed.Key)} until it is back.",
         ];
         if (costs.Length > 0) yield return ("Cost of a repair", string.Join(' ', costs));
+    }
+
+    private static string Limit(RestartRule rule, Role role)
+    {
+        string name = NodesFormat.NameOf(role);
+        if (!rule.CanSpareAny(role))
+        {
+            return $"Announce each stop of {(role == Role.Execution ? "an" : "a")} {name} node, and stop it only "
+                + $"while all others work: {Cost(role)} until it is back.";
+        }
+
+        if (role == Role.Execution) return "A working execution node stops only while two others work.";
+        int most = rule.MostTogether(role);
+        return most == 1 ? $"A working {name} node stops only while all others work."
+            : Invariant($"At most {most} {name} nodes may be offline, failing or catching up, including those that ")
+                + "stop.";
     }
 
     private static string RestartWarning(BriefOrder order)

@@ -6,7 +6,7 @@
 #     Watches the node for up to a minute. The first word and the exit code are one of:
 #       HEALTHY      0  It has caught up, it does its role's job, and sealing is live.
 #       DIVERGED     1  Its result for a sealed block is not the sealed one.
-#       UNKNOWN      2  The arguments, an answer or the clock cannot be used.
+#       UNKNOWN      2  The arguments, an answer or the clock cannot be used, or the ports are not of one node.
 #       LAGGING      3  It has not caught up or shown its work yet, or sealing has a backlog. Or it 'fails at its job':
 #                       it does not vote, or leaves chunks unapproved.
 #       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
@@ -28,7 +28,7 @@ RECENT=20                        # the last seconds of a check, which confirm th
 SYNC_BATCH=64                    # blocks (module/chainsync/core.go)
 LEAST_BLOCKS=16                  # the fewest new blocks by which to judge a node's votes
 LONGEST_CHUNK=30                 # seconds for which a sound verifier may be busy at every reading
-mode=${1-} admin=${2-} page='' unsealed=''
+mode=${1-} admin=${2-} page='' unsealed='' votes=''
 admin=${admin%/}
 
 finish() { # WORD CODE TEXT
@@ -43,6 +43,7 @@ finish() { # WORD CODE TEXT
 }
 
 unknown() { finish UNKNOWN 2 "$1"; }
+mixed_up() { page='' && unknown "$admin and $metrics belong to different nodes"; }
 
 usage() {
   [ "$mode" != compare ] || unknown "usage: sh $0 http://localhost:9002"
@@ -86,6 +87,7 @@ number() { # KEY TEXT
 
 read_metrics() {
   page=$(fetch "$metrics") || finish UNREACHABLE 6 "no metrics from $metrics; has the node this --metricport?"
+  shown_height=$(metric consensus_compliance_finalized_height) || unknown "$metrics has no metrics of a flow-go node"
 }
 
 # Prints the sum of a metric's series, and fails if it has none. A node writes 152000000 as 1.52e+08.
@@ -101,6 +103,7 @@ read_role() {
   case $answer in
     *'"stop-at-height"'*) role=execution ;;
     *'"ingest-tx-rate-limit"'*) role=collection ;;
+    *'"get-transactions"'*) role=access ;;
     *'"read-results"'*) role=other ;;
     *) unknown "$admin is not the admin port of a flow-go node" ;;
   esac
@@ -122,9 +125,8 @@ read_seal() {
 }
 
 read_age() {
-  if ! { ask read-blocks '{"block": "final"}' && milliseconds=$(number Timestamp "$answer"); }; then
+  { ask read-blocks '{"block": "final"}' && milliseconds=$(number Timestamp "$answer"); } ||
     unknown "cannot read the time of the node's latest block"
-  fi
   age=$(($(date +%s) - milliseconds / 1000))
   [ "$age" -ge "-$OLDEST" ] || unknown "the node's latest block is $((-age)) s in the future; is this clock right?"
 }
@@ -150,9 +152,7 @@ read_unsealed() {
   unsealed=$(printf '\n  first unsealed result: %s\n  newest result: %s' "$first" "$low:$own")
 }
 
-show() { # TITLE METRIC [LABEL]
-  value=$(metric "$2" "${3-$2}") && echo "  $1: $value"
-}
+show() { value=$(metric "$2" "${3-$2}") && echo "  $1: $value"; } # TITLE METRIC [LABEL]
 
 details() {
   [ -n "$page" ] || return
@@ -168,6 +168,7 @@ details() {
   esac
   show 'final view' consensus_compliance_current_epoch_final_view
   show 'seals without approvals' consensus_compliance_finalized_payload_total '"emergency_seal"'
+  [ -z "$votes" ] || echo "  votes: $votes for $blocks new blocks"
   value=$(unapproved) && echo "  chunks not approved: $value"
 }
 
@@ -178,10 +179,8 @@ unapproved() {
 
 # Compares the node's result with the seal that was read last. Fails if the node has not executed that block.
 match_seal() {
-  if ! { ask read-seals "{\"seal\": \"$seal\"}" && block=$(identifier BlockID "$answer") &&
-    expected=$(identifier ResultID "$answer"); }; then
-    unknown "cannot read the seal for height $height from $admin"
-  fi
+  { ask read-seals "{\"seal\": \"$seal\"}" && block=$(identifier BlockID "$answer") &&
+    expected=$(identifier ResultID "$answer"); } || unknown "cannot read the seal for height $height from $admin"
   read_result "\"$block\"" || return
   [ "$own" = "$expected" ] ||
     finish DIVERGED 1 "block $block at height $height has the sealed result $expected, but this node computed $own"
@@ -209,7 +208,7 @@ check_collection() {
 }
 
 # A labelled counter appears only with its first count.
-sent() { metric network_engine_messages_sent_total "message=\"$1\"" || echo 0; }
+sent() { metric network_engine_messages_sent_total "engine=\"consensus_message_hub\",message=\"$1\"" || echo 0; }
 
 # A leader's proposal is its vote. The next leader sends no vote, but then proposes. So these two counters cover at
 # least half of the blocks, and on average three quarters in the smallest committee.
@@ -247,7 +246,11 @@ look() {
   behind='' fault=''
   read_seal
   : "${start:=$finalized}" "${first_sealed:=$sealed}"
-  [ "$mode" != state ] || read_metrics
+  if [ "$mode" = state ]; then # On one node, the admin port's height lies between two readings of the metric.
+    [ "$shown_height" -le $((finalized + 2)) ] || mixed_up
+    read_metrics
+    [ "$shown_height" -ge $((finalized - 2)) ] || mixed_up
+  fi
   [ "$role" != execution ] || check_execution
   read_age
   case $role in
@@ -270,8 +273,8 @@ watch_node() {
     waited=$((waited + INTERVAL))
     look
   done
-  [ "$role" != execution ] || finish HEALTHY 0 "block $block at height $sealed has the result $own"
   case $role in
+    execution) finish HEALTHY 0 "block $block at height $sealed has the result $own" ;;
     consensus) work=", it voted for most of $blocks new blocks" ;;
     verification) work=', it has approved all its chunks' ;;
     *) work='' ;;
@@ -283,24 +286,31 @@ explain() {
   if [ "$role" = execution ] && [ -n "$behind" ]; then match_earlier; fi
   if [ "$role" = execution ] && [ "$sealed" -le "$start" ]; then read_unsealed; fi
   [ "$finalized" -gt "$start" ] || finish STUCK 5 "the node has finalized no block after height $start for $waited s"
-  if [ -n "$fault" ] && [ "$sealed" -gt "$first_sealed" ]; then
+  [ -z "$fault" ] || [ "$sealed" -le "$first_sealed" ] ||
     finish LAGGING 3 "the node fails at its job: $fault. Call, and restart no other node."
-  fi
   [ "$age" -le "$OLDEST" ] || finish LAGGING 3 "the node's latest block is $age s old, if this clock is right"
   if [ "$role" = execution ] && [ -n "$behind" ]; then finish LAGGING 3 "$behind"; fi
   [ "$sealed" -gt "$first_sealed" ] || finish STALLED 4 "no block after height $sealed was sealed for $waited s"
   finish LAGGING 3 "${behind:-sealing lags by $((finalized - sealed)) blocks}"
 }
 
+# A neighbour's metrics must not stand in for the node's own work. Only a consensus node has the setting.
 tell_state() {
   read_metrics
-  metric consensus_compliance_finalized_height >/dev/null || unknown "$metrics has no metrics of a flow-go node"
-  if approvals=$(metric verification_verifier_result_approvals_total); then
-    [ "$role" = other ] || unknown "$admin and $metrics belong to different nodes"
-    role=verification
-  elif [ "$role" = other ] && metric consensus_hotstuff_cur_view >/dev/null; then
-    role=consensus
+  if [ "$role" = other ] && ask list-configs '{}'; then
+    case $answer in *'"consensus-required-approvals-for-sealing"'*) role=consensus ;; *) role=verification ;; esac
   fi
+  shown=follower
+  metric consensus_hotstuff_cur_view >/dev/null && shown=consensus
+  metric collection_proposal_finalized_height >/dev/null && shown=collection
+  metric consensus_hotstuff_cur_view 'chain="cluster' >/dev/null && shown=collection
+  approvals=$(metric verification_verifier_result_approvals_total) && shown=verification
+  case $role:$shown:$chain_only in
+    other:consensus:* | other:verification:*) role=$shown ;;
+    "$shown:$shown":* | execution:follower:* | access:follower:* | collection:follower:*) ;;
+    verification:follower:chain-only) ;; # An observer has no commands, settings or metrics of its own role.
+    *) mixed_up ;;
+  esac
   [ -z "$chain_only" ] || [ "$role" = execution ] || role=other
   watch_node
 }

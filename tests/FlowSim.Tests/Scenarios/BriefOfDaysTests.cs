@@ -58,7 +58,9 @@ public sealed class BriefOfDaysTests
         Preparations checks = new(order, order.Clusters);
         Assert.That(new LongAnswer(order, planned, checks).Text, Does.StartWith(answer));
         Outcome stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
-        if (strategy is not "spork")
+        if (strategy is "spork")
+            Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith(FirstAnswer.Unplanned));
+        else
             Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith("Possibly, and without recovering: "
                 + "that happened in 1 of 1 run.").And.Not.Contain("Unlikely"));
     }

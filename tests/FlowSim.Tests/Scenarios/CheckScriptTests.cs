@@ -53,6 +53,22 @@ public sealed class CheckScriptTests
     public async Task A_consensus_node_must_vote_or_propose(int votes, int proposals, string answer) => Assert.That(
         await new ScriptedNode(Role.Consensus) { Works = votes, Proposes = proposals }.Check(), Does.StartWith(answer));
 
+    [TestCase(Role.Consensus, Role.Collection), TestCase(Role.Consensus, Role.Access)]
+    [TestCase(Role.Consensus, Role.Execution), TestCase(Role.Consensus, Role.Verification)]
+    [TestCase(Role.Verification, Role.Consensus), TestCase(Role.Verification, Role.Access)]
+    [TestCase(Role.Access, Role.Consensus), TestCase(Role.Execution, Role.Collection)]
+    public async Task The_metrics_of_another_role_are_no_answer(Role role, Role other) => Assert.That(
+        await new ScriptedNode(role) { MetricsOf = other }.Check(), Does.Match("^2 UNKNOWN.*different nodes\n$"));
+
+    [TestCase(30, "2 UNKNOWN"), TestCase(-3, "2 UNKNOWN"), TestCase(-1, "0 HEALTHY")]
+    public async Task The_ports_must_tell_the_same_height(int lead, string answer) => Assert.That(
+        await new ScriptedNode(Role.Consensus) { MetricsLead = lead }.Check(), Does.StartWith(answer));
+
+    [TestCase(0, 0), TestCase(5, 15)]
+    public async Task A_stall_shows_whether_a_node_votes(int perPoll, int all) => Assert.That(
+        await new ScriptedNode(Role.Consensus) { Works = perPoll, Seals = 0 }.Check(),
+        Does.StartWith("4 STALLED").And.Contain(Invariant($"  votes: {all} for 18 new blocks\n")));
+
     [Test]
     public async Task A_chunk_in_progress_is_no_rejection() => Assert.That(
         await new ScriptedNode(Role.Verification) { Unapproved = poll => poll < 4 ? 2 : 0 }.Check(),

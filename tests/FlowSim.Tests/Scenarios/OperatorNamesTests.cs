@@ -37,6 +37,7 @@ public sealed class OperatorNamesTests
         ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84), ("--help", "cmd/util/cmd/root.go", 63),
         ("consensus_compliance_current_epoch_counter", "module/metrics/compliance.go", 40),
         ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
+        ("flow-genesis-bootstrap", ".github/workflows/tools.yml", 65),
     ];
 
     private static readonly (string Name, string File, int Line)[] OfBrief =
@@ -58,7 +59,7 @@ public sealed class OperatorNamesTests
         ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
         ("--enable-storehouse", "cmd/execution_config.go", 156), ("--require-beacon-key", Consensus, 166),
-        ("--help", "cmd/util/cmd/root.go", 63),
+        ("--help", "cmd/util/cmd/root.go", 63), ("flow-genesis-bootstrap", ".github/workflows/tools.yml", 65),
         ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
         ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
     ];
@@ -73,6 +74,8 @@ public sealed class OperatorNamesTests
         ("emergency_seal", "module/metrics/labels.go", 73),
         ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84),
         ("network_engine_messages_sent_total", "module/metrics/engine.go", 25),
+        ("consensus_message_hub", "module/metrics/labels.go", 40),
+        ("get-transactions", "cmd/access/node_builder/access_node_builder.go", 1840),
         ("verification_verifier_verifiable_chunk_received_total", "module/metrics/verification.go", 163),
         ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
         ("read-results", "cmd/scaffold.go", 2024), ("read-seals", "cmd/scaffold.go", 2026),

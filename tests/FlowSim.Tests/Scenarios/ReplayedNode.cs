@@ -76,6 +76,7 @@ internal sealed class ReplayedNode(Role role, IReadOnlyDictionary<BlockId, SimTi
     private string? Output(string command, JsonNode data, SimTime now) => command switch
     {
         "list-commands" => ScriptedNode.CommandsOf(role),
+        "list-configs" => ScriptedNode.ListOf(ScriptedNode.SettingsOf(role)),
         "read-blocks" => Invariant($$"""[{"Timestamp": {{TimestampAt(now)}}}]"""),
         "read-seals" when data["seal"] is { } seal =>
             $$"""{"BlockID": "{{seal}}", "ResultID": "{{IdOf(seals[HeightIn(seal)].Result.Id.Value)}}"}""",

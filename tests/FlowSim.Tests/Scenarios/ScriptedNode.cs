@@ -40,6 +40,12 @@ internal sealed class ScriptedNode(Role role)
     /// <summary>The age of the latest block, in seconds.</summary>
     public int Age { get; init; } = 3;
 
+    /// <summary>The role of the node whose metrics the mock serves.</summary>
+    public Role? MetricsOf { get; init; }
+
+    /// <summary>By how many blocks that node is ahead.</summary>
+    public int MetricsLead { get; init; }
+
     public long DivergesAt { get; init; } = long.MaxValue;
 
     public long LastExecuted { get; init; } = long.MaxValue;
@@ -65,8 +71,16 @@ internal sealed class ScriptedNode(Role role)
     {
         Role.Execution => """["read-results", "stop-at-height"]""",
         Role.Collection => """["read-results", "ingest-tx-rate-limit"]""",
+        Role.Access => """["read-results", "get-transactions"]""",
         _ => """["read-results"]""",
     };
+
+    /// <summary>The names of the settings that every node of a role has.</summary>
+    public static IEnumerable<string> SettingsOf(Role role) =>
+        role == Role.Consensus ? ["consensus-required-approvals-for-sealing"] : [];
+
+    public static string ListOf(IEnumerable<string> settings) =>
+        $"{{{string.Join(',', settings.Select(name => $"\"{name}\": {{\"type\": \"x\"}}"))}}}";
 
     /// <summary>A labelled counter appears only with its first count.</summary>
     public static string VotingMetrics(int votes, int proposals) => string.Concat(
@@ -122,7 +136,7 @@ internal sealed class ScriptedNode(Role role)
             height < FirstSealed - 1_000 ? null : SealAt(height, Math.Min(height - 7, Sealed)),
         "read-seals" => NextSeal(),
         "read-results" => ResultOf(long.Parse(data["block"]!.ToString(), null)),
-        "list-configs" => $"{{{string.Join(',', Settings.Select(one => $"\"{one.Key}\": {{\"type\": \"x\"}}"))}}}",
+        "list-configs" => ListOf(SettingsOf(role).Union(Settings.Select(one => one.Key))),
         "get-config" => System.Text.RegularExpressions.Regex.Unescape(Settings[(string)data!]!.ToJsonString()),
         "set-config" => Set(data.AsObject().Single()),
         _ => throw new InvalidOperationException($"the script sent {command}"),
@@ -147,7 +161,7 @@ internal sealed class ScriptedNode(Role role)
 
     private string Metrics() => Invariant($$"""
         # TYPE consensus_compliance_finalized_height gauge
-        consensus_compliance_finalized_height {{Finalized:0.########e+00}}
+        consensus_compliance_finalized_height {{Finalized + MetricsLead:0.########e+00}}
         consensus_compliance_protocol_state_version {{(polls < ActivatesAt ? 2 : 3)}}
         consensus_compliance_current_epoch_phase 3
         consensus_compliance_finalized_payload_total{resource="emergency_seal"} 4
@@ -155,7 +169,7 @@ internal sealed class ScriptedNode(Role role)
         general_node_info{key="commit",value="dd885b28"} 0
         general_node_info{key="version",value="v0.50.0"} 0
 
-        """) + role switch
+        """) + (MetricsOf ?? role) switch
     {
         Role.Collection => "collection_proposal_finalized_height{chain=\"old\"} 2.4e+06\n"
             + Invariant($"collection_proposal_finalized_height{{chain=\"new\"}} {Work}\n"),

@@ -55,6 +55,45 @@ public sealed class StopTextTests
         Assert.That(fleet.Sheet.Step(step).Text, Does.Contain(rule));
     }
 
+    [TestCase("rolling", CommonSteps.WithoutKey), TestCase("rolling", "Call each batch")]
+    [TestCase("rolling", "Clear the fork"), TestCase("hcu", "Seal without approvals")]
+    public void A_key_holder_stops_only_if_enough_others_run(string strategy, string step)
+    {
+        using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
+        Assert.That(fleet.Sheet.Step(step).Text, Does.Contain("beacon key stops only if 4 others with one keep"));
+    }
+
+    [Test]
+    public void A_node_that_cannot_return_hides_no_cost()
+    {
+        using RunbookFleet fleet = new("rolling", 10, [4, 7, 3, 3, 2]);
+        Assert.That(fleet.Sheet.Step("Call each backup").Otherwise, Does.Match("still assigned chunks.*stall sealing"));
+        Assert.That(fleet.Sheet.Step("Call each batch").Otherwise, Does.Contain("two thirds of the consensus weight"));
+    }
+
+    [Test]
+    public void A_downgrade_asks_for_the_backup_that_its_repairs_need()
+    {
+        using RunbookFleet fleet = new("rolling", 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", "0.51.0"));
+        Assert.That(fleet.Sheet.Step("Find your backup").Expected, Does.Contain("before the node ran 0.51.0"));
+    }
+
+    [Test]
+    public void The_answer_has_its_own_paragraph_after_a_warning()
+    {
+        using RunbookFleet fleet = new("rolling", 10, [7, 7, 2, 3, 2]);
+        Measurement run = new(new RunKey("s", "a", 1), [], new DurationHistogram(), new ViewSeries(1, []));
+        Sheet sheet = new("Title", new BriefVerdict(fleet.Order, [new(fleet.Scenario(), [run])]).Text, [], []);
+        using StringWriter markdown = new(), terminal = new();
+        using MemoryStream page = new();
+        SheetText.Write(markdown, sheet);
+        SheetText.WriteOpening(terminal, sheet, null);
+        SheetHtml.Write(page, sheet);
+        Assert.That(markdown.ToString(), Does.Match("\nWarning: .*\n\nWill the network halt"));
+        Assert.That(terminal.ToString(), Does.Match("^Warning: .*\n\nWill the network halt"));
+        Assert.That(System.Text.Encoding.UTF8.GetString(page.ToArray()), Does.Contain("</p>\n<p>Will the network"));
+    }
+
     /// <summary>The last case has no node left to upgrade.</summary>
     [TestCase("hcu", "0.49.0"), TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0")]
     [TestCase("spork", "0.49.0"), TestCase("protocol-version", "0.50.0")]
@@ -86,7 +125,7 @@ public sealed class StopTextTests
         Assert.That(sheet.Step(RestartText.Rechecking).Who, Is.EqualTo("consensus and verification operators"));
         IReadOnlyList<IReadOnlyList<string>> repairs = sheet.Parts.Single(one => one.Question is "Which repair?").Table;
         Assert.That(repairs.Where(row => row[0].Contains(NodeScripts.Fails)).Select(row => row[1]),
-            Has.One.Contains("do not vote with 0.49.0").And.One.Contains("After a stall: re-verify and finish"));
+            Has.One.Contains("does not vote to 0.49.0").And.One.Contains("After a stall: re-verify and finish"));
     }
 
     /// <summary>All verifiers reject the chunks of one block.</summary>
