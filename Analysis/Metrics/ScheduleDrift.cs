@@ -54,6 +54,9 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     private SimTime end;
     private bool endsFarOff;
 
+    /// <summary>Whether the controller last saw a large error, and did less against it than its limits allow.</summary>
+    private bool endsUncorrected;
+
     public Saturation Saturation => Counted.Saturation;
 
     /// <summary>When the parameters of consensus nodes changed.</summary>
@@ -117,13 +120,15 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         Reach(at);
         end = at;
         endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
+        int side = Math.Sign(gap?.Share ?? 0);
+        endsUncorrected = side * previous.MeanError >= ScheduleWatch.LeastSeconds && push != side;
     }
 
     public void Report(MetricSheet sheet)
     {
         if (Counted.Drift is not { } drift) return;
-        // Earlier views cannot vouch for the few in which the run has since lost that much.
-        if (drift == 0 && endsFarOff && Counted.HasBegunToSlip) return;
+        // Saturated views cannot vouch for a loss that came after them, or that the controller does not fight.
+        if (drift == 0 && endsFarOff && (Counted.HasBegunToSlip || endsUncorrected)) return;
         sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }

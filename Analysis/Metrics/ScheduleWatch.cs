@@ -13,7 +13,7 @@ internal readonly record struct ScheduleGap(double Seconds, double Share);
 internal sealed class ScheduleWatch
 {
     /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
-    private const double LeastSeconds = 20;
+    public const double LeastSeconds = 20;
 
     /// <summary>The share above which an error is a symptom.</summary>
     public const double LargestShare = 0.1;
@@ -56,16 +56,18 @@ internal sealed class ScheduleWatch
         var disabled => disabled.FallbackProposalDelay,
     };
 
-    /// <summary>Whether the committee's clocks end wrong enough to steer the schedule to an error's side. Once they are
-    /// right again, cruise control sees the error.</summary>
+    /// <summary>Whether the committee's clocks were wrong enough to steer the schedule to an error's side.</summary>
     public static bool IsOfClocks(RunSpec spec, double error, SimTime end)
     {
-        double offsets = spec.NodeFaults.OfType<NodeFault.Skew>()
-            .Where(one => one.During.From < end && end <= one.During.Until)
-            .Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes));
-        double meanOffset = offsets / spec.Nodes.Count(node => node.IsParticipant);
-        // Clocks that are ahead make the epoch early.
-        return -Math.Sign(error) * meanOffset >= LeastSeconds / 2;
+        NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
+        // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
+        if (error > 0) return -MeanOffset(skews.Where(one => end <= one.During.Until)) >= LeastSeconds / 2;
+        return skews.Select(one => one.During.From)
+            .Any(at => MeanOffset(skews.Where(one => one.During.Contains(at))) >= LeastSeconds / 2);
+
+        double MeanOffset(IEnumerable<NodeFault.Skew> active) =>
+            active.Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes))
+            / spec.Nodes.Count(node => node.IsParticipant);
 
         bool Votes(int node) => spec.Nodes[node].IsParticipant;
     }

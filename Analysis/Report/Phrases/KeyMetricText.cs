@@ -38,16 +38,19 @@ internal static class KeyMetricText
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
             return (drift is null ? "" : Say($"{drift}, ")) + Invariant($"halts in {halted} of {runs.Length}");
         if (drift is not null) return drift;
+
+        // A run can end off schedule without a drift, which needs a saturated controller.
+        string? error = SamplesOf(result, set, condition).SelectMany(one => one.Symptoms)
+            .Where(one => one.Kind is SymptomKind.OffSchedule)
+            .Select(one => Invariant($"{Side(one.Worst.Size?.Value)} in {one.Each.Count} of {runs.Length}"))
+            .FirstOrDefault();
         if (pooled is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
-            return TooShort;
+            return error ?? TooShort;
         if (median is null) return "-";
         if (pooled is not null || median is not { Value: 0, Low: null or 0, High: null or 0 })
             return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
 
-        // A run can end off schedule without a drift, which needs a saturated controller.
-        if (SamplesOf(result, set, condition).SelectMany(one => one.Symptoms)
-            .FirstOrDefault(one => one.Kind is SymptomKind.OffSchedule) is { } symptom)
-            return Invariant($"{Side(symptom.Worst.Size?.Value)} in {symptom.Each.Count} of {runs.Length}");
+        if (error is not null) return error;
         // After a change, the drift already tells whether the run was long enough.
         int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0 && !run.IsNew(Recovery.Time.Name));
         return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");

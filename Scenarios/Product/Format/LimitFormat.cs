@@ -136,6 +136,7 @@ public static class LimitFormat
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
         YamlMapping source = at.Only(BoundFields);
+        foreach (Field end in Ends.Where(at.Has)) end.Shape.Check(at.Node(end)!);
         BoundEnd[] ends = [.. Ends.Where(at.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)at.Node(end)!))];
         bool isRelative = BoundEnd.AreRelative(ends, metric, at.Has(Than));
         Values amounts = new(ends.Aggregate(source, (keys, end) => keys.With(end.Key, end.IsOpen ? null : end.Amount)));

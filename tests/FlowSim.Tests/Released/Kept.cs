@@ -68,10 +68,11 @@ internal static class Kept
         };
     }
 
-    /// <summary>Whether one of the <see cref="JsonChanges"/> only rewords the prose of a finding or problem.
-    /// </summary>
+    /// <summary>Whether one of the <see cref="JsonChanges"/> only rewords the prose of a finding or problem, or
+    /// the assumptions of a table of limitations.</summary>
     public static bool IsRewording(string change) => Regex.IsMatch(
-        change, """^\S*\.(findings\[\d+\]\.message|problems\[\d+\]\.detail): "[^"]""", RegexOptions.NonBacktracking);
+        change, """^\S*\.(findings\[\d+\]\.message|problems\[\d+\]\.detail): "[^"]""", RegexOptions.NonBacktracking)
+        || Regex.IsMatch(change, @"^\S*\.limitations\.assumptions\b", RegexOptions.NonBacktracking);
 
     /// <summary>Whether a path is of a scenario of 0.8.0 with a 0 for a schedule that was not judged.</summary>
     public static bool HasUnjudgedSchedule(string path) =>
