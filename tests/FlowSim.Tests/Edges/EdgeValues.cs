@@ -112,6 +112,7 @@ internal sealed class EdgeValues(SchemaKeys keys, Random random)
         if (fitting.Length == 0 && pattern.Contains("yaml", StringComparison.Ordinal)) return "none.yaml";
         if (fitting.Length == 0 && pattern.Contains("procedure-settings", StringComparison.Ordinal))
             return "upgrade.procedure-settings.blocks";
+        if (fitting.Length == 0 && Regex.IsMatch("10pp", pattern)) return "10pp";
         return fitting.Length > 0
             ? fitting[random.Next(fitting.Length)]
             : throw new NotSupportedException($"add an example of the form {pattern}");

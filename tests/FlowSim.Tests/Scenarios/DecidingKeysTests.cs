@@ -35,6 +35,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/parameters/rules/controller", "scenarios[]/parameters/rules/timeouts",
         "scenarios[]/upgrade/images[]/parameters/rules/controller",
         "scenarios[]/upgrade/images[]/parameters/rules/timeouts",
+        "scenarios[]/upgrade-study/change/rules/controller", "scenarios[]/upgrade-study/change/rules/timeouts",
     ];
 
     /// <summary>Accepted values after which a key is believed to decide nothing.</summary>
@@ -70,7 +71,7 @@ public sealed class DecidingKeysTests
                 // Each needs the other, so no single edit adds one; the test below tries them.
                 if (key is "scenarios[]/map/x/input" or "scenarios[]/map/x/values") continue;
                 // A group matters only with a count or share, which the worlds lack here; a test below tries them.
-                if (key is "scenarios[]/faults[]/partition[]/group"
+                if (key is "scenarios[]/faults[]/partition[]/group" or "scenarios[]/faults[]/from/group"
                     or "scenarios[]/pipeline/switches/emergency-sealing/group") continue;
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
@@ -99,6 +100,7 @@ public sealed class DecidingKeysTests
     }
 
     [TestCase("faults: [{ partition: [{ group: NAME, role: consensus, count: 2 }, rest], during: 5s..9s }]")]
+    [TestCase("faults: [{ loss: 1%, from: { group: NAME, role: consensus, count: 2 }, during: 5s.. }]")]
     [TestCase("pipeline: { switches: { emergency-sealing: { group: NAME, role: consensus, count: 2 } } }")]
     public void The_name_of_a_group_decides_its_nodes(string keys)
     {
