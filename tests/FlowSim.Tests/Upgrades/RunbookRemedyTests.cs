@@ -12,6 +12,9 @@ public sealed class RunbookRemedyTests
 
     private const string Bug = "change: { bug: { chunks-affected: 10%, effect: random-result } }";
 
+    private const string VerifierBug = "change: { chunks-affected: 0%, "
+        + "bug: { chunks-affected: 50%, of: { role: verification } } }";
+
     /// <summary>A run for each playbook and each cause that threatens it.</summary>
     private static readonly Dictionary<string, Func<RunbookWorld>> Troubles = new()
     {
@@ -28,6 +31,8 @@ public sealed class RunbookRemedyTests
         ["protocol-version outdated-nodes"] = () => Unreleased("{ name: protocol-version }",
             "protocol-version: { version: 3, view: 150 }", ", protocol-versions: [0, 2]", ", protocol-versions: [0, 3]",
             "{ role: execution }"),
+        ["protocol-version refusing-verifiers"] = () => OfStudy($"strategies: protocol-version, {VerifierBug}, {Fast}"),
+        ["rolling refusing-verifiers"] = () => OfStudy($"strategies: rolling, {VerifierBug}, {Fast}"),
         ["rolling faulty-version"] = () => OfStudy($"strategies: rolling, {Bug}, {Fast}"),
         ["spork faulty-version"] = () => new RunbookWorld(Script("upgrade: { strategy: { name: spork, image: new, at: "
             + "30s }, images: [ { name: old, version: 0.49.0 }, { name: new, version: 0.50.0, bugs: [ { name: slip, "
@@ -44,7 +49,9 @@ public sealed class RunbookRemedyTests
     public void A_printed_remedy_works_with_one_diagnosis(string playbook, string cause)
     {
         RunbookWorld world = Troubles[$"{playbook} {cause}"]();
-        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(one => one.Name == cause).Diagnosis]));
+        // Simulated operators treat a bug of the verifiers like any other bug of the release, and repair all nodes.
+        string diagnosed = cause is "refusing-verifiers" && playbook is not "hcu" ? "faulty-version" : cause;
+        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(one => one.Name == diagnosed).Diagnosis]));
         world.AssertRecovered();
         Assert.That(world.Measured["called-off"], Is.EqualTo(playbook is "rolling" ? 1 : 0));
         Assert.That(world.Measured["executors-not-back"], Is.Zero);
