@@ -3,8 +3,8 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A high quantile that a set's runs are too short for. In a network that keeps losing views, the long waits
-/// come from rare series of timeouts, which most short runs lack.</summary>
+/// <summary>A high quantile that a set's runs are too short for. If the main chain or a cluster keeps losing views,
+/// the long waits come from rare series of timeouts, which most short runs lack.</summary>
 /// <param name="Waits">The expected number of independent waits beyond the quantile in a run.</param>
 /// <param name="NeededSeconds">A length of the runs that is likely to suffice; null if a run stalled, as longer runs
 /// then have longer stalls.</param>
@@ -21,13 +21,17 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     /// <summary>Null if the runs are long enough, or the rule does not apply.</summary>
     public static ShortTail? Of(string metric, IReadOnlyList<Measurement> runs)
     {
-        if (LatencyTail.Of(metric, runs) is not { } tail || 2 * runs.Count(KeepsLosingViews) < runs.Count) return null;
+        if (LatencyTail.Of(metric, runs) is not { } tail) return null;
+        bool includesCollection = tail.Quantile.Kind is >= LatencyKind.TxFinality and <= LatencyKind.ToldSealed;
+        int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && ClustersKeepLosingViews(run)));
+        if (2 * losing < runs.Count) return null;
+
         // A longer run lengthens only its last period.
         bool isPart = tail.Period is not null && runs.Any(run => run.IsDisturbed);
         if (isPart && tail.Period is not Period.After) return null;
         double waits = tail.WaitsIn(tail.Seconds);
         if (waits is not (> 0 and < EnoughWaits)) return null;
-        if (runs.Any(Stalls)) return new ShortTail(waits, null);
+        if (runs.Any(run => Stalls(run, includesCollection))) return new ShortTail(waits, null);
 
         double missing = tail.Seconds * (Growth * EnoughWaits / waits - 1);
         // A network that never settles counts only the later half of the added time.
@@ -46,6 +50,19 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
         return periods.Settling is Settling.TooShort && !disturbances.Any(one => one.IsTemporary);
     }
 
-    private static bool Stalls(Measurement run) =>
-        run.Halted is not null || Symptoms.Of(run).Any(one => one.Kind is SymptomKind.FinalizationStall);
+    /// <summary>Records do not count a cluster's lost views. But in each, all members send each other a timeout, so one
+    /// offline member of a cluster of any size causes more timeout messages than the cluster has proposals.</summary>
+    private static bool ClustersKeepLosingViews(Measurement run)
+    {
+        if (run.Halted is not null || run.Periods is not { HasDuring: false }) return false;
+        double? timeouts = run[PipelineMetrics.MessagesOf(MessageKind.ClusterTimeout).Name];
+        return timeouts > run[PipelineMetrics.MessagesOf(MessageKind.ClusterProposal).Name];
+    }
+
+    private static bool Stalls(Measurement run, bool includesCollection)
+    {
+        if (run.Halted is not null) return true;
+        return Symptoms.Of(run).Any(one => one.Kind is SymptomKind.FinalizationStall
+            || (includesCollection && one.Kind is SymptomKind.CollectionStall));
+    }
 }
