@@ -25,6 +25,12 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
             Alternatives.Of(values.OfType<long>().Order(), text));
     }
 
+    public string? Number(Func<T, long?> value) =>
+        Number(value, number => number.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>The words, with their sets unless they hold in all; null if they hold in none.</summary>
+    public string? Clause(Func<T, bool> holds, string words) => Text(one => holds(one) ? words : null);
+
     public string? Time(Func<T, SimDuration?> value) =>
         Number(one => value(one)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 

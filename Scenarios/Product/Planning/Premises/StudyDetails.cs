@@ -15,8 +15,8 @@ internal static class StudyDetails
         IEnumerable<string>[] paragraphs =
         [
             StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(first, sets),
-            UnderHcu(first).Concat(Strategies(first)).Concat(Recovery(first)),
-            [Counts(first.World)], Reduction(first.World), Clock(first),
+            UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
+            [Counts(first.World, sets)], Reduction(first.World), Clock(first),
         ];
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
@@ -69,28 +69,21 @@ internal static class StudyDetails
         if (sets.Text(one => one.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
             yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
                 + "changes that.";
-        if (real.Study.RestoreRate is not { } rate) yield break;
-        if (rate.YoungestBackup >= real.WindowUntil)
-        {
-            yield return "Every backup is from the start of the run.";
-            yield break;
-        }
 
-        bool isCapped = !real.Clock.HasRealDurations || rate.OldestBackup > real.WavesFrom;
-        string? youngest = sets.Where(one => one.Study.RestoreRate is not null)
-            .Time(one => one.Study.RestoreRate!.YoungestBackup);
-        yield return $"A backup is at least {youngest} old{(isCapped ? ", but no older than the run" : "")}.";
+        string? fromStart = sets.Clause(one => one.Study.RestoreRate?.YoungestBackup >= real.WindowUntil,
+            "Every backup is from the start of the run");
+        if (fromStart is not null) yield return $"{fromStart}.";
     }
 
-    private static IEnumerable<string> UnderHcu(RealStudy real)
+    private static IEnumerable<string> UnderHcu(RealStudy real, PerSet<StudyVariant> sets)
     {
-        if (real.Study.Rollout.Roles.SparesOthersUnderHcu && real.Study.Strategies.Contains(StrategySetup.Hcu))
-            yield return "Under hcu, only execution and verification nodes upgrade.";
-        if (real.Study.TimesVerifiers)
-            yield return "Under hcu, verification nodes do not stop, as in flow-go; 'verifier-restarts' sets when "
+        PerSet<StudyVariant> hcu = sets.Where(one => one.Study.Strategies.Contains(StrategySetup.Hcu));
+        if (hcu.Clause(one => one.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
+            yield return $"{sparing}, only execution and verification nodes upgrade.";
+        if (hcu.Clause(one => one.Study.TimesVerifiers, "Under hcu") is { } timing)
+            yield return $"{timing}, verification nodes do not stop, as in flow-go; 'verifier-restarts' sets when "
                 + "operators restart them, and with it the rate of halts.";
-        if (real.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] hazards)
-            yield return $"In the drain, {string.Join("; ", hazards)}.";
+        if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
         if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
             yield return (real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
                 + ", verification nodes also stop at the height, unlike in flow-go.";
@@ -103,17 +96,21 @@ internal static class StudyDetails
             yield return $"The price of 'max-version: exact' is that {MaxVersionFormat.Price}.";
     }
 
-    private static IEnumerable<string> Strategies(RealStudy real)
+    private static string? DrainHazards(StudyVariant one) =>
+        one.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
+
+    private static IEnumerable<string> Strategies(RealStudy real, PerSet<StudyVariant> sets)
     {
         foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(one => one.Real)))
             yield return sentence;
         StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
         string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
             .Select(one => one.Name)];
-        if (versioned.Length > 0)
-            yield return $"Under {Words.List(versioned)}, the old image stops "
-                + $"{(real.Study.StopsLate ? "after" : "before")} the first block of the new version"
-                + (real.All.All(one => one.StopsLate == real.Study.StopsLate) ? "." : " (unless a set changes it).");
+        string? stop = sets.Where(one => one.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
+            .Text(one => one.Study.StopsLate ? "after" : "before");
+        if (stop is not null)
+            yield return $"Under {Words.List(versioned)}, the old image stops {stop} the first block of the new "
+                + "version.";
         if (all.Contains(StrategySetup.WhenReady))
             yield return "Under when-ready, the version activates once 90% of the consensus weight has signalled "
                 + "readiness, whatever the other roles run.";
@@ -132,7 +129,7 @@ internal static class StudyDetails
     {
         if (real.All.All(one => one.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
-        if (real.World.Joiners.Count > 1)
+        if (real.Simulated.Variants.Any(one => one.Real.World.Joiners.Count > 1))
             yield return "Joiners need short epochs, so an outage ends in epoch fallback mode more often than on "
                 + "mainnet.";
     }
@@ -141,13 +138,14 @@ internal static class StudyDetails
     /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
     /// per chunk and receipts per seal are fixed.
     /// </summary>
-    private static string Counts(StudyWorld world)
+    private static string Counts(StudyWorld world, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
         int[] own = [.. roles.Select(role => CountOf(world, role))];
         int[] usual = [.. roles.Select(world.CountInProfile).OfType<int>()];
+        string? perChunk = sets.Number(one => one.World.PipelineSpec.Verification.PerChunk);
         string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
-            + $"({Words.Count(world.PipelineSpec.Verification.PerChunk, "verifier")} per chunk)";
+            + $"({perChunk} {(perChunk is "1" ? "verifier" : "verifiers")} per chunk)";
         if (!own.SequenceEqual(usual))
             return $"Rates hold only for {counts}" + (usual is [var execution, var verification]
                 ? FormattableString.Invariant($"; {world.Profile.Name} has {execution} and {verification}.")

@@ -71,14 +71,12 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Time(one => one.Study.RestoreRate?.MeanBetween) is { } restores)
             events.Add($"is restored from a backup every {restores}");
         if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.";
-        PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
-        if (restored.Time(one => one.Study.RestoreRate!.OldestBackup) is { } age)
-            yield return $"A backup is at most {age} old.";
+        if (BackupAge() is { } age) yield return age;
         if (own.Any(one => one.Study.Restores is not null)) yield return RestoreTime;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.";
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
-        string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null, Whole);
+        string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
         string? chance = sets.Where(one => one.World.Joiners.Count > 0)
@@ -86,7 +84,18 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (chance is not "0%") yield return $"Each has the old software with a chance of {chance}.";
     }
 
-    private static string Whole(long number) => FormattableString.Invariant($"{number}");
+    private string? BackupAge()
+    {
+        PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
+        string? youngest = restored.Time(one => one.Study.RestoreRate!.YoungestBackup);
+        string? oldest = restored.Time(one => one.Study.RestoreRate!.OldestBackup);
+        if (oldest is null) return null;
+
+        string age = youngest == oldest ? oldest : $"between {youngest} and {oldest}";
+        bool isCapped = !first.Clock.HasRealDurations
+            || own.Any(one => one.Study.RestoreRate?.OldestBackup > first.WavesFrom);
+        return $"A backup is {age} old{(isCapped ? ", but no older than the run" : "")}.";
+    }
 
     /// <summary>When nodes join decides their exposure under hcu. By default, the longest rollout sets it.</summary>
     private string JoinTime()
@@ -134,7 +143,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         StudyVariant[] rolling = Array.FindAll(own, Rolls);
         if (rolling.DistinctBy(one => string.Join(',', one.Study.Rollout.Due)).Count() < 2) yield break;
 
-        string? size = sets.Where(Rolls).Number(one => one.Waves.Of(Role.Execution).Sizes.Max(), Whole);
+        string? size = sets.Where(Rolls).Number(one => one.Waves.Of(Role.Execution).Sizes.Max());
         yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
             + $"{sets.Where(Rolls).Time(one => one.Waves.Length)}.";
         if (rolling.All(one => one.Waves.Length == rolling[0].Waves.Length

@@ -36,6 +36,21 @@ public sealed class StudyAssumptionTests
             .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
         counts is null ? Is.Null : Is.EqualTo($"Reduced network: {counts} nodes."));
 
+    [TestCase("backup-age: 1d", "Every backup is from the start of the run (in own).")]
+    [TestCase("chunk-alpha: 1", "1 (in own)")]
+    [TestCase("upgrade-study: { rollout: { roles: execution-and-verification } }", "Under hcu (in own), only")]
+    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in own), verification nodes do not stop")]
+    [TestCase("upgrade-study: { old-image-stops: one-block-later }", "after (in own)")]
+    public void An_input_of_one_set_is_told_with_that_set_in_either_order(string input, string words)
+    {
+        string own = $"{{ name: own, {input} }}", usual = "{ name: usual }";
+        foreach (string sets in (string[])[$"sets: [{own}, {usual}]", $"sets: [{usual}, {own}]"])
+        {
+            Scenario study = Runs("restores: { backup-age: 20s }", sets)[0].Scenario;
+            Assert.That(study.StudyAssumptions, Has.Some.Contain(words), sets);
+        }
+    }
+
     /// <summary>An early joiner with the new image diverges at the first affected chunk. Governance transactions give
     /// the strategies different blocks, so only a chunk that one of them lacks can make the heights differ.</summary>
     [Test]
