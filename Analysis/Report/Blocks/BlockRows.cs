@@ -62,6 +62,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private BlockRow VersusBaseline(BlockRow row, Contrast change)
     {
+        if (change.Verdict is Claim.Incomplete && InconclusiveText.WithoutCases(change) is not null) return row;
         row = row with { Verdict = PairedChange.Verdict(change, cells.Deciding.Contains(change.Metric)) };
         if (row is { Verdict: "better", Tone: Tone.Plain }) row = row with { Tone = Tone.Good };
         if (change is { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return row;

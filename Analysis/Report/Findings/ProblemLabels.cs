@@ -112,7 +112,7 @@ internal static class ProblemLabels
         "off-schedule" when some.Any(one => one.Evidence.Value is null || one.Size is not null) =>
             "the epoch ran off schedule",
         "off-schedule" =>
-            Say($"the epoch ran at a rate that ends it {Largest(some)} {Stages(some, side => side)}"),
+            Say($"the epoch ran at a mean rate that ends it {Largest(some)} {Stages(some, side => side)}"),
         "rule-clamped" => Say($"your {Stages(some, rule => rule)} rule was clamped in {Largest(some)} of its calls"),
         "overload" when some.All(one => one.Overload is not null) =>
             OverloadText.Clause(some.Select(one => one.Overload!))

@@ -72,10 +72,10 @@ internal static class InconclusiveText
             && result.PrimaryMetrics.Contains(one.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
 
-    /// <summary>The set that has none of the starts which a rate counts; null if both sets have some.</summary>
+    /// <summary>The set that has none of the starts which a metric counts; null if both sets have some.</summary>
     public static string? WithoutCases(Contrast contrast)
     {
-        if (RateMetrics.Find(contrast.Metric) is not { IsOfExposed: false }) return null;
+        if (RateMetrics.Find(contrast.Metric) is null && contrast.Metric != ExposureMetrics.Starts.Name) return null;
         if (contrast.SetValue is null) return contrast.Set;
         return contrast.ReferenceValue is null ? contrast.Reference : null;
     }
@@ -98,7 +98,8 @@ internal static class InconclusiveText
 
     public static string WhyIncomplete(ScenarioResult result, Contrast contrast)
     {
-        if (WithoutCases(contrast) is { } set) return $"no such start was observed with {set}";
+        if (WithoutCases(contrast) is { } set)
+            return $"{new ReadoutNames(result).Set(set)} has no start that the metric counts";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "some halted or ended first";
         if (NeverSettles(result, contrast)) return BoundText.NeverSettles;

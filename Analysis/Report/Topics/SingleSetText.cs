@@ -22,6 +22,7 @@ internal static class SingleSetText
                 or SymptomKind.Overload)
                 ? "Finality latency covers only blocks; clients waited longer."
                 : null],
+        Sequels = OtherValues(result),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [ResultBlocks.Details(result)],
     };
@@ -68,9 +69,21 @@ internal static class SingleSetText
         return metric == WindowMetrics.Halted.Name ? counts.Of(Tally.Of(metric)!) : null;
     }
 
-    private static Prose Value(ScenarioResult result)
+    private static Prose Value(ScenarioResult result) =>
+        MainOf(result) is { } main ? Value(result, main) : "No headline metric was measured.";
+
+    /// <summary>The further primary metrics, if the conclusion is the value of the first.</summary>
+    private static IEnumerable<Prose> OtherValues(ScenarioResult result)
     {
-        if (MainOf(result) is not { } main) return "No headline metric was measured.";
+        if ((Halts(result) ?? AfterHalt(result) ?? Limits(result)) is not null) return [];
+        IEnumerable<string> metrics = IsReached(result) ? result.Decides : result.PrimaryMetrics;
+        return metrics.Where(metric => metric != MainOf(result)?.Metric)
+            .Select(metric => result.Find(metric, result.Sets[0])).OfType<MetricEstimate>()
+            .Select(one => Value(result, one));
+    }
+
+    private static Prose Value(ScenarioResult result, MetricEstimate main)
+    {
         MetricEstimate[] others = [.. result.Estimates.Where(one => one != main && one.Estimate is not null
             && one.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -85,8 +86,10 @@ internal static class ScenarioPremises
             .ExceptBy(scenario.VariantLayers.Above.Select(one => one.Name.At), one => one.Name.At)];
         List<Premise> changed = [.. Sentences(there)];
         foreach (Premise one in usual) changed.Remove(one);
-        List<string> sentences =
-            [.. FaultPremises.Of(there, layers.SelectMany(one => one.Faults)), .. changed.Select(one => one.Text)];
+        List<string> sentences = [.. FaultPremises.Of(there, layers.SelectMany(one => one.Faults))];
+        if (sentences.Count > 0 && FaultPremises.Timed(scenario).Any())
+            sentences[0] = $"In addition, {Digits.InLowerCase(sentences[0])}";
+        sentences.AddRange(changed.Select(one => one.Text));
         if (Settings(layers, changed) is { } settings) sentences.Add(settings);
         if (sentences.Count == 0) sentences.Add("It changes nothing.");
         if (layers is [{ Chance.Share: var chance }])
