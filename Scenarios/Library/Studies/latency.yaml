@@ -133,8 +133,8 @@ scenarios:
     profile: mainnet-2026
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 10000, target-view-time: 800ms }
-    duration: { views: 2000 }
-    faults: [ { crash: { role: consensus, share: 21% }, during: 0s.. } ]
+    duration: { views: 8000 }     # in shorter runs, a single stall decides the drift
+    faults: [ { crash: { role: consensus, count: 20 }, during: 0s.. } ]
     decides: [schedule-drift]
     seeds: 11..16
     sets: &limits

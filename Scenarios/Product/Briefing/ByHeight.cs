@@ -235,7 +235,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             (planned with { Choice = "If they have the script but no ledger service", HasLedgerService = false })
                 .Variant("no-ledger-service", "If execution nodes have no ledger service", upgrade, Rest.Times(3)),
             // The 13 min swap delay matches mainnet's HCU pauses up to 2026-02-13 (hcu-backtest in VALIDATION.md).
-            (planned with { Choice = "If they are restarted manually and load their state" }).Variant("by-hand",
+            (planned with { Choice = "If restarts take as long as on mainnet until February 2026" }).Variant("by-hand",
                 "If execution nodes are restarted manually and load their state, as until February 2026",
                 upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
             .. WithoutThoseBehind(order, planned, height),

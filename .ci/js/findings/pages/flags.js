@@ -50,6 +50,8 @@ function threeFlags(s) {
     ${percent(gainOf(stress, 'three-flags', 'calm', SEALED))}% sooner`;
   s.claim('the epoch ends late if 21%',
     study('latency/region-offline').symptom('off-schedule', 'views-600ms').value > 0);
+  s.claim('does not always prevent that',
+    study('latency/region-offline').symptom('off-schedule', 'shorter-limits').value > 0);
   s.fill`from ${stress.seeds} runs of ${whole(most(stress.values('run-length')))} s`;
   certainty(s);
   const alone = study('no-new-software/flags-alone');
@@ -139,6 +141,17 @@ function largeProposals(s) {
 }
 
 /** @param {Section} s */
+function regionOutage(s) {
+  const one = study('latency/region-offline');
+  s.claim('only 800 ms views kept the schedule in every run',
+    VIEW_SETTINGS.every(([set]) => (one.symptom('off-schedule', set).value === 0) === (set === 'shipped')));
+  const [today, without, withFlags] = VIEW_SETTINGS.map(([set]) => outOf(one.symptom('finalization-stall', set)));
+  s.fill`a minute or more in ${common([today, without])} runs at either length of view, and in ${withFlags} with`;
+  s.fill`for up to ${tenths(most(one.values('longest-finality-gap')) / 60)} min`;
+  s.given('8,000 views', '23 nodes offline have 2,000');
+}
+
+/** @param {Section} s */
 function largerOutage(s) {
   const one = study('latency/quarter-offline');
   const [lateWithFlags, lateToday] = ['shorter-limits', 'shipped'].map(set => outOf(one.symptom('off-schedule', set)));
@@ -171,9 +184,7 @@ function shorterViews(s) {
     () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
     && slow.symptom('overload', 'shipped', 'slow-execution').value === 0);
-  const stalls = ['shipped', 'views-600ms', 'shorter-limits']
-    .map(set => outOf(study('latency/region-offline').symptom('finalization-stall', set)));
-  s.fill`a minute or more in ${common(stalls)} runs`;
+  regionOutage(s);
   const lossy = study('latency/packet-loss');
   s.claim(`none of the ${lossy.seeds} runs per setting lost a view or fell behind schedule`,
     lossy.never('lost-views') && lossy.rows('symptoms.csv').length === 0);
