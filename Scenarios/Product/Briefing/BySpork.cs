@@ -48,7 +48,7 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         Steps =
         [
             new("Stop the node", Who.All, "Do so at the time in 'Who does what?', and keep its data.", null,
-                "The node stays down.", "Turn off what restarts it."),
+                "The node stays offline.", "Turn off what restarts it."),
             new("Announce the root snapshot", Who.Coordinator, "This runbook does not cover how to make it.", null,
                 $"It is ready {order.Clock.Text(order.Window)}.", "Announce a later time, or cancel."),
             new("Start the node", Who.All, $"Use {order.Inventory.To} and the new root snapshot.", NodeScripts.State,

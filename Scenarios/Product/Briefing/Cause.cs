@@ -77,7 +77,7 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
     public override string Remedy(BriefOrder order) =>
-        $"{order.Suspicion.Faulty} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing goes on: "
+        $"{order.Suspicion.Faulty} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing is live: "
             + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}.";
 }
 
@@ -112,7 +112,7 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 
     private string InRollout(BriefOrder order) =>
         $"Stop the rollout. If only nodes on {order.Suspicion.Faulty} reject chunks, it has a bug: give the "
-            + $"verification nodes {order.AfterRepair}. While sealing goes on: "
+            + $"verification nodes {order.AfterRepair}. While sealing is live: "
             + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}. If other "
             + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
 
@@ -162,7 +162,7 @@ internal sealed class DivergedNode() : Cause("diverged-node")
         Outcome.IsStuck(run) ? [] : [.. Outcome.WrongOf(run).Where(start => start.IsExposed)];
 
     public override string Seen(BriefOrder order) =>
-        "Sealing goes on, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
+        "Sealing is live, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
 
     public override string Remedy(BriefOrder order) =>
         $"Leave all other nodes running.{RepairSteps.Then(Diagnosis)} If "

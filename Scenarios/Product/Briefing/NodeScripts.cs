@@ -52,7 +52,7 @@ internal static class NodeScripts
             [
                 "HEALTHY", "The node has caught up and does its job, and sealing is live. A consensus node sends "
                     + "votes, which does not show that others accept them. An execution node matches the seal, and a "
-                    + "verification node has rejected no chunk", "Go on",
+                    + "verification node has rejected no chunk", "Continue",
             ],
             [
                 $"LAGGING: the node {Fails}", "It does not vote, or has left chunks unapproved since its start",

@@ -47,7 +47,7 @@ internal static class StallSteps
             ],
         },
         new("How to repair?", "Take only the steps that the coordinator announces. In a stall, do not wait for "
-            + "HEALTHY until the execution nodes run again. While sealing goes on, every step has the conditions of "
+            + "HEALTHY until the execution nodes run again. While sealing is live, every step has the conditions of "
             + "'Repair in turn'. If offline nodes or missing keys rule out a step's stops, the coordinator announces "
             + "a stall, and has one node stop at a time. Use the 'util' of the version that the node ran last. "
             + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")

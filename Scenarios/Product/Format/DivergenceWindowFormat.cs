@@ -14,7 +14,7 @@ internal static class DivergenceWindowFormat
 
     private static readonly Field<long> LastHeight = new("last-height", Applies.Always,
         Scalars.Whole(1, 1_000_000_000_000),
-        "The last block whose result counts, whenever it is executed. A run of a fixed time goes on until "
+        "The last block whose result counts, whenever it is executed. A run of a fixed time lasts until "
             + $"{FollowUp} after the last progress on these blocks.", true);
 
     private static readonly Field<DivergenceWindow> Overtime = new("overtime", Applies.Always,

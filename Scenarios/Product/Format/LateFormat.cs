@@ -25,7 +25,7 @@ internal static class LateFormat
     private const string Name = "late";
 
     private const string Meaning = "They install, restart, restore and repair nothing, and a node that exits stays "
-        + "down; one that crashes still restarts. On their return, they take their steps of the rollouts at once, "
+        + "offline; one that crashes still restarts. On their return, they take their steps of the rollouts at once, "
         + "within 'max-offline'.";
 
     private static readonly ScalarShape<SimDuration> Time =

@@ -37,7 +37,7 @@ internal static class OwnProcedureFormat
 
     private static readonly Field<SimDuration> Within = new("within", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Month),
-        "The time that the procedure needs, which the divergence window covers. If it needs more, the run goes on, "
+        "The time that the procedure needs, which the divergence window covers. If it needs more, the run continues, "
             + "with a warning. By default it is a scripted rollout's 'window', or a study's 'over' unless the strategy "
             + "is hcu, or else 5m.");
 

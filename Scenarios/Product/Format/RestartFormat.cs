@@ -136,7 +136,7 @@ internal static class RestartFormat
     public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",
             [Every, For, Of, During, UpgradeHeight, UpgradeTime, Install], Build),
-        "Restarts of selected nodes, which may stay offline for a set time. Without 'for', nodes that are down are "
+        "Restarts of selected nodes, which may stay offline for a set time. Without 'for', offline nodes are "
             + "skipped.",
         Field.None);
 

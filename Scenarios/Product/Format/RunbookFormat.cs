@@ -50,9 +50,9 @@ internal static class RunbookFormat
 
     public static readonly Field<WrittenRunbook?> InStudy = new(Key, Applies.Always,
         new EitherShape<WrittenRunbook?>("'runbook', 'none' or the runbook's times", Words, null, Times),
-        "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run goes on "
-            + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "
-            + "none: a halt never ends.")
+        "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run lasts "
+            + "until the network is live again, for up to a day longer. A mapping does the same with other times. "
+            + "Default none: a halt never ends.")
     { Default = Field.None, OnWord = Word, NoEstimateIf = runbook => runbook is not null };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>

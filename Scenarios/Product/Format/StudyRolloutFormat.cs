@@ -59,7 +59,7 @@ internal static class StudyRolloutFormat
     private static readonly Field<SimDuration> Soak = new("soak", Applies.WithWaves,
         Scalars.Duration(SimDuration.Zero, Month),
         "Soak time: the pause after every wave, including the last. With 'wait-for: caught-up', it begins when the "
-            + "wave's nodes have caught up. It lengthens the rollout. Beside 'waves: one-by-one', roles whose waves "
+            + "wave's nodes have caught up. It lengthens the rollout. With 'waves: one-by-one', roles whose waves "
             + "run alongside have none.", "0s")
     {
         Alias = "soak",

@@ -14,7 +14,7 @@ internal static class ProcedureRules
             if (plan.Text.Drain is not null)
                 throw at.Error("a procedure and a drain cannot share an upgrade; write 'drain: none'");
             if (plan.Scenario.Sets.Any(set => set.Timeline.Stop.Time == SimTime.Never))
-                throw at.Error("a run goes on while a procedure acts, so 'duration' must be a time");
+                throw at.Error("a run continues while a procedure acts, so 'duration' must be a time");
             if (plan.Scenario.Compression is not null && (plan.Text.RealTime is null || rollout.Plan.NotBefore is null))
                 throw at.Error("a procedure runs in real time, but this scenario is compressed; remove 'compressed'");
         }
