@@ -23,7 +23,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     {
         if (LatencyTail.Of(metric, runs) is not { } tail) return null;
         bool includesCollection = tail.Quantile.Kind is >= LatencyKind.TxFinality and <= LatencyKind.ToldSealed;
-        int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && ClustersKeepLosingViews(run)));
+        int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && run.ClustersKeepLosingViews));
         if (2 * losing < runs.Count) return null;
 
         // A longer run lengthens only its last period.
@@ -48,15 +48,6 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
         Disturbance[] disturbances = [.. periods.Disturbances.Where(one => one.IsOfConsensus)];
         if (disturbances is [] || periods.Settling is Settling.Unsteady) return true;
         return periods.Settling is Settling.TooShort && !disturbances.Any(one => one.IsTemporary);
-    }
-
-    /// <summary>Records do not count a cluster's lost views. But in each, all members send each other a timeout, so one
-    /// offline member of a cluster of any size causes more timeout messages than the cluster has proposals.</summary>
-    private static bool ClustersKeepLosingViews(Measurement run)
-    {
-        if (run.Halted is not null || run.Periods is not { HasDuring: false }) return false;
-        double? timeouts = run[PipelineMetrics.MessagesOf(MessageKind.ClusterTimeout).Name];
-        return timeouts > run[PipelineMetrics.MessagesOf(MessageKind.ClusterProposal).Name];
     }
 
     private static bool Stalls(Measurement run, bool includesCollection)

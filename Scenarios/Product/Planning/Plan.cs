@@ -80,6 +80,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
             run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
         run = HasSchedule ? ScheduleSymptom.WithClocks(run, Spec) : ScheduleSymptom.WithoutSchedule(run);
         run = Symptoms.Counted(run, ClockOf(run));
+        if (ClusterViews.KeepFailing(run, Spec)) run = run with { ClustersKeepLosingViews = true };
         if (CutRollouts.EndsBeforeRollout(run, Spec) && Scenario.Criteria.IsScripted)
             run = run with { EndsBeforeRollout = true };
         return Scenario.MeasuresLiveness ? LivenessValues.Of(run, Spec, Set.Timeline.FinishedEpochs > 0) : run;

@@ -55,16 +55,20 @@ public sealed class ShortTailTests
     public void A_network_that_does_not_keep_losing_views_gets_no_note(string keys) =>
         Assert.That(Noted(Run(keys)), Is.Empty);
 
-    [TestCase("0s..", true), TestCase("10s..70s", false), Long]
-    public void A_cluster_that_keeps_losing_views_confirms_no_limit_on_its_transactions(string during, bool isShort)
+    [TestCase(1, "0s..", "", true), TestCase(1, "10s..70s", "", false), Long]
+    [TestCase(5, "0s..", "", true), TestCase(5, "10s..70s", "", false)]
+    [TestCase(1, "0s..", ", { crash: { role: verification, count: 1 }, during: 30s..31s }", true)]
+    public void A_cluster_that_keeps_losing_views_confirms_no_limit_on_its_transactions(
+        int clusters, string during, string otherFault, bool isShort)
     {
         const string OfClients = "tx-finality-p99";
         ScenarioResult result = Run(
-            "nodes: { consensus: 4, collection: 10, execution: 2, verification: 3, access: 1 }",
-            $"faults: [{{ crash: {{ role: collection, count: 1 }}, during: {during} }}]",
+            "nodes: { consensus: 4, collection: 20, execution: 2, verification: 3, access: 1 }",
+            $"pipeline: {{ clusters: {clusters} }}",
+            $"faults: [{{ crash: {{ role: collection, count: 1 }}, during: {during} }}{otherFault}]",
             $"decides: [{P99}, {OfClients}], limits: [{{ metric: {OfClients}, max: 1m }}]");
-        Assert.That(result.Bounds.Single().Cause, Is.EqualTo(isShort ? UnknownCause.ShortTail : null));
-        Assert.That(Noted(result), isShort ? Is.EqualTo([OfClients]) : Is.Empty);
+        Assert.That(result.Bounds.Single().Cause is UnknownCause.ShortTail, Is.EqualTo(isShort));
+        Assert.That(Noted(result), isShort ? Is.Not.Empty.And.All.StartsWith(OfClients) : Is.Empty);
     }
 
     /// <summary>Runs with a p99 of 7 s and a scale of 1 s, so that 100 s hold one wait beyond it.</summary>

@@ -1,0 +1,42 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Decides whether a run's clusters keep losing views. Records do not count those, but their messages do.
+/// </summary>
+internal static class ClusterViews
+{
+    public static bool KeepFailing(Measurement run, RunSpec spec)
+    {
+        if (run.Halted is not null || run.Periods is not { } periods) return false;
+        // Otherwise a temporary disturbance may explain all lost views.
+        if (periods.HasDuring && !HasLastingFault(spec, periods.End)) return false;
+        return LostShare(run, spec) > ScheduleSettling.LostShare;
+    }
+
+    /// <summary>The lost views of all clusters, as a share of one cluster's views, so that healthy clusters do not hide
+    /// a failing one. A view delivers a proposal to each member, and a lost view a timeout from each to each.</summary>
+    private static double? LostShare(Measurement run, RunSpec spec)
+    {
+        if (spec.Pipeline is not { Clusters.Count: var clusters }) return null;
+        double? timeouts = run[PipelineMetrics.MessagesOf(MessageKind.ClusterTimeout).Name];
+        double? proposals = run[PipelineMetrics.MessagesOf(MessageKind.ClusterProposal).Name];
+        if (proposals is not > 0) return null;
+
+        double members = (double)spec.Nodes.Count(node => node.Role is Role.Collection) / clusters;
+        return timeouts / members / (proposals / clusters);
+    }
+
+    private static bool HasLastingFault(RunSpec spec, SimTime end)
+    {
+        return spec.LinkFaults.Any(fault => Lasts(fault.During))
+            || spec.NodeFaults.Any(fault => Lasts(fault.During) && fault.Nodes.Members.ToArray().Any(Collects));
+
+        bool Lasts(Window during) => during.From < end && end <= during.Until;
+
+        bool Collects(int node) => spec.Nodes[node].Role is Role.Collection;
+    }
+}
