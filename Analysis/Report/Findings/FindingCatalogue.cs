@@ -106,8 +106,9 @@ public static class FindingCatalogue
             "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so each "
             + "set's halt risk is the share of its runs that halted."),
         new("verifiers-stop", null, Warning, UpgradeFindings.StoppingVerifiers,
-            text => "Unlike flow-go's, these verifiers stop at the height; use 'drain: { window: 1m }'"
-                + (text.Result.Divergence?.Compression is null ? "." : " with 'real-time: around-height'."),
+            text => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator' with "
+                + "'drain: { window: 1m }'"
+                + (text.Result.Divergence?.Compression is null ? "." : " and 'real-time: around-height'."),
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
             + "restarts](../divergence-study.md#defaults-to-check) can halt sealing, unless a drain coordinates them."),
         new("large-operator", null, Warning, OperatorFindings.Of, OperatorFindings.Say,

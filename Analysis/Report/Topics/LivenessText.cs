@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -141,9 +142,14 @@ internal static class LivenessText
         return Digits.Capitalized($"{where}{(isOfAll ? ", with every set" : "")}, {clause}.");
     }
 
-    private static Prose? Lateness(LivenessRow[] rows) => rows.SelectMany(row => row.Runs)
-        .Where(run => run[WindowMetrics.LateNodes.Name] > 0).ToArray() is [_, ..] runs
-        ? Say($"Late nodes per run: {LivenessTable.Nodes(runs)}, with {LivenessTable.Weight(runs)} of the "
-            + $"consensus weight.")
-        : null;
+    private static Prose? Lateness(LivenessRow[] rows)
+    {
+        static bool HasLateNodes(Measurement run) => run[WindowMetrics.LateNodes.Name] > 0;
+
+        LivenessRow[] late = Array.FindAll(rows, row => row.Runs.Any(HasLateNodes));
+        if (late is []) return null;
+        Measurement[] runs = [.. late.SelectMany(row => row.Runs).Where(HasLateNodes)];
+        return Say($"Late nodes per run{LivenessCases.Among(late, rows)}: {LivenessTable.Nodes(runs)}, with "
+            + $"{LivenessTable.Weight(runs)} of the consensus weight.");
+    }
 }

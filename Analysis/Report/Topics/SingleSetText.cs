@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -72,12 +73,13 @@ internal static class SingleSetText
     private static Prose Value(ScenarioResult result) =>
         MainOf(result) is { } main ? Value(result, main) : "No headline metric was measured.";
 
-    /// <summary>The further primary metrics, if the conclusion is the value of the first.</summary>
+    /// <summary>The primary metrics that the conclusion leaves out, unless a halt cut their values short.</summary>
     private static IEnumerable<Prose> OtherValues(ScenarioResult result)
     {
-        if ((Halts(result) ?? AfterHalt(result) ?? Limits(result)) is not null) return [];
+        if ((Halts(result) ?? AfterHalt(result)) is not null || result.HasDefaultMetric) return [];
+        string? told = Limits(result) is null ? MainOf(result)?.Metric : null;
         IEnumerable<string> metrics = IsReached(result) ? result.Decides : result.PrimaryMetrics;
-        return metrics.Where(metric => metric != MainOf(result)?.Metric)
+        return metrics.Where(metric => metric != told && !IsUnreached(result, metric))
             .Select(metric => result.Find(metric, result.Sets[0])).OfType<MetricEstimate>()
             .Select(one => Value(result, one));
     }
@@ -88,9 +90,10 @@ internal static class SingleSetText
             && one.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)
         {
-            return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
-                ? Say($"{Digits.Capitalized(alone.Subject)} {alone.Text(only)}{Digits.Under(there.Condition, result)}.")
-                : Unmeasured(result, main.Metric);
+            if (Worst(others, usual: 0) is not { Estimate: { } value } there) return Unmeasured(result, main.Metric);
+            Digits alone = new(main.Metric, [value.Value]);
+            string where = Digits.Under(there.Condition, result);
+            return Say($"{Digits.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
         }
 
         Digits amounts = new(main.Metric, [estimate.Value]);
@@ -103,20 +106,35 @@ internal static class SingleSetText
             { SkewedMean: { } mean } => Say($" in the median run, but {amounts.Text(mean)} on average"),
             _ => amounts.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
-        MetricEstimate? furthest = others.Where(one => one.Estimate!.Censoring is not Bound.InPart)
-            .MaxBy(one => Math.Abs(one.Estimate!.Value - estimate.Value));
-        Prose under = furthest is null ? ""
-            : Say($", and {amounts.Text(furthest.Estimate!)}{Digits.Under(furthest.Condition, result)}");
+        MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not Bound.InPart), estimate.Value);
+        Prose under = worst is null ? ""
+            : Say($", and {amounts.Text(worst.Estimate!)}{Digits.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
     }
 
+    /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the usual value.
+    /// </summary>
+    private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
+        estimates.MaxBy(one => MetricCatalogue.Named(one.Metric).Criterion.Good switch
+        {
+            Good.Lower => one.Estimate!.Value,
+            Good.Higher => -one.Estimate!.Value,
+            Good.Zero => Math.Abs(one.Estimate!.Value),
+            _ => Math.Abs(one.Estimate!.Value - usual),
+        });
+
     private static string Unmeasured(ScenarioResult result, string metric)
     {
+        if (IsUnreached(result, metric)) return $"No run measured {metric}.";
         if (metric != ScheduleDrift.Drift.Name)
             return $"No run measured {metric}; name another metric under 'decides'.";
         return DecisionText.LacksSchedule(result) ? $"{Digits.Capitalized(BoundText.NoSchedule)}."
             : "The runs are too short to judge the schedule.";
     }
+
+    /// <summary>Whether a metric is of a period that the runs ended before, which the answer says separately.</summary>
+    private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.Has(metric)
+        && !IsReached(result) && result.Estimates.All(one => one.Metric != metric || one.Estimate is null);
 
     private static bool IsReached(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };

@@ -112,7 +112,7 @@ public static class AmountFormat
     /// <summary>Suggests a metric for an everyday word, where edit distance would suggest an unrelated one.</summary>
     private static string? MeantBy(string word) => word.ToLowerInvariant() switch
     {
-        "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
+        "latency" or "finality" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
         var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')

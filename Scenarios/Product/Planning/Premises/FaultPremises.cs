@@ -2,6 +2,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -54,13 +55,26 @@ internal static class FaultPremises
 
     private static IEnumerable<string> OfLosses(IEnumerable<WrittenFault> faults)
     {
-        LinkFault[] onLinks =
-            [.. faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody))];
+        LinkFault[] onLinks = [.. OnLinks(faults)];
         if (onLinks.Any(fault => fault is LinkFault.Loss { LosesAll: false }))
             yield return "Message loss ignores a message's size; for TCP on a lossy network, use 'packet-loss'.";
         if (onLinks.Any(fault => fault is LinkFault.PacketLoss { LosesAll: false }))
             yield return "Packet loss slows each message as in TCP, but messages do not queue behind each other.";
     }
+
+    /// <summary>The size of proposals if packets are lost, since it then decides whether views fail.</summary>
+    public static IEnumerable<string> ProposalSize(Scenario scenario, PerSet<ParameterSet> sets)
+    {
+        string? size = sets.Where(LosesPackets)
+            .Number(set => scenario.In(set).Network.Sizes.Proposal, bytes => Invariant($"{bytes / 1_000m:0.###} kB"));
+        if (size is not null) yield return $"A proposal has {size}; larger ones lose far more time to packet loss.";
+
+        bool LosesPackets(ParameterSet set) =>
+            OnLinks(scenario.In(set).Faults).Any(fault => fault is LinkFault.PacketLoss { LosesAll: false });
+    }
+
+    private static IEnumerable<LinkFault> OnLinks(IEnumerable<WrittenFault> faults) =>
+        faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody));
 
     private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
     {

@@ -34,6 +34,18 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Time(Func<T, SimDuration?> value) =>
         Number(one => value(one)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
+    /// <summary>The same for a range of times. Many ranges give the one that covers them all.</summary>
+    public string? Range(Func<T, SimDuration> least, Func<T, SimDuration> most)
+    {
+        if (items.Count == 0) return null;
+        string[] ranges = [.. items.Select(one => Between(least(one), most(one)))];
+        bool areFew = ranges.Distinct().Count() <= MostValues;
+        return Phrase(ranges, areFew ? Alternatives.Of(ranges) : Between(items.Min(least), items.Max(most)));
+
+        static string Between(SimDuration from, SimDuration to) =>
+            from == to ? StudyText.Interval(to) : $"{StudyText.Interval(from)} to {StudyText.Interval(to)}";
+    }
+
     private string? Phrase(string?[] values, string unnamed)
     {
         if (values.All(one => one is null)) return null;

@@ -70,7 +70,8 @@ internal static class ScenarioPremises
         PerSet<ParameterSet> sets = SetsOf(scenario);
         return
         [
-            .. FaultPremises.Lasting(scenario).Under("faults"), .. Load(scenario, sets).Under("load"),
+            .. FaultPremises.ProposalSize(scenario, sets).Concat(FaultPremises.Lasting(scenario)).Under("faults"),
+            .. Load(scenario, sets).Under("load"),
             .. LivePremises.Of(scenario, sets).Under("changes"),
             .. Schedule(sets).Under("schedule"), new("network", Network(scenario, sets)),
             .. scenario.IsStudy ? scenario.StudyPremises : Scripted(scenario, sets),

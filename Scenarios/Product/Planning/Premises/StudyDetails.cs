@@ -81,12 +81,11 @@ internal static class StudyDetails
         if (hcu.Clause(one => one.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
             yield return $"{sparing}, only execution and verification nodes upgrade.";
         if (hcu.Clause(one => one.Study.TimesVerifiers, "Under hcu") is { } timing)
-            yield return $"{timing}, verification nodes do not stop, as in flow-go; 'verifier-restarts' sets when "
-                + "operators restart them, and with it the rate of halts.";
+            yield return $"{timing}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
+                + "it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
-        if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
-            yield return (real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
-                + ", verification nodes also stop at the height, unlike in flow-go.";
+        if (hcu.Clause(one => !one.Study.SwapsVerifiers, "Under hcu") is { } stopping)
+            yield return $"{stopping}, verification nodes also stop at the height, unlike in flow-go.";
         if (real.All.Any(one => one.IsCapped))
             yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.";

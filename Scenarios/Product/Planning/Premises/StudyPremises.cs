@@ -87,11 +87,10 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     private string? BackupAge()
     {
         PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
-        string? youngest = restored.Time(one => one.Study.RestoreRate!.YoungestBackup);
-        string? oldest = restored.Time(one => one.Study.RestoreRate!.OldestBackup);
-        if (oldest is null) return null;
+        string? age = restored.Range(one => one.Study.RestoreRate!.YoungestBackup,
+            one => one.Study.RestoreRate!.OldestBackup);
+        if (age is null) return null;
 
-        string age = youngest == oldest ? oldest : $"between {youngest} and {oldest}";
         bool isCapped = !first.Clock.HasRealDurations
             || own.Any(one => one.Study.RestoreRate?.OldestBackup > first.WavesFrom);
         return $"A backup is {age} old{(isCapped ? ", but no older than the run" : "")}.";
@@ -156,7 +155,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Time(one => one.Study.Rollout.Staged) is { } staged)
             yield return $"The new software is staged on all disks ahead of time, by {staged}.";
         if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak) yield return $"Canaries soak for {soak}.";
-        if (sets.Where(one => one.Study.Rollout.Late is not null).Time(one => one.Study.Rollout.Late!.By) is { } late)
+        if (sets.Time(one => one.Study.Rollout.Late?.By) is { } late)
             yield return $"Late operators act {late} after the activation or the rollout.";
         if (sets.Text(one => one.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";

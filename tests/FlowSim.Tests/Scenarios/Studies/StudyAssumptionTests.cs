@@ -39,7 +39,10 @@ public sealed class StudyAssumptionTests
     [TestCase("backup-age: 1d", "Every backup is from the start of the run (in own).")]
     [TestCase("chunk-alpha: 1", "1 (in own)")]
     [TestCase("upgrade-study: { rollout: { roles: execution-and-verification } }", "Under hcu (in own), only")]
-    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in own), verification nodes do not stop")]
+    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in own), 'verifier-restarts' sets")]
+    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in usual), verification nodes also stop")]
+    [TestCase("upgrade-study: { rollout: { late: { share: 30%, by: 2m } } }", "Late operators act 2 min (in own)")]
+    [TestCase("backup-age: 10s..30s", "10 s to 30 s (in own)")]
     [TestCase("upgrade-study: { old-image-stops: one-block-later }", "after (in own)")]
     public void An_input_of_one_set_is_told_with_that_set_in_either_order(string input, string words)
     {

@@ -129,7 +129,7 @@ public sealed class StudyFormatTests
             "Clients send 0.5 requests per second", "changes the results of 1% of chunks",
             "on 0.3% of chunks (verifiers share it)", "The bug affects only the window's blocks.",
             "restarts every 30 min and is restored from a backup every 1 h",
-            "is between 1 min and 6 min old, but no older than the run.", "5 new nodes join", "a chance of 50%",
+            "is 1 min to 6 min old, but no older than the run.", "5 new nodes join", "a chance of 50%",
             "Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. ",
             "Activation: height or view 413, planned for 331 s.",
             "swap the software after 20 s, restart a node in 10 s",
@@ -139,7 +139,7 @@ public sealed class StudyFormatTests
     }
 
     [TestCase("24h", "every restore returns", "Every backup is from the start of the run.")]
-    [TestCase("1m..24h", "most restores return", "A backup is between 1 min and 24 h old, but no older than the run.")]
+    [TestCase("1m..24h", "most restores return", "A backup is 1 min to 24 h old, but no older than the run.")]
     [TestCase("6m", "is capped at the start of the run", "A backup is 6 min old, but no older than the run.")]
     public void A_backup_age_beyond_the_run_is_noted(string age, string note, string assumption)
     {
