@@ -105,7 +105,7 @@ export const studies = [
     'shorter-views-packet-loss'], { metrics: ['schedule-drift'] }),
   ...of(`${EXAMPLES}/more-nodes.yaml`, ['nodes-94', 'nodes-200']),
   ...of(`${EXAMPLES}/more-nodes.yaml`, ['nodes-500'], { repeats: 'none' }),
-  ...of(`${STUDIES}/flags.yaml`, ['quarter', 'half'], { flags }),
+  ...of(`${STUDIES}/flags.yaml`, ['alike', 'quarter', 'half'], { flags }),
   ...of(`${STUDIES}/proposed-set.yaml`, ['proposed-set'],
     { flags: [...flags, '--seeds', '8'], metrics: ['local-timeouts'] }),
   new Study('templates/rule', ownRule, { files, repeats: 'none',

@@ -102,9 +102,11 @@ function limits(s) {
 
 /** @param {Section} s */
 function shorterTimeout(s) {
-  const shares = [['25%', 'flags/quarter'], ['50%', 'flags/half']];
+  const shares = [
+    ['None', 'flags/alike', 'old'], ['25%', 'flags/quarter'], ['50%', 'flags/half'], ['All', 'flags/alike', 'new'],
+  ];
   s.table(['Nodes with the shorter timeout', 'p99 finality latency (90% CI)'],
-    () => shares.map(([share, name]) => [share, threeDigits.withInterval(study(name).estimate(TAIL), ' s')]));
+    () => shares.map(([share, name, set]) => [share, threeDigits.withInterval(study(name).estimate(TAIL, set), ' s')]));
   const studies = shares.map(([, name]) => study(name));
   s.fill`has ${common(studies.map(one => one.seeds))} runs of
     ${minutes(common(studies.flatMap(one => one.values('run-length'))))} min`;

@@ -113,8 +113,16 @@ function lateRuns(one, set) {
   return `${outOf(late)}, by up to ${percent(most(one.values('schedule-drift', { set })))}%`;
 }
 
+/** The share by which each run took longer than its views' target.
+ * @param {string} set */
+function delaysInOutage(set) {
+  const views = 8000, targetSeconds = set === 'shipped' ? 0.8 : 0.6;
+  return study('latency/region-offline').values('run-length', { set })
+    .map(seconds => seconds / (views * targetSeconds) - 1);
+}
+
 /** @param {string} set */
-const scheduleWithoutRegion = set => lateRuns(study('latency/region-offline'), set);
+const delayInOutage = set => `${percent(mean(delaysInOutage(set)))}% / ${percent(most(delaysInOutage(set)))}%`;
 
 /** @param {string} set */
 const latencyWithLoss = set => `${hundredths(study('latency/packet-loss').estimate('wait-to-finality-p50', set))} s`;
@@ -141,14 +149,15 @@ function largeProposals(s) {
 }
 
 /** @param {Section} s */
-function regionOutage(s) {
+function fifthOffline(s) {
   const one = study('latency/region-offline');
-  s.claim('only 800 ms views kept the schedule in every run',
-    VIEW_SETTINGS.every(([set]) => (one.symptom('off-schedule', set).value === 0) === (set === 'shipped')));
+  const [usual, shorter, limited] = VIEW_SETTINGS.map(([set]) => percent(mean(delaysInOutage(set))));
+  s.fill`With 20 of 94 nodes offline, they cut the mean delay from ${shorter}% to ${limited}%,
+    vs ${usual}% with 800 ms`;
   const [today, without, withFlags] = VIEW_SETTINGS.map(([set]) => outOf(one.symptom('finalization-stall', set)));
   s.fill`a minute or more in ${common([today, without])} runs at either length of view, and in ${withFlags} with`;
-  s.fill`for up to ${tenths(most(one.values('longest-finality-gap')) / 60)} min`;
-  s.given('8,000 views', '23 nodes offline have 2,000');
+  s.fill`longest stall lasted ${tenths(most(one.values('longest-finality-gap')) / 60)} min`;
+  s.given('The 20 offline nodes', '23 nodes offline have 2,000');
 }
 
 /** @param {Section} s */
@@ -159,7 +168,7 @@ function largerOutage(s) {
   const [today, without, withFlags] = VIEW_SETTINGS.map(([set]) => one.values('schedule-drift', { set }));
   s.claim('In every seed, they lagged further than 800 ms views, but less than 600 ms views without them',
     withFlags.every((drift, i) => today[i] < drift && drift < without[i]));
-  s.given("23 of 94 nodes offline instead of the region's 20");
+  s.given('With 23 offline');
 }
 
 /** @param {Section} s */
@@ -171,10 +180,9 @@ function shorterViews(s) {
       ...sets.map(set => outOf(slow.symptom('overload', set, 'slow-execution')))],
     ['The same', 'Median time to seal',
       ...sets.map(set => `${tenths(slow.estimate(SEALED, set, 'slow-execution'))} s`)],
-    ['A region with 21% of the consensus nodes is offline', 'Runs that fell behind schedule',
-      ...['shipped', 'views-600ms'].map(scheduleWithoutRegion)],
-    ['The same, with the two consensus flags', 'Runs that fell behind schedule', '–',
-      scheduleWithoutRegion('shorter-limits')],
+    ['21% of the consensus nodes are offline', 'Delay after 8,000 views, mean / worst run',
+      ...['shipped', 'views-600ms'].map(delayInOutage)],
+    ['The same, with the two consensus flags', 'Delay, mean / worst run', '–', delayInOutage('shorter-limits')],
     ['Every link loses 1% of its packets', 'Median [finality latency](consensus.md)',
       ...['shipped', 'views-600ms'].map(latencyWithLoss)],
     ['The same, with the two consensus flags', 'Median finality latency', '–', latencyWithLoss('shorter-limits')],
@@ -184,12 +192,12 @@ function shorterViews(s) {
     () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
     && slow.symptom('overload', 'shipped', 'slow-execution').value === 0);
-  regionOutage(s);
+  fifthOffline(s);
   const lossy = study('latency/packet-loss');
   s.claim(`none of the ${lossy.seeds} runs per setting lost a view or fell behind schedule`,
     lossy.never('lost-views') && lossy.rows('symptoms.csv').length === 0);
   largerOutage(s);
-  s.given('62 transactions', 'For 600 ms', 'views of 800 ms', 'shrinks by 25%');
+  s.given('For 600 ms', 'views of 800 ms', 'shrinks by 25%');
 }
 
 /** @param {string} time

@@ -118,6 +118,7 @@ function longOutage(s) {
     isInconclusive(change) && one.symptom('finalization-stall', 'proposed').value === one.seeds);
   s.fill`The paired change is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
   s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
+  s.claim('both of which ended in a stall', one.symptom('halt', 'proposed').value === change.pairs - change.lower);
   const [usual, changed] = ['shipped', 'proposed'].map(set => one.values('longest-finality-gap', { set }));
   s.claim('equally long with both settings', usual.every((gap, i) => Math.abs(gap - changed[i]) < 1));
   s.fill`lasted up to ${tenths(most(usual) / 60)} min`;
@@ -147,7 +148,6 @@ function variantRows() {
 }
 
 const stressRows = () => [
-  ['quarter-offline', '25% of the consensus nodes are offline, for about 4 min'],
   ['slow-collectors', '20% of the collection nodes send 300 ms late'],
   ['slow-building', 'A leader needs 300 ms to build a block'],
   ['busy', 'Clients send 20 transactions per second, and nodes are slower'],
