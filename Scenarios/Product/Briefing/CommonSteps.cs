@@ -121,7 +121,8 @@ internal static class CommonSteps
         "execution and verification operators",
         "A downgrade takes no backup, but 'Re-verify' and a failed rollback need one.", null,
         $"You have a backup from before the node ran {plan.Abandoned}.",
-        "Tell the coordinator, and continue: the downgrade does not wait. Those repairs are not possible on this node.");
+        "Tell the coordinator, and continue: the downgrade does not wait. Those repairs are not possible on this "
+            + "node.");
 
     private static SheetStep Backup => new("Back up", "execution and verification operators",
         "Do so the day before, one node at a time, on the coordinator's word. Stop the node and any ledger service. "
