@@ -62,11 +62,13 @@ public sealed class ShortTailTests
         int clusters, string during, string otherFault, bool isShort)
     {
         const string OfClients = "tx-finality-p99";
+        // Between the short runs' p99 and twice that, where longer runs could break it.
+        string limit = clusters == 1 ? "17s" : "30s";
         ScenarioResult result = Run(
             "nodes: { consensus: 4, collection: 20, execution: 2, verification: 3, access: 1 }",
             $"pipeline: {{ clusters: {clusters} }}",
             $"faults: [{{ crash: {{ role: collection, count: 1 }}, during: {during} }}{otherFault}]",
-            $"decides: [{P99}, {OfClients}], limits: [{{ metric: {OfClients}, max: 1m }}]");
+            $"decides: [{P99}, {OfClients}], limits: [{{ metric: {OfClients}, max: {limit} }}]");
         Assert.That(result.Bounds.Single().Cause is UnknownCause.ShortTail, Is.EqualTo(isShort));
         Assert.That(Noted(result), isShort ? Is.Not.Empty.And.All.StartsWith(OfClients) : Is.Empty);
     }
