@@ -52,7 +52,7 @@ public sealed class EditedTourTests
         Answered answer = Upgraded("diverged-per-rejoin",
             $"[{{ name: stays }}, {{ name: leaves, upgrade-study: {{ {Outage} }} }}]");
 
-        Assert.That(answer.Parts.Answer, Has.One.Contains("observed with stays").And.None.Contains("halt"));
+        Assert.That(answer.Parts.Answer, Has.One.Contains("stays has no start").And.None.Contains("halt"));
     }
 
     [Test]
