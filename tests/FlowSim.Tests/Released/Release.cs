@@ -35,6 +35,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.9.0.</summary>
     public static readonly string Eleventh = "6b98e738";
 
+    /// <summary>Version 0.10.0.</summary>
+    public static readonly string Twelfth = "7333f496";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

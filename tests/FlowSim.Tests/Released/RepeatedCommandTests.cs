@@ -15,6 +15,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("9239569f")]
 [TestFixture("b8afbf61")]
 [TestFixture("6b98e738")]
+[TestFixture("7333f496")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of
