@@ -9,7 +9,8 @@ namespace FlowSim.Access;
 /// As in flow-go (access/rpc/backend/script_executor), it tries in turn the execution nodes whose receipts for that
 /// block are on chain.
 /// </remarks>
-internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
+/// <param name="isUnreachable">Whether a call to a node fails at once, rather than at its timeout.</param>
+internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance, Predicate<NodeId> isUnreachable)
 {
     private readonly Dictionary<ulong, Open> open = [];
     private readonly Queue<Open> waiting = new();
@@ -28,17 +29,14 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
     /// <param name="call">The client request's ID.</param>
     /// <param name="at">The sealed block.</param>
     /// <param name="executors">The execution nodes with on-chain receipts for it.</param>
-    public void Ask(SimTime now, ulong call, Seal at, IReadOnlyList<NodeId> executors, Effects into)
-    {
-        if (executors.Count == 0) Answer(at, null, into);
-        else Try(now, new Open(call, at, executors, 0, default), into);
-    }
+    public void Ask(SimTime now, ulong call, Seal at, IReadOnlyList<NodeId> executors, Effects into) =>
+        AskNext(now, new Open(call, at, executors, 0, default), into);
 
     public void Answered(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
     {
         if (!open.Remove(response.Nonce, out Open? asked)) return;
         asked.IsClosed = true;
-        if (response.State is null && asked.Attempt < MostAttempts(asked)) Try(now, asked, into);
+        if (response.State is null) AskNext(now, asked, into);
         else Answer(asked.At, response.State, into);
     }
 
@@ -49,21 +47,27 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
         {
             Open late = waiting.Dequeue();
             open.Remove(late.Nonce);
-            if (late.Attempt < MostAttempts(late)) Try(now, late, into);
-            else Answer(late.At, null, into);
+            AskNext(now, late, into);
         }
     }
 
-    private int MostAttempts(Open asked) => int.Min(spec.MostNodes, asked.Executors.Count);
-
-    private void Try(SimTime now, Open last, Effects into)
+    /// <summary>Sends a script to the next execution node that can be reached. Without one, it fails.</summary>
+    private void AskNext(SimTime now, Open last, Effects into)
     {
-        Open next = last with { Attempt = last.Attempt + 1, Until = now + spec.ScriptPatience };
-        open.Add(next.Nonce, next);
-        waiting.Enqueue(next);
-        int first = (int)Luck.Below(chance.Draw(next.Call), next.Executors.Count);
-        into.Send(next.Executors[(first + last.Attempt) % next.Executors.Count],
-            new Message.Pipeline.ScriptRequest(next.At.BlockId, next.Nonce));
+        int count = last.Executors.Count;
+        for (int tried = last.Attempt; tried < int.Min(spec.MostNodes, count); tried++)
+        {
+            int first = (int)Luck.Below(chance.Draw(last.Call), count);
+            NodeId executor = last.Executors[(first + tried) % count];
+            if (isUnreachable(executor)) continue;
+            Open next = last with { Attempt = tried + 1, Until = now + spec.ScriptPatience };
+            open.Add(next.Nonce, next);
+            waiting.Enqueue(next);
+            into.Send(executor, new Message.Pipeline.ScriptRequest(next.At.BlockId, next.Nonce));
+            return;
+        }
+
+        Answer(last.At, null, into);
     }
 
     private static void Answer(Seal at, Commitment? state, Effects into) =>

@@ -59,4 +59,11 @@ public abstract record Job
 /// <param name="Bytes">Size of the transaction.</param>
 /// <param name="Gas">Its computation limit.</param>
 /// <param name="Contract">Its system contract call; null for most requests.</param>
-public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, ContractCall? Contract = null);
+public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, ContractCall? Contract = null)
+{
+    /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
+    private static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
+
+    /// <summary>Whether the client gives up before its access node answers. The service account never does.</summary>
+    internal bool IsGivenUp(SimTime since, SimTime answer) => Contract is null && since + GivenUpAfter <= answer;
+}

@@ -30,6 +30,9 @@ public sealed class CollectionFetcher(
     /// <summary>The number of requested collections that have not arrived.</summary>
     public int Missing => wanted.Count;
 
+    /// <summary>The node's finalized protocol state, whose identity table lists the providers.</summary>
+    internal CommittedState? Identities { get; set; }
+
     /// <summary>When <see cref="OnTimer"/> must be called next.</summary>
     public SimTime Deadline
     {
@@ -108,12 +111,22 @@ public sealed class CollectionFetcher(
 
     private void Ask(SimTime now, Wanted want, NodeId? from = null)
     {
-        ReadOnlySpan<NodeId> guarantors = want.Guarantee.Guarantors.Items();
-        ulong draw = chance.Draw(want.Guarantee.CollectionId.Value, want.Attempts, 0);
-        due.Add((from ?? guarantors[(int)Luck.Below(draw, guarantors.Length)], want));
+        // Without a provider the collection stays wanted, as a guarantor may join a later epoch.
+        if (ChooseProvider(want, from) is { } provider) due.Add((provider, want));
         SimDuration last = want.Attempts++ == 0 ? retry : want.Wait;
         want.Wait = SimDuration.Min(last + last, longest);
         Await(want, now + want.Wait);
+    }
+
+    /// <summary>The preferred or a random guarantor in the identity table; null if all have left it.</summary>
+    private NodeId? ChooseProvider(Wanted want, NodeId? preferred)
+    {
+        ReadOnlySpan<NodeId> guarantors = want.Guarantee.Guarantors.Items();
+        ulong draw = chance.Draw(want.Guarantee.CollectionId.Value, want.Attempts, 0);
+        NodeId chosen = preferred ?? guarantors[(int)Luck.Below(draw, guarantors.Length)];
+        if (Roster.IsListed(chosen, Identities)) return chosen;
+        NodeId[] listed = [.. want.Guarantee.Guarantors.Where(node => Roster.IsListed(node, Identities))];
+        return listed is [] ? null : listed[Luck.Below(Mix64.Then(draw, 1), listed.Length)];
     }
 
     private void Await(Wanted want, SimTime until)

@@ -40,6 +40,9 @@ public sealed class Roster
     /// <summary>Whether a node is active in a role in a protocol state; always true if the state is null.</summary>
     public static bool May(NodeId node, Role role, CommittedState? state) => state?.IsActive(node, role) != false;
 
+    /// <summary>Whether a node is in a protocol state's identity table; always true if the state is null.</summary>
+    internal static bool IsListed(NodeId node, CommittedState? state) => state?.Lists(node) != false;
+
     public Role RoleOf(NodeId node) => roles[node.Index];
 
     /// <summary>The hash of a node's name, which keys its random draws.</summary>

@@ -12,6 +12,7 @@ public sealed class EpochEntry
 
     private readonly NodeId[]?[] active = new NodeId[(int)Role.Access + 1][];
     private readonly NodeBits?[] activeSets = new NodeBits?[(int)Role.Access + 1];
+    private NodeBits? members;
 
     private EpochEntry(ServiceEvent.EpochSetup setup, ulong setupKey, ServiceEvent.EpochCommit? commit,
         ulong commitKey, IReadOnlyList<EpochExtension> extensions, IReadOnlyList<NodeId> ejected)
@@ -69,12 +70,8 @@ public sealed class EpochEntry
         Of(setup).With(commit);
 
     /// <summary>Whether the setup lists a node, even if it was ejected later.</summary>
-    public bool HasMember(NodeId node)
-    {
-        foreach (Participant participant in Setup.Participants.Items())
-            if (participant.Id == node) return true;
-        return false;
-    }
+    public bool HasMember(NodeId node) =>
+        (members ??= NodeBits.Of([.. Setup.Participants.Select(member => member.Id)])).Contains(node);
 
     public bool HasEjected(NodeId node)
     {
@@ -139,6 +136,9 @@ public sealed record EpochState(EpochEntry? Previous, EpochEntry Current, EpochE
     /// <summary>A hash of the content.</summary>
     public ulong Id => Mix64.Then(
         Mix64.Then(Mix64.Then(Mix64.Then(62, Previous?.Id ?? 0), Current.Id), Next?.Id ?? 0), IsFallback ? 1UL : 0);
+
+    /// <summary>The other epoch whose members are in the identity table.</summary>
+    internal EpochEntry? Adjacent => Next ?? Previous;
 }
 
 /// <summary>Epoch events that a node emits to its own components (state/protocol/events.go).</summary>
@@ -219,9 +219,8 @@ public static class IdentityTable
     {
         List<Identity> identities = [];
         Add(identities, epochs.Current, ParticipationStatus.Active, except: null);
-        if (epochs.Next is not null) Add(identities, epochs.Next, ParticipationStatus.Joining, epochs.Current);
-        else if (epochs.Previous is not null)
-            Add(identities, epochs.Previous, ParticipationStatus.Leaving, epochs.Current);
+        ParticipationStatus others = epochs.Next is null ? ParticipationStatus.Leaving : ParticipationStatus.Joining;
+        if (epochs.Adjacent is { } adjacent) Add(identities, adjacent, others, epochs.Current);
         identities.Sort((a, b) => a.Participant.Id.CompareTo(b.Participant.Id));
         return identities;
     }
