@@ -13,6 +13,9 @@ namespace FlowSim.Analysis.Comparison;
 public sealed record DivergenceResult(
     string Scenario, DivergenceWindow Window, int Nodes, IReadOnlyList<DivergenceArm> Arms)
 {
+    /// <summary>What nodes and starts are counted per: <c>upgrade</c>, or <c>run</c> if a run has several.</summary>
+    internal string CountedPer => Arms.Any(arm => arm.HasSeveralUpgrades) ? "run" : "upgrade";
+
     /// <summary>The role whose rates are reported first.</summary>
     public Role MainRole { get; init; } = Role.Execution;
 
@@ -126,6 +129,8 @@ public sealed record DivergenceArm
 
     /// <summary>Whether an image has a bug.</summary>
     internal bool HasBug { get; init; }
+
+    internal bool HasSeveralUpgrades { get; init; }
 
     /// <summary>Runs that had entered epoch fallback mode when the observation window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
@@ -276,6 +281,8 @@ public sealed record DivergenceArm
             Returns = TimedRejoins.Of(arm.Plans.FirstOrDefault(), runs),
             Recovery = ArmRecovery.Of(runs),
             HasBug = arm.Plans.Any(plan => plan.Upgrade?.Images.Any(image => image.Bugs.Count > 0) is true),
+            HasSeveralUpgrades = arm.Plans.Any(plan => plan.Upgrade?.NewVersions > 1)
+                || runs.Any(run => run.Upgrade!.Changes.DistinctBy(change => change.Image).Count() > 1),
             HasStoppingVerifiers = arm.Plans.Any(plan =>
                 plan.Upgrade?.Strategy is Upgrades.HeightCoordinatedUpgrade { Others.Verification: not null }),
             RunsInFallback = Frequency.OfRuns(counted.Select(run => run.IsInFallback), halted),

@@ -373,6 +373,11 @@ public sealed record ScenarioResult
     /// <summary>A set's samples, one for each condition.</summary>
     internal IEnumerable<ScopedRuns> SamplesOf(string set) => BySet.Find(Samples, set);
 
+    /// <summary>A metric with the label that it has in this result's prose.</summary>
+    internal MetricDefinition Labelled(string metric) => Divergence is null
+        ? MetricCatalogue.Named(metric)
+        : ExposureMetrics.Per(Divergence.CountedPer, MetricCatalogue.Named(metric));
+
     private static ListIndex<string, string> ByName { get; } = new(name => name);
 
     private static ListIndex<(string Set, FactorLevel Level), string> LevelsBySet { get; } = new(one => one.Set);

@@ -30,7 +30,7 @@ internal static class SkippedText
         SkipReason.ImageOnDisk => "the installed image is sufficient or newer",
         SkipReason.GateClosed => "the health gate has stopped the rollout",
         SkipReason.OfflineLimit => "restarted nodes are still offline and 'max-offline' is reached",
-        SkipReason.NothingToRollBack => "the node has not failed and the recovery does not change its image",
+        SkipReason.NothingToRollBack => "the node has not failed and has no suspect results",
         SkipReason.NoMigration => "no migration followed that the operator could have missed",
         SkipReason.ChainResumed => "the chain resumed before the diagnosis was complete",
         SkipReason.Sporked => "the spork has ended the incident",

@@ -63,7 +63,7 @@ public enum SkipReason : byte
     /// </summary>
     OfflineLimit,
 
-    /// <summary>The node has neither failed nor been given another image, so it is not rolled back.</summary>
+    /// <summary>The node has not failed, matches the seals, and has no unsealed results to replace.</summary>
     NothingToRollBack,
 
     /// <summary>The plan has the operator skip a database migration, but none was needed.</summary>

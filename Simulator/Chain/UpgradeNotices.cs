@@ -31,8 +31,8 @@ public enum Remedy : byte
 
     /// <summary>A verification node discards its verdicts on unsealed results, and verifies its chunks again.</summary>
     /// <remarks>
-    /// flow-go has no tool for this remedy. The node verifies the lowest heights first. That also frees chunk workers
-    /// that are waiting for data of rolled-back results.
+    /// flow-go has no tool for this remedy. The node verifies the lowest heights first. Chunks of rolled-back
+    /// results block its workers again, unless it also gets <see cref="MoreChunkWorkers"/>.
     /// </remarks>
     VerifyAgain,
 

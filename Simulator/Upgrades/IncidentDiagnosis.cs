@@ -22,6 +22,7 @@ internal sealed class IncidentDiagnosis(
     /// <c>MostRepairs</c> repairs of outages in total.</summary>
     private const int FruitlessRepairs = 2, MostRepairs = 6;
 
+    private readonly RollBackDiagnosis rollBack = new(context, logs);
     private Height stalledAt;
     private int fruitless;
     private int repairs;
@@ -63,21 +64,17 @@ internal sealed class IncidentDiagnosis(
         return IncidentCause.RepairFailed;
     }
 
-    /// <summary>Whether an execution node has failed, contradicts a seal, or executed unsealed blocks with a version
-    /// that the upgrade does not allow for them.</summary>
-    public bool NeedsRollBack(int node) => databaseOf(node) is { } database
-        && (logs[node].HasFailed || logs[node].WithWrongVersion > context.Chain.Sealed || database.ContradictsSeal);
+    /// <inheritdoc cref="RollBackDiagnosis.IsNeeded"/>
+    public bool NeedsRollBack(int node) => rollBack.IsNeeded(node);
 
     /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators
     /// have given up.</summary>
-    public bool IsSuspect(int node)
+    public bool IsSuspect(int node) => rollBack.IsNeededWithout(node, image => plan.KindOf(image) switch
     {
-        (NodeLogs.Log log, Height lastSealed) = (logs[node], context.Chain.Sealed);
-        bool isPreviousGivenUp = RunsFaultyPrevious(node) || plan is { IsForced: true, IsCalledOff: false };
-        if (databaseOf(node) is null) return false;
-        return NeedsRollBack(node) || (plan.IsWithdrawn && log.WithRelease > lastSealed)
-            || (isPreviousGivenUp && log.WithPrevious > lastSealed);
-    }
+        ImageKind.Release => plan.IsWithdrawn,
+        ImageKind.Previous => RunsFaultyPrevious(node) || plan is { IsForced: true, IsCalledOff: false },
+        _ => false,
+    });
 
     /// <summary>Whether an execution node's results agree with the seals.</summary>
     public bool Matches(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };

@@ -17,10 +17,10 @@ internal sealed class Incidents
     private readonly ChainView chain;
     private readonly Reactions reactions;
 
-    /// <summary>Whether each node needs a rollback: it failed, or got another image in a recovery, after its last
-    /// rollback.</summary>
-    private readonly bool[] isSuspect;
+    /// <summary>The logs that scripted recoveries read. The runbook has its own.</summary>
+    private readonly NodeLogs logs;
 
+    private readonly RollBackDiagnosis rollBack;
     private readonly bool[] isSeenTo;
 
     /// <summary>When the planned spork stops all nodes, and when they are usually back; never if no spork is
@@ -38,7 +38,9 @@ internal sealed class Incidents
         (reactions, this.runbook) = (context.Reactions, runbook);
         IReadOnlyList<RecoveryPlan> plans = runbook is null ? context.Spec.Recoveries : [context.Spec.Runbook!.Alert];
         watches = [.. plans.Select((plan, index) => new Watch(plan, index))];
-        (isSuspect, isSeenTo) = (new bool[context.Nodes.Count], new bool[context.Nodes.Count]);
+        isSeenTo = new bool[context.Nodes.Count];
+        logs = new NodeLogs(plan: null, installations, context.Nodes.Count);
+        rollBack = new RollBackDiagnosis(context, logs);
         if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
     }
 
@@ -51,10 +53,16 @@ internal sealed class Incidents
             context.Attend(SimTime.Zero + Interval, 0, Look);
     }
 
+    /// <summary>Keeps the nodes' logs for scripted recoveries.</summary>
+    public void On(in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Mended { What: Remedy.RollBack }) logs.Clear(entry.Node.Index);
+        else logs.On(entry.Node.Index, entry.Notice);
+    }
+
     /// <summary>Handles a node's exit on a failure.</summary>
     public void Failed(SimTime now, int node)
     {
-        isSuspect[node] = true;
         if (isSeenTo[node]) return;
         foreach (Watch watch in watches)
         {
@@ -79,7 +87,7 @@ internal sealed class Incidents
             if (isReloading && isStalled) AwaitLoading(now, watch);
             if (runbook is not null) Follow(now, watch, runbook, isStalled);
             else if (watch.IsAlerted(now) && now >= watch.OpenUntil)
-                Open(now, watch, [.. Enumerable.Range(0, isSuspect.Length)]);
+                Open(now, watch, [.. Enumerable.Range(0, context.Nodes.Count)]);
         }
 
         context.Attend(now + Interval, 0, Look);
@@ -153,15 +161,13 @@ internal sealed class Incidents
                     return;
                 }
 
-                isSuspect[node] = false;
                 foreach (Duty duty in duties) duty.Action.Skip(due, SkipReason.Sporked);
             }));
         }
     }
 
     /// <summary>Carries out the recovery steps that are due at a node.</summary>
-    /// <remarks>A node is rolled back only if it failed, or if any recovery step gives it another image. After an
-    /// install or restart, its operator ignores earlier upgrade announcements.</remarks>
+    /// <remarks>After an install or restart, its operator ignores earlier upgrade announcements.</remarks>
     private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
         List<Order> orders = [];
@@ -171,27 +177,32 @@ internal sealed class Incidents
             if (orders.Count > 0 || IsOther(node, image)) orders.Add(new Order.Install(image));
         }
 
-        isSuspect[node] |= orders.Count > 0;
-        bool rollsBack = isSuspect[node] || later.Exists(duty => duty.Step.Image is { } image && IsOther(node, image));
+        int lastImage = duties.Concat(later.OrderBy(duty => duty.Step.After)).Select(duty => duty.Step.Image)
+            .OfType<int>().LastOrDefault(installations.OnDisk(node));
         foreach (Duty duty in duties)
         {
-            if (duty.Step.What == Remedy.RollBack && !rollsBack)
-            {
-                duty.Action.Skip(now, SkipReason.NothingToRollBack);
-            }
-            else if (duty.Step.What is { } what)
-            {
-                if (!chain.HasRoot(node)) duty.Action.Skip(now, SkipReason.NoData);
-                orders.Add(new Order.Mend(what));
-                isSuspect[node] &= what != Remedy.RollBack;
-            }
-
+            orders.AddRange(RepairOf(now, node, duty, lastImage));
             duty.Action.Done();
         }
 
         if (orders.Count == 0) return;
         context.Announcements.Revoke(node, now);
         context.Restarts.Rework(now, node, orders);
+    }
+
+    /// <summary>The operations of a step's remedy, if it has one. Reports a step that cannot take effect.</summary>
+    /// <param name="lastImage">The image that the node has after all steps.</param>
+    private Order[] RepairOf(SimTime now, int node, Duty duty, int lastImage)
+    {
+        if (duty.Step.What is not { } remedy) return [];
+        if (remedy is Remedy.RollBack && !rollBack.IsNeededFor(node, lastImage))
+        {
+            duty.Action.Skip(now, chain.HasRoot(node) ? SkipReason.NothingToRollBack : SkipReason.NoData);
+            return [];
+        }
+
+        if (!chain.HasRoot(node)) duty.Action.Skip(now, SkipReason.NoData);
+        return Repairs.OrdersFor(remedy);
     }
 
     private bool IsOther(int node, int image) =>

@@ -3,7 +3,8 @@ namespace FlowSim.Upgrades;
 /// <summary>What operators can read in the logs of their nodes: results, chunk faults and the reasons for exits.
 /// </summary>
 /// <remarks>Results are compared only with each other. Nothing here knows which is correct.</remarks>
-internal sealed class NodeLogs(VersionPlan plan, Installations installations, int nodes)
+/// <param name="plan">The runbook's plan, by which versions are compared; null for scripted recoveries.</param>
+internal sealed class NodeLogs(VersionPlan? plan, Installations installations, int nodes)
 {
     /// <summary>Results are kept for comparison until they are this many heights below the sealed height.</summary>
     private const ulong Kept = 200;
@@ -32,19 +33,32 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
 
     public void On(int node, Notice notice)
     {
+        Record(node, notice);
+        if (plan is not null) CompareVersions(node, notice, plan);
+    }
+
+    /// <summary>Forgets results that are long sealed.</summary>
+    public void Prune(Height lastSealed)
+    {
+        while (byAge.TryPeek(out ExecutionResult? oldest) && oldest.Height.Value + Kept < lastSealed.Value)
+        {
+            results.Remove(byAge.Dequeue().Id);
+            byStart.Remove((oldest.BlockId, oldest.PreviousId));
+        }
+    }
+
+    private void Record(int node, Notice notice)
+    {
         switch (notice)
         {
-            case Notice.Executed { Result: var result }:
-                Executed(node, result);
+            case Notice.Executed { Result.Height: var height }:
+                logs[node].Add(installations.Running(node), height);
                 break;
-            case Notice.ChunkFault fault when results.TryGetValue(fault.ResultId, out Signed? signed):
-                if (signed.Result.Height > LastFault) LastFault = signed.Result.Height;
-                if (plan.Allows(KindAt(node), signed.Result)) Disagrees(KindAt(node), signed);
+            case Notice.Restored restored:
+                logs[node].Restored = restored.Head;
                 break;
             case Notice.ChunkCrashed:
                 logs[node].HasCrashed = true;
-                IsReleaseUnstable |= KindAt(node) == ImageKind.Release;
-                IsPreviousUnstable |= KindAt(node) == ImageKind.Previous;
                 break;
             case Notice.Diverged:
                 logs[node].HasDiverged = true;
@@ -62,33 +76,38 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
         }
     }
 
-    /// <summary>Forgets results that are long sealed.</summary>
-    public void Prune(Height lastSealed)
+    private void CompareVersions(int node, Notice notice, VersionPlan versions)
     {
-        while (byAge.TryPeek(out ExecutionResult? oldest) && oldest.Height.Value + Kept < lastSealed.Value)
+        switch (notice)
         {
-            results.Remove(byAge.Dequeue().Id);
-            byStart.Remove((oldest.BlockId, oldest.PreviousId));
+            case Notice.Executed { Result: var result }:
+                CompareResult(node, result, versions);
+                break;
+            case Notice.ChunkFault fault when results.TryGetValue(fault.ResultId, out Signed? signed):
+                if (signed.Result.Height > LastFault) LastFault = signed.Result.Height;
+                if (versions.Allows(Kind(), signed.Result)) Disagrees(Kind(), signed);
+                break;
+            case Notice.ChunkCrashed:
+                IsReleaseUnstable |= Kind() == ImageKind.Release;
+                IsPreviousUnstable |= Kind() == ImageKind.Previous;
+                break;
         }
+
+        ImageKind Kind() => versions.KindOf(installations.Running(node));
     }
 
-    private ImageKind KindAt(int node) => plan.KindOf(installations.Running(node));
-
-    private void Executed(int node, ExecutionResult result)
+    private void CompareResult(int node, ExecutionResult result, VersionPlan versions)
     {
-        (Log log, ImageKind kind) = (logs[node], KindAt(node));
+        ImageKind kind = versions.KindOf(installations.Running(node));
         if (!results.TryGetValue(result.Id, out Signed? signed))
         {
             results.Add(result.Id, signed = new Signed(result));
             byAge.Enqueue(result);
         }
 
-        log.Executed = result.Height;
-        if (kind == ImageKind.Release) log.WithRelease = result.Height;
-        if (kind == ImageKind.Previous) log.WithPrevious = result.Height;
-        if (!plan.Allows(kind, result))
+        if (!versions.Allows(kind, result))
         {
-            log.WithWrongVersion = result.Height;
+            logs[node].WithWrongVersion = result.Height;
             return;
         }
 
@@ -106,17 +125,19 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
             || (kind == ImageKind.Previous && other.IsByRelease);
     }
 
-    /// <summary>One node's log since its last repair. The four heights give the last block that the node executed with,
-    /// respectively, any version, the previous version, the new release, and a version not allowed for that
-    /// block.</summary>
+    /// <summary>One node's log since its last repair.</summary>
     internal sealed class Log
     {
-        public Height Executed { get; set; }
+        private readonly SortedList<int, Height> lastByImage = [];
 
-        public Height WithPrevious { get; set; }
+        /// <summary>The last block that the node executed.</summary>
+        public Height Executed { get; private set; }
 
-        public Height WithRelease { get; set; }
+        /// <summary>The height of the backup or copy that last replaced the disk. The log does not say which images
+        /// executed its blocks.</summary>
+        public Height Restored { get; set; }
 
+        /// <summary>The last block that the node executed with a version not allowed for it.</summary>
         public Height WithWrongVersion { get; set; }
 
         /// <summary>Whether the node exited because its state contradicts a seal.</summary>
@@ -132,6 +153,12 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
 
         /// <summary>Whether the node exited for a reason that alerts its operator.</summary>
         public bool HasFailed => HasDiverged || HasCrashed || HasForkEvidence;
+
+        public void Add(int image, Height executed) => Executed = lastByImage[image] = executed;
+
+        /// <summary>How far the node executed with some images; 0 if it ran none of them.</summary>
+        public Height LastWith(Predicate<int> isAmong) =>
+            lastByImage.Where(last => isAmong(last.Key)).Select(last => last.Value).DefaultIfEmpty().Max();
     }
 
     /// <summary>An execution result, and whether the previous version or the new release produced it. Only versions

@@ -160,7 +160,7 @@ public sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
 /// <param name="After">How long after the diagnosis.</param>
 /// <param name="Image">Nodes that run another image restart with this one; null for none.</param>
 /// <param name="What">The repair applied to their disks while they are down; null for none. A rollback applies only to
-/// nodes that failed or get another image in any step.</param>
+/// nodes that failed, contradict a seal, or have unsealed results of another image.</param>
 public sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
 
 /// <summary>An operation on a node, caused by a fault or by its operator.</summary>

@@ -22,6 +22,10 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     /// once.</summary>
     private readonly HashSet<(int Node, OperatorAction Action)> skipped = [];
 
+    /// <summary>The releases that nodes have put off for an older image on disk. Each counts as skipped only if its
+    /// node never gets it.</summary>
+    private readonly List<(Swap Swap, OpenActions.Entry Action)> postponed = [];
+
     /// <summary>Handles a node that stopped as outdated.</summary>
     /// <param name="suffices">Whether an image meets the requirement that stopped it; null if that is unknown.</param>
     public void Stopped(SimTime now, int node, Predicate<Image>? suffices)
@@ -59,6 +63,11 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     public void Installed(SimTime now, int node)
     {
         int image = context.Installations.OnDisk(node);
+        foreach ((Swap later, OpenActions.Entry action) in postponed)
+        {
+            if (later.Node == node && later.Image == image) action.Done();
+        }
+
         if (installing[node] == image) installing[node] = null;
         else available.Installed(now, node, image);
         if (stranded[node] is { } range && context.Restarts.IsAbandoned(node) && context.Spec.Images[image].Fits(range))
@@ -119,8 +128,14 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
 
     private void Skip(SimTime now, Swap swap, SkipReason reason)
     {
-        if (context.Installations.OnDisk(swap.Node) != swap.Image && skipped.Add((swap.Node, swap.Action)))
-            context.Actions.Skip(now, swap.Node, swap.Action, reason);
+        int onDisk = context.Installations.OnDisk(swap.Node);
+        if (onDisk == swap.Image || !skipped.Add((swap.Node, swap.Action))) return;
+
+        OpenActions.Entry action = context.Actions.Open(swap.Node, swap.Action);
+        action.Obstacle = reason;
+        bool isOlder = context.Spec.Images[onDisk].Version?.CompareTo(context.Spec.Images[swap.Image].Version) < 0;
+        if (reason is SkipReason.ImageOnDisk && isOlder) postponed.Add((swap, action));
+        else action.Skip(now, reason);
     }
 
     private bool KeepsDisk(Swap swap)

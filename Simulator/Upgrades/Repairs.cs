@@ -44,6 +44,12 @@ internal sealed partial class Repairs(
         .Where(node => context.Nodes[node].Role == Role.Consensus && context.Restarts.IsUp(node))
         .Where(node => !context.Late.IsAbsent(node)).OrderByDescending(node => context.Nodes[node].Weight).Take(1);
 
+    /// <summary>The operations of a remedy, in the runbook and in scripts.</summary>
+    /// <remarks>Verifying again needs more workers, as each chunk of a deleted result blocks one.</remarks>
+    public static Order[] OrdersFor(Remedy remedy) => remedy is Remedy.VerifyAgain
+        ? [new Order.Mend(remedy), new Order.Mend(Remedy.MoreChunkWorkers)]
+        : [new Order.Mend(remedy)];
+
     /// <summary>Whether a runbook step is still under way at some node.</summary>
     public bool IsBusy(SimTime now)
     {
@@ -86,7 +92,7 @@ internal sealed partial class Repairs(
                 break;
             case RunbookStep.ClearForkEvidence:
                 foreach (int node in diagnosis.Of(Role.Consensus).Where(context.Chain.HasRoot))
-                    Act(now, node, _ => [new Order.Mend(Remedy.ClearForkEvidence)]);
+                    Act(now, node, _ => OrdersFor(Remedy.ClearForkEvidence));
                 break;
             case RunbookStep.Reexecute:
                 foreach (int node in held) Act(now, node, _ => []);
@@ -106,7 +112,7 @@ internal sealed partial class Repairs(
             case RunbookStep.EmergencySeal:
                 hasEmergencySealer = true;
                 foreach (int node in EmergencySealer(context))
-                    Act(now, node, _ => [new Order.Mend(Remedy.EmergencySealing)]);
+                    Act(now, node, _ => OrdersFor(Remedy.EmergencySealing));
                 break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(step));
@@ -210,7 +216,7 @@ internal sealed partial class Repairs(
         diagnosis.Offline().Contains(node) && context.CanStart(node, due) ? [Install(due, node)] : null);
 
     private void Reverify(SimTime now, int node) => Act(now, node, due => context.Chain.HasRoot(node)
-        ? [Install(due, node), new Order.Mend(Remedy.VerifyAgain), new Order.Mend(Remedy.MoreChunkWorkers)]
+        ? [Install(due, node), .. OrdersFor(Remedy.VerifyAgain)]
         : [Install(due, node)]);
 
     /// <summary>Installs the version that a node's next block needs. Restarts the node only if it runs another version
@@ -237,7 +243,7 @@ internal sealed partial class Repairs(
     {
         bool keepsRelease = IsInTurn && now < busyUntil && plan is { IsRolling: false, HasOldRules: true };
         int image = keepsRelease ? context.Spec.Runbook!.Release : plan.ImageFor(diagnosis.AfterRollBack(node), now);
-        return [new Order.Mend(Remedy.RollBack), new Order.Install(image)];
+        return [.. OrdersFor(Remedy.RollBack), new Order.Install(image)];
     }
 
     /// <summary>After the operator's response time, stops a node, applies the operations that <c>orders</c> returns at

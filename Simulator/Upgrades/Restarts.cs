@@ -169,6 +169,9 @@ internal sealed record OperatorContext(
 {
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
 
+    /// <summary>Governance's planned contract calls, from which operators know the upgrade heights.</summary>
+    public IReadOnlyList<ContractCall> Governance { get; init; } = [];
+
     /// <summary>The faults that never end; null for none.</summary>
     public LastingFaults? Lasting { get; init; }
 

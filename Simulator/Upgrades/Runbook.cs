@@ -77,8 +77,8 @@ public enum RunbookStep : byte
 
     /// <summary>The nodes that were rolled back start. One that diverges again gets a copy of the state of a node that
     /// matches the seal.</summary>
-    /// <remarks>They start after the consensus nodes' restart, because that restart would lose their new receipts.
-    /// Consensus nodes would not request those while another result of the block has two receipts
+    /// <remarks>They start last, because a consensus node misses the receipts that are sent while it is down.
+    /// It does not request those while another result of the block has two receipts
     /// (engine/consensus/matching/core.go).</remarks>
     Reexecute,
 

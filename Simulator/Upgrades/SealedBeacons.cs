@@ -50,6 +50,21 @@ public sealed class SealedBeacons
         return null;
     }
 
+    /// <summary>The version of the boundary that stopped an image; null if the image meets all that apply.</summary>
+    /// <remarks>A node that was catching up may know newer beacons, which no longer list that boundary.</remarks>
+    /// <param name="known">The node's beacons in seal order; at least one.</param>
+    /// <param name="beyond">How many blocks past a boundary the node stops, which may be past the next one too.</param>
+    internal static string? RequiredAtStop(IReadOnlyList<SealedBeacon> known, Image stopped, Height stop, ulong beyond)
+    {
+        List<VersionBoundary> candidates = [.. known.Reverse().SelectMany(one => one.Beacon.Boundaries)
+            .Where(boundary => boundary.Height.Value + beyond == stop.Value)];
+
+        // A verifier's flag can name any height, after the boundary or before it.
+        if (InForce(known, stop) is { } passed) candidates.Add(passed);
+        candidates.AddRange(known[^1].Beacon.Boundaries);
+        return candidates.Select(boundary => boundary.Version).FirstOrDefault(version => !stopped.Meets(version));
+    }
+
     /// <summary>Indexes the last valid beacon among a finalized block's events (badger/mutator.go).</summary>
     /// <param name="height">The block's height.</param>
     /// <param name="events">The service events of its seals, by ascending height.</param>

@@ -52,6 +52,11 @@ public sealed record UpgradeSpec
     /// <summary>Whether the run can have a spork: as planned, or as the runbook's last resort.</summary>
     internal bool MaySpork => Strategy.Spork is not null || Runbook is not null;
 
+    /// <summary>How many versions above the first image's are released or rolled out.</summary>
+    internal int NewVersions => Releases.Select(one => one.Image).Concat(Rollouts.Select(one => one.Image))
+        .Select(image => Images[image].Version).Where(version => version?.CompareTo(Images[0].Version) > 0)
+        .DistinctBy(version => version!.WithoutBuild().ToString()).Count();
+
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
     /// <summary>The successive changes of the reference image, which defines correct execution and is initially image

@@ -24,7 +24,7 @@ internal static class BlockTitle
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
         bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
         if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
-        Digits names = new(ExposureFigures.Shown(result, metric), []);
+        Digits names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
         return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
     }
 

@@ -117,7 +117,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                 : null;
         shown = ExposureFigures.Shown(result, shown);
         if (change is not null) change = ExposureFigures.Shown(result, change);
-        string called = MetricCatalogue.Named(shown).Called;
+        string called = result.Labelled(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({Figure.Of(shown, other).Cell}): "

@@ -24,7 +24,7 @@ internal static class DifferenceChart
             .Select(one => result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, one) : one)];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
             yield break;
-        Digits names = new(all[0].Metric, []);
+        Digits names = new(result.Labelled(all[0].Metric), []);
         MetricMarks values = new(result, null, metric);
         string axis = names.DifferenceAxis + PeriodText.Over(result, metric)
             + (sample.Statistic is Statistic.Median ? ": median" : ": mean")

@@ -87,7 +87,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{Level}, by cause",
         result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? Qualified(arm) : "",
             Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
-            (IsInNodes ? "diverged nodes per upgrade" : "diverged nodes (%)") + PeriodText.Over(result, result.Arms))));
+            (IsInNodes ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
+                + PeriodText.Over(result, result.Arms))));
 
     /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
     private Intervals BySet()

@@ -37,7 +37,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     public bool IsWeighted => Digits.IsWeighted(result, metric);
 
-    private Digits Names => field ??= new(metric, []);
+    private Digits Names => field ??= new(result.Labelled(metric), []);
 
     private bool IsAbsolute => Names.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
 

@@ -43,7 +43,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         }
 
         Contrast first = shown[0];
-        string metric = Called(first) + Digits.Under(first, result);
+        string metric = result.Labelled(first.Metric).Called + Digits.Under(first, result);
         return first switch
         {
             { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",

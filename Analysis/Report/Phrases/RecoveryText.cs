@@ -18,7 +18,7 @@ internal static class RecoveryText
     /// outages.</summary>
     public static Prose? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
         ? Say($"Sealing was down for {MeanDowntime(only)}")
-            + (arm.Runs > 1 ? " per upgrade on average" : "")
+            + (arm.Runs > 1 ? $" per {result.CountedPer} on average" : "")
             + (arm.Condition is { } variant ? $" under '{variant}'." : ".") + Repairs(arm)
         : null;
 

@@ -25,12 +25,12 @@ internal sealed class ExposureTable(ScenarioResult result)
 
     private readonly DivergenceResult rates = result.Divergence!;
 
-    public static string StartsHeading => ExposureMetrics.Starts.Called;
+    public string StartsHeading => result.Labelled(ExposureMetrics.Starts.Name).Called;
 
     public static string RiskHeading => ExposureMetrics.Risk.Metric.Called;
 
     public string DivergedHeading =>
-        ExposureMetrics.Diverged.Called
+        result.Labelled(ExposureMetrics.Diverged.Name).Called
         + (CommonNodes(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
         + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
 

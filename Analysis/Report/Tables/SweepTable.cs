@@ -111,7 +111,7 @@ internal sealed class SweepTable(ScenarioResult result)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
         string scope = conditions is [var only] ? Digits.Under(only, result, metric) : PeriodText.Over(result, metric);
-        return Digits.Capitalized(known.Called) + CompressionText.ClockOf(result, metric)
+        return Digits.Capitalized(result.Labelled(metric).Called) + CompressionText.ClockOf(result, metric)
             + (known == WindowMetrics.Halted ? " in the window" : "")
             + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsOfWindow ? "95" : "90")}% CI)";
     }

@@ -159,7 +159,7 @@ internal sealed class ArmText(ScenarioResult result)
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");
         string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
-        string name = Digits.Capitalized(MetricCatalogue.Named(metric).Called);
+        string name = Digits.Capitalized(result.Labelled(metric).Called);
         return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
     }
 
@@ -236,7 +236,7 @@ internal sealed class ArmText(ScenarioResult result)
             $"More seeds cannot rank the sets, as {BoundText.NeverSettles}. Name another metric under 'decides'.",
         var decision when IsCensored(decision) =>
             "More seeds cannot rank the sets. Lengthen 'duration', or name another metric under 'decides'.",
-        _ when IsMainMetricFixed => $"The sets cannot differ in {MetricCatalogue.Named(MainMetric(result)).Called}, "
+        _ when IsMainMetricFixed => $"The sets cannot differ in {result.Labelled(MainMetric(result)).Called}, "
             + "whatever the seed.",
         _ when !NeedsSeeds(readout) => "More seeds narrow the intervals.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
@@ -265,7 +265,7 @@ internal sealed class ArmText(ScenarioResult result)
             .MaxBy(one => one.Size);
         if (loss is null) return null;
         string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
-            : $"is worse in {MetricCatalogue.Named(loss.Metric).Called}";
+            : $"is worse in {result.Labelled(loss.Metric).Called}";
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 

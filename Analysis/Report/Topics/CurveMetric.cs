@@ -44,7 +44,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (Ends.Length > 0) return Ends.Select(ends => ends.Text());
         if (Measuring.Length > 0 && Counted is { } tally)
             return [Digits.Capitalized(tally.Event) + " in no run within the observed period."];
-        if (result.Decides is []) return [Prose.Say($"No run measured {MetricCatalogue.Named(shown).Called}.")];
+        if (result.Decides is []) return [Prose.Say($"No run measured {result.Labelled(shown).Called}.")];
         return [Digits.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
 

@@ -48,7 +48,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             DecisionOutcome.Winner => Winners(),
             DecisionOutcome.TradeOff => $"there is a trade-off between {Named(decision.At(SetPlace.Unbeaten))}",
             DecisionOutcome.Equivalent => $"{Named(decision.At(SetPlace.Unbeaten))} are equivalent in "
-                + Joined(level.Result.PrimaryMetrics.Select(name => MetricCatalogue.Named(name).Called), "and"),
+                + Joined(level.Result.PrimaryMetrics.Select(name => result.Labelled(name).Called), "and"),
             DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
                 $"no set wins, as {Named([gain.Set])} has a lower latency on a slower network",
@@ -72,7 +72,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             string[] worse = [.. level.Result.Drawbacks
                 .Where(one => one.Contrast.Set == only && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
-                .Select(one => ContrastText.Called(one.Contrast)).Distinct()];
+                .Select(one => result.Labelled(one.Contrast.Metric).Called).Distinct()];
             bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)

@@ -107,7 +107,7 @@ internal static class DecisionText
         return (differing.Length == 0
             ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."
             : $"The sets differ in {(differing is [_] ? "" : "several metrics, most in ")}"
-                + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
+                + $"{result.Labelled(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 
     /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>

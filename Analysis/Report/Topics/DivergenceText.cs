@@ -207,7 +207,7 @@ public static class DivergenceText
 
     /// <summary>What the diverged nodes of some arms are counted in.</summary>
     internal static string Per(DivergenceResult result, DivergenceArm[] arms) =>
-        (arms.Any(arm => arm.Runs > 1) ? " per upgrade" : "") + PeriodText.Over(result, arms);
+        (arms.Any(arm => arm.Runs > 1) ? $" per {result.CountedPer}" : "") + PeriodText.Over(result, arms);
 
     /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
     internal static string Qualified(DivergenceArm arm) =>

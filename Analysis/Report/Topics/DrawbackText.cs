@@ -20,7 +20,7 @@ internal static class DrawbackText
     private static Prose Line(ScenarioResult result, Drawback drawback, string sets)
     {
         Contrast contrast = drawback.Contrast;
-        Digits amounts = new(contrast);
+        Digits names = new(result.Labelled(contrast.Metric), []);
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {sets}: ";
         string where = Digits.Under(contrast, result);
@@ -29,12 +29,12 @@ internal static class DrawbackText
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
-            return Say($"{start}rare runs make {amounts.Called} "
+            return Say($"{start}rare runs make {names.Called} "
                 + $"{new Digits(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
                 + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");
         }
 
-        return Say($"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
+        return Say($"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
             + ContrastText.Gap(contrast)
             + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
                 : contrast.Verdict is Claim.Incomplete ? "; censored)."

@@ -53,7 +53,7 @@ internal static class ExpectationText
     {
         IReadOnlyList<ExpectationResult> all = result.Expectations;
         if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
-        string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => MetricCatalogue.Named(one.Metric).Called)
+        string[] missed = [.. all.Where(one => one.Missed > 0).Select(one => result.Labelled(one.Metric).Called)
             .Distinct()];
         int held = all.Count(one => one.Runs > 0);
         string others = all.All(one => one.IsPlain) ? "sets" : "sets or conditions";
@@ -96,15 +96,15 @@ internal static class ExpectationText
     /// <summary>The expectations on one metric, for instance <c>epoch end error is within 1 s</c>.</summary>
     private static string Clause(ScenarioResult result, ExpectationResult[] same)
     {
-        MetricDefinition metric = MetricCatalogue.Named(same[0].Metric);
-        string subject = Digits.SubjectOf(metric);
+        MetricDefinition metric = MetricCatalogue.Named(same[0].Metric), labelled = result.Labelled(metric.Name);
+        string subject = Digits.SubjectOf(labelled);
         bool isPlural = Digits.IsPlural(metric);
         bool isOfWindow = metric.IsOfWindow && metric != WindowMetrics.Downtime && metric != WindowMetrics.Actions
             && !new Limit(metric, same[0].Min, same[0].Max).CoversWholeRun();
         if (isPlural && same is [{ Max: 0, Min: null or 0 } none])
-            return $"there are no {metric.Called}{(isOfWindow ? " in the divergence window" : "")}{With(none)}";
+            return $"there are no {labelled.Called}{(isOfWindow ? " in the divergence window" : "")}{With(none)}";
         bool isCount = isPlural && metric.Unit is not ("s" or "share" or "1/s" or "per 1000");
-        return $"{(isCount ? $"the number of {metric.Called} is" : subject)} "
+        return $"{(isCount ? $"the number of {labelled.Called} is" : subject)} "
             + Joined(same.Select(one => Bounds(one) + With(one)), "and");
 
         // Write "within a..b", since a plain range would read as the measured one.

@@ -38,7 +38,8 @@ internal static class InconclusiveText
 
         Contrast told = open.FirstOrDefault(one => one.IsOpenOffZero, largest);
         string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
-        return $"{told.Set} and {told.Reference} {gap} the {MarginOf(told)} margin in {Called(told)}"
+        return $"{told.Set} and {told.Reference} {gap} the {MarginOf(told)} margin in "
+            + result.Labelled(told.Metric).Called
             + $"{Digits.Under(told, result)}; {Seeds(told.SeedsNeeded, told.Pairs)}.";
     }
 

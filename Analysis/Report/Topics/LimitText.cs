@@ -57,7 +57,7 @@ internal static class LimitText
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
         if (Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
-        return $"limit on {MetricCatalogue.Named(limit.Metric).Called}{Digits.Under(limit.Condition, result)}";
+        return $"limit on {result.Labelled(limit.Metric).Called}{Digits.Under(limit.Condition, result)}";
     }
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>

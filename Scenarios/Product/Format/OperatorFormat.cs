@@ -176,10 +176,10 @@ public static class RecoveryFormat
             ("clear-fork-evidence", ("clear-fork-evidence", Remedy.ClearForkEvidence, Role.Consensus)),
             ("emergency-sealing", ("emergency-sealing", Remedy.EmergencySealing, Role.Consensus)),
         ]),
-        "install: nodes with a different image restart with this one. roll-back: execution nodes that failed or get a "
-        + "new image load their state, and re-execute the blocks for which their own result is not sealed. "
-        + "verify-again: verification nodes "
-        + "re-verify their chunks of unsealed results. clear-fork-evidence: consensus nodes restart without their "
+        "install: nodes with a different image restart with this one. roll-back: execution nodes that failed, "
+        + "contradict a seal or have unsealed results of another image load their state, and re-execute the blocks for "
+        + "which their own result is not sealed. verify-again: verification nodes re-verify their chunks of unsealed "
+        + "results, with no limit on chunk workers. clear-fork-evidence: consensus nodes restart without their "
         + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
         + "approvals.", true);
 

@@ -35,7 +35,7 @@ public static class UpgradeFormat
         new ListShape<WrittenRelease>("a list of releases", new Section<WrittenRelease>("a release", [Image, At],
             at => new WrittenRelease(at.Get(Image), at.Node(At)!.At, SimTime.Zero + at.Get(At))), 0, 1_000),
         "When images are released. A node that exits as outdated gets the newest release at that time, skipping any in "
-        + "between.");
+        + "between, unless an image staged on its disk meets the requirement that stopped it.");
 
     private static readonly Field<IReadOnlyList<WrittenRollout>> Rollouts = new("rollouts", Applies.Always,
         new ListShape<WrittenRollout>("a list of rollouts", RolloutFormat.Section, 0, 1_000),
