@@ -116,6 +116,35 @@ public sealed class ExecutionRestartTests
         Assert.That(((ExecutionDisk)node.Engine.Saved!).Blocks, Has.Count.LessThanOrEqualTo(6));
     }
 
+    [TestCase(40, 100UL, 39UL)]
+    [TestCase(10, 100UL, 10UL)]
+    [TestCase(10, 3UL, 36UL)]
+    public void The_database_is_read_in_place_and_agrees_with_a_rollback(int agreed, ulong served, ulong matching)
+    {
+        Driven node = Node(new ExecutionSpec { ServedHeights = served });
+        Block tip = Root;
+        Seal[] seals = [];
+        for (int height = 1; height <= 40; height++)
+        {
+            tip = On(tip, Payload(tip, null, null, seals));
+            ExecutionResult own = node.Certify(tip).FinishAll().Finalize(tip).Said<Notice.Executed>().Last().Result;
+            seals = [new Seal(own.BlockId, own.Height, height <= agreed ? own : own with { Id = new(~own.Id.Value) })];
+        }
+
+        OpenDatabase open = ((ExecutionEngine)node.Engine).Database;
+        Assert.That(Read(open), Is.EqualTo((40UL, matching, agreed < 40)));
+        Assert.That(Read(open.Copy()), Is.EqualTo(Read(open)));
+        Assert.That(Read((ExecutionDisk)open.Mended(Remedy.RollBack)), Is.EqualTo((matching, matching, false)));
+
+        OpenDatabase unread = ((ExecutionEngine)node.Engine).Database;
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        _ = Read(unread);
+        Assert.That(GC.GetAllocatedBytesForCurrentThread() - before, Is.Zero);
+
+        static (ulong, ulong, bool) Read(IExecutionDatabase database) =>
+            (database.LastExecuted.Value, database.LastMatching.Value, database.ContradictsSeal);
+    }
+
     private static ExecutionResult Honest(Block[] chain) =>
         Node().Certify(chain).FinishAll().Said<Notice.Executed>().First().Result;
 

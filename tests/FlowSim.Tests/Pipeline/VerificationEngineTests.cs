@@ -165,6 +165,23 @@ public sealed class VerificationEngineTests
         Assert.That(third.SentOf<Message.Pipeline.Approval>().Count(), Is.EqualTo(1));
     }
 
+    [Test]
+    public void A_restart_repeats_the_chunks_after_the_oldest_unfinished_one()
+    {
+        Block large = With(Root, 12);
+        ExecutionResult result = Executed([large]).Single();
+        Driven first = Verifier(Busy).Finalize(large, Bringing(large, [8], result)).PassTo(SimTime.FromSeconds(1));
+        int[] chunks = [.. first.SentOf<Message.Pipeline.ChunkDataRequest>().Select(s => s.Message.Chunk).Distinct()];
+        Assert.That(chunks, Has.Length.GreaterThan(2));
+        foreach (int chunk in chunks.Except([chunks[1]]))
+            first.Hear(new Message.Pipeline.ChunkDataResponse(result.Id, chunk, 1, 0)).FinishAll();
+
+        Driven second = Verifier(Busy, written: first.Engine.Saved).Serve();
+        Assert.That(second.Said<Notice.Approved>().Select(one => one.Approval.Chunk), Is.EquivalentTo(chunks[1..]));
+        Assert.That(((VerificationDisk)second.Engine.Saved!).Files.Single().Approvals.Select(one => one.Chunk),
+            Is.EquivalentTo(chunks), "each approval is stored once");
+    }
+
     /// <summary>The first verifier with a chunk of the first block.</summary>
     private static NodeId Busy => Assignments.Of(First.Id, Result)[0][0];
 }
