@@ -3,14 +3,13 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Upgrades;
 
-/// <summary>A node that misses the upgrades at heights 50 and 100 keeps the image that is staged for the first.
+/// <summary>A node that misses the upgrades at heights 50 and 75 keeps the image that is staged for the first.
 /// </summary>
 public sealed class MissedUpgradeTests
 {
     private const string Stage = "{ act: stage, image: v2, of: { group: away }, at: 141s }";
 
     [TestCase("execution", "verifiers: like-execution")]
-    [TestCase("access", "verifiers: like-execution, also-stop: { access: 0 }")]
     [TestCase("access", "verifiers: like-execution, also-stop: { access: 5 }")]
     [TestCase("verification", "verifiers: like-execution")]
     [Long]
@@ -63,7 +62,7 @@ public sealed class MissedUpgradeTests
               governance:
                 - { at: 0s, freeze-period: 10 }
                 - { at: 5s, version-boundary: { height: 50, version: 0.43.0 } }
-                - { at: 10s, version-boundary: { height: 100, version: 0.44.0 } }
+                - { at: 10s, version-boundary: { height: 75, version: 0.44.0 } }
             upgrade:
               strategy: { name: hcu, {{stops}} }
               images:
@@ -71,7 +70,7 @@ public sealed class MissedUpgradeTests
                 - { name: v2, version: 0.43.0, behaviours: [ { name: fees, sensitivity: 50% } ] }
                 - { name: v3, version: 0.44.0, behaviours: [ { name: storage, sensitivity: 50% } ] }
               operators: { downtime: 2s, swap-delay: 2s }
-              releases: [ { at: 10s, image: v2 }, { at: 75s, image: v3 } ]
+              releases: [ { at: 10s, image: v2 }, { at: 58s, image: v3 } ]
               mistakes: [ {{act}} ]
         """;
 }

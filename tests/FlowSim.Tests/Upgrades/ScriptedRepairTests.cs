@@ -67,9 +67,10 @@ public sealed class ScriptedRepairTests
     {
         const string Copy = ", mistakes: [ { act: clone-database, of: { nodes: [execution-005] }, "
             + "from: execution-001, at: 40s } ]";
-        List<TraceEvent> run = Run(Upgrade("chance: 1",
+        List<TraceEvent> run = Run("duration: 2m", Upgrade("chance: 1",
             "{ image: new, from: 20s, of: { nodes: [execution-001, execution-002, execution-003, execution-004] } }",
             Script(GuideSteps(gap: 0)) + Copy));
+        Assert.That(run.Who<Notice.Diverged>(), Is.Empty, "no failure gives the node away");
         Assert.That(RolledBack(run), Does.Contain(run.Who<Notice.Cloned>().Single()));
     }
 
