@@ -25,8 +25,8 @@ internal sealed class RollBackDiagnosis(OperatorContext context, NodeLogs logs)
         // Only the seals that the node knows count. If it lags, it may yet contradict the others, and a script, unlike
         // the runbook, does not come back to it.
         Height confirmed = database.LastMatching;
-        Height[] foreign = [logs[node].LastWith(other => other != image), logs[node].Restored];
-        return Array.Exists(foreign, height => height > confirmed && !IsTooNew(image, height));
+        if (IsTooNew(image, confirmed.Next)) return false;
+        return logs[node].LastWith(other => other != image) > confirmed || logs[node].Restored > confirmed;
     }
 
     /// <summary>Whether an HCU announces an image only for later blocks, so that re-executing a height with it would

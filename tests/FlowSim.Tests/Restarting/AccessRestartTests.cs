@@ -38,14 +38,24 @@ public sealed class AccessRestartTests
     }
 
     [Test]
-    public void A_node_that_missed_the_receipts_finds_them_in_blocks_while_sealing_stalls()
+    public void A_node_that_missed_the_receipts_finds_them_in_blocks_while_sealing_stalls(
+        [Values("", ", loses: everything")] string loss)
     {
         RestartedNetwork run = new(RestartedNetwork.Usual, "seeds: [1], duration: 70s",
-            $"faults: [{Crash("{ role: verification }", 15, 69)}, {Crash("{ role: access }", 20, 35)}]");
+            $"faults: [{Crash("{ role: verification }", 15, 69)}, {Crash("{ role: access }" + loss, 20, 35)}]");
         Assert.That(Told(TransactionStatus.Executed, 69), Is.SupersetOf(Told(TransactionStatus.Finalized, 60)));
 
         IEnumerable<TransactionId> Told(TransactionStatus status, int by) => run.Heard<Notice.StatusChanged>()
             .Where(one => one.Notice.Status == status && one.At < by).Select(one => one.Notice.TransactionId);
+    }
+
+    [Test]
+    public void The_first_transactions_after_a_spork_are_sealed()
+    {
+        RestartedNetwork run = new(RestartedNetwork.Usual, "seeds: [1], duration: 130s", Describe("spork", 20));
+        TransactionId[] first = [.. run.Heard<Notice.Submitted>().Where(one => one.At is > 45 and < 70)
+            .Select(one => one.Notice.Transaction.Id)];
+        Assert.That(first, Is.Not.Empty.And.SubsetOf(run.SealedOnChain(130)));
     }
 
     [Test]

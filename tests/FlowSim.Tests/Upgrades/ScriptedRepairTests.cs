@@ -75,13 +75,14 @@ public sealed class ScriptedRepairTests
     }
 
     /// <summary>Verifiers upgrade early, so the last old blocks are unsealed when execution nodes upgrade.</summary>
-    [Test, Long]
-    public void Blocks_before_an_hcu_are_not_executed_again_by_the_new_rules()
+    [TestCase(""), Long]
+    [TestCase(", mistakes: [ { act: restore-backup, of: { role: execution }, backup: 110s, at: 112s } ]")]
+    public void Blocks_before_an_hcu_are_not_executed_again_by_the_new_rules(string mistakes)
     {
         OperatorWorld run = new("strategy: { name: hcu }, images: [ { name: old, version: 0.41.0 }, "
             + "{ name: new, version: 0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ] } ], "
             + "releases: [ { image: new, at: 0s } ], rollouts: [ { image: new, of: { role: verification }, from: 70s } "
-            + $"], operators: {{ {Operators} }}, recovery: {Script(RollBack)}", 180, OperatorWorld.Boundary);
+            + $"], operators: {{ {Operators} }}, recovery: {Script(RollBack)}{mistakes}", 180, OperatorWorld.Boundary);
         Assert.That(run.Skipped, Is.EqualTo(Enumerable.Repeat(SkipReason.NothingToRollBack, 4)));
     }
 
