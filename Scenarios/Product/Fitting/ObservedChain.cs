@@ -45,6 +45,8 @@ internal sealed class ObservedChain
         bool IsRounded(double step) => Array.TrueForAll(all, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
         IsCoarse = all.Length > 2 && IsRounded(all.Length > Rhythm.Fewest ? 0.1 : 1);
+        all = LimitedTimestamps.Restored(all);
+        for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
         if (IsCoarse)
             ignored.Add((IgnoredAs.TooCoarse, "all block intervals: the times are rounded to seconds or tenths, which "
                 + "gives only the view time; export them with milliseconds"));
@@ -65,7 +67,7 @@ internal sealed class ObservedChain
     public IReadOnlyList<string> NotesOfFiles { get; }
 
     /// <summary>All blocks by height. Timestamps affected by clock skew are interpolated from their
-    /// neighbours.</summary>
+    /// neighbours, and those that lag after a long halt are restored.</summary>
     public IReadOnlyList<Header> Blocks { get; }
 
     /// <summary>The number of blocks with usable timestamps.</summary>
