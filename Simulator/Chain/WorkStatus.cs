@@ -1,0 +1,34 @@
+namespace FlowSim.Chain;
+
+/// <summary>What an observer may ask of a running execution node. Asking changes nothing.</summary>
+internal interface IExecutorStatus
+{
+    /// <summary>Whether it still loads its state, and so executes and serves nothing.</summary>
+    bool IsLoading { get; }
+
+    /// <summary>The lowest finalized block that it has yet to execute; null for none.</summary>
+    Block? NextBlock { get; }
+
+    bool HasCollection(CollectionId collection);
+
+    /// <summary>The result in its database; null for none.</summary>
+    ExecutionResult? ResultOf(BlockId block);
+}
+
+/// <summary>What an observer may ask of a running verification node. Asking changes nothing.</summary>
+internal interface IVerifierStatus
+{
+    ChunkStatus StatusOf(ResultId result, int chunk);
+}
+
+/// <summary>Where a chunk is at a verification node.</summary>
+internal enum ChunkStatus : byte
+{
+    /// <summary>The node has no job and no approval for it.</summary>
+    None,
+    AwaitsWorker,
+    AwaitsData,
+    Verifying,
+    Withheld,
+    Approved,
+}
