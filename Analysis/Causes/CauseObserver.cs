@@ -16,22 +16,25 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
     private const int MostKept = 8;
 
-    /// <summary>It keeps this many if they last a minute, so that each stall in its health has a cause.</summary>
+    /// <summary>It keeps this many if they last 30 s, so that each stall in its health has a cause.</summary>
     public const int MostOutages = 16;
 
-    private readonly List<Disruption> found = [];
+    private readonly List<Disruption> found = [], unexecuted = [];
     private readonly RepairStops repairs = new();
     private readonly NodeDirectory directory;
     private readonly NodeConditions nodes;
     private readonly EpochObstacles epochs;
     private readonly FinalityObstacles finality;
+    private readonly UnsealedWork work;
+    private readonly WorkerConditions workers;
     private readonly SealingObstacles seals;
     private readonly CollectionObstacles collections;
     private readonly ClusterStalls? clusters;
     private readonly ThrottleStalls throttle;
     private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalization;
-    private readonly StallTracker? sealing;
+    private readonly StallTracker? sealing, execution;
+    private Height executedHeight;
     private Disruption[]? kept;
     private SimTime due;
 
@@ -41,7 +44,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         Course = new CourseRecorder(directory);
         epochs = new EpochObstacles(spec, nodes, found);
         finality = new FinalityObstacles(directory, nodes, epochs, Course);
-        seals = new SealingObstacles(spec, nodes);
+        work = new UnsealedWork(nodes);
+        workers = new WorkerConditions(spec, nodes, work, Course);
+        seals = new SealingObstacles(spec, nodes, work, workers, finality);
         collections = new CollectionObstacles(spec, nodes, finality, found);
         throttle = new ThrottleStalls(finality, found);
         finalization = new StallTracker(Progression.Finalization, FinalityObstacle, found);
@@ -49,6 +54,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         backlog = new ExecutionBacklog(finality, found);
         sealing = new StallTracker(Progression.Sealing, SealingObstacle, found);
+        execution = new StallTracker(Progression.Execution, ExecutionObstacle, unexecuted);
     }
 
     public CourseRecorder Course { get; }
@@ -68,19 +74,18 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             case Notice.Finalized { Block: var block }:
                 Course.Reached(entry.Node.Index, block.Height, entry.At);
                 if (block.Height > finality.Final.Height) Finalized(block, entry.At);
-                else if (block.Height <= seals.Sealed) seals.CaughtUpFurther(entry.Node.Index, entry.At);
                 break;
             case Notice.EnteredView entered:
                 if (entered.View > finality.View) Course.Entered(entered.View, entry.At);
                 finality.Enter(entered, entry.At);
                 break;
             case Notice.Approved approved:
-                seals.Worked(entry.Node.Index, approved.Approval.BlockId, approved);
+                seals.Worked(entry.Node.Index, approved.Approval.BlockId, approved, entry.At);
                 break;
             case Notice.Executed executed:
                 Course.Executed(entry.Node.Index, executed.Result.Height, entry.At);
-                seals.Executed(entry.Node.Index, executed);
-                seals.CaughtUpFurther(entry.Node.Index, entry.At);
+                seals.Worked(entry.Node.Index, executed.Result.BlockId, executed, entry.At);
+                if (executed.Result.Height > executedHeight) Executed(executed.Result.Height, entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
                 Course.On(entry.Node.Index, entry.Notice, entry.At);
@@ -98,6 +103,10 @@ internal sealed class CauseObserver : IMeter, IStageProbe
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock) => throttle.Collected(clusterBlock, at);
 
+    public void Started(NodeId executor, IExecutorStatus status) => workers.Executors[executor.Index] = status;
+
+    public void Started(NodeId verifier, IVerifierStatus status) => workers.Verifiers[verifier.Index] = status;
+
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
     }
@@ -107,21 +116,30 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     {
         if (kept is not null) return kept;
         SampleUntil(end);
-        finalization.End(end, isHalted);
-        sealing?.End(end, isHalted: false);
+        finalization.End(end, isHalted, nodes);
+        sealing?.End(end, isHalted: false, nodes);
+        execution?.End(end, isHalted: false, nodes);
         collections.End(end);
         clusters?.End(end);
         throttle.End(end, null);
         backlog?.End(end, null);
         epochs.End(end);
         return kept = [.. found.GroupBy(one => one.Of).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
-            .OrderBy(one => one.During.From)];
+            .OrderBy(one => one.During.From).Select(WithExecution)];
+    }
+
+    private Disruption WithExecution(Disruption stall)
+    {
+        if (!stall.IsStall) return stall;
+        Disruption[] others = [.. Longest(unexecuted.Where(one =>
+            one.During.Overlaps(stall.During) && one.Obstacle.Cause != stall.Obstacle.Cause))];
+        return others is [] ? stall : stall with { OfExecution = others };
     }
 
     private static IEnumerable<Disruption> Longest(IEnumerable<Disruption> some)
     {
         return some.OrderByDescending(Length).Take(MostOutages)
-            .Where((one, rank) => rank < MostKept || Length(one) >= EndedOutages.Shortest);
+            .Where((one, rank) => rank < MostKept || Length(one) >= StallSamples.Aftermath);
 
         static SimDuration Length(Disruption one) => (one.During.Until ?? SimTime.Never) - one.During.From;
     }
@@ -134,15 +152,33 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         ? repairs.Attributed(seals.At(at, backlog!.Obstacle), sealing!.Since)
         : null;
 
+    private Obstacle? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } own
+        ? repairs.Attributed(own, execution!.Since)
+        : finalization.Latest;
+
+    private void Executed(Height height, SimTime at)
+    {
+        executedHeight = height;
+        execution?.Advance(at, finality.View);
+        Schedule();
+    }
+
     private bool IsWorking(int node, SimTime at) => nodes.Absence(node, at) is null
-        && (directory.Spec.Nodes[node].Role is not Role.Execution || seals.HasSealedResult(node));
+        && (directory.Spec.Nodes[node].Role is not Role.Execution || work.HasSealedResult(node));
 
     private void OnRare(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.StepTaken && IsWorking(node, at)) repairs.Add(directory.Spec.Nodes[node].Name, at);
+        if (notice is Notice.StepTaken or Notice.Mended or Notice.Sporked)
+        {
+            finalization.Repair();
+            sealing?.Repair();
+            execution?.Repair();
+        }
+
         directory.On(notice);
         Course.On(node, notice, at);
-        nodes.On(node, notice);
+        nodes.On(node, notice, at);
         epochs.On(node, notice, at);
         finality.On(node, notice, at);
         seals.On(node, notice, at);
@@ -153,7 +189,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
 
     private void Finalized(Block block, SimTime at)
     {
-        Height before = seals.Sealed;
+        Height before = work.Sealed;
         Course.Finalized(block, at);
         finality.Finalized(block);
         seals.Finalized(block, at);
@@ -162,7 +198,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         clusters?.FollowEpoch(at);
         backlog?.Finalized(Course.ExecutedHeight, at);
         finalization.Advance(at, finality.View);
-        if (seals.Sealed > before) sealing?.Advance(at, finality.View);
+        if (work.Sealed > before) sealing?.Advance(at, finality.View);
         Schedule();
     }
 
@@ -174,10 +210,11 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             if (due == finalization.Due) finalization.Sample(due);
             else if (due == collections.Due) collections.Sample(due);
             else if (due == clusters!.Due) clusters.Sample(due);
+            else if (due == execution!.Due) execution.Sample(due);
             else sealing!.Sample(due);
         }
     }
 
     private void Schedule() => due = SimTime.Min(SimTime.Min(finalization.Due, collections.Due),
-        SimTime.Min(clusters?.Due ?? SimTime.Never, sealing?.Due ?? SimTime.Never));
+        clusters is null ? SimTime.Never : SimTime.Min(clusters.Due, SimTime.Min(execution!.Due, sealing!.Due)));
 }

@@ -72,7 +72,7 @@ internal sealed class ClusterStalls
 
     public void End(SimTime at)
     {
-        foreach ((_, _, StallTracker stalls) in clusters) stalls.End(at, isHalted: false);
+        foreach ((_, _, StallTracker stalls) in clusters) stalls.End(at, isHalted: false, nodes);
     }
 
     private (ClusterId, ClusterObstacles, StallTracker) Watched(ClusterId id, int place)

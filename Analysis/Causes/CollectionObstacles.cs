@@ -133,15 +133,7 @@ internal sealed class CollectionObstacles(
     }
 
     private SortedDictionary<int, Involvement> Absent(IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
-    {
-        SortedDictionary<int, Involvement> absent = [];
-        foreach (NodeId node in some)
-        {
-            if (nodes.Absence(node.Index, at, peers) is { } why) absent.Add(node.Index, why);
-        }
-
-        return absent;
-    }
+        => NodeConditions.Involved(some.Select(node => node.Index), node => nodes.Absence(node, at, peers));
 
     private Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
         new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));

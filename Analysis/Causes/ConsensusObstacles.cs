@@ -13,6 +13,9 @@ internal abstract class ConsensusObstacles(
     private SimTime enteredAt;
     private SimDuration grownTimeout;
 
+    /// <summary>Whether a view has ended by a TC since the last finalization.</summary>
+    private bool hasTimedOut;
+
     /// <summary>The last view that was seen to wait for an unavailable leader.</summary>
     private View? leaderless;
 
@@ -33,7 +36,11 @@ internal abstract class ConsensusObstacles(
     public void Enter(Notice.EnteredView entered, SimTime at)
     {
         if (entered.View > View && entered.ByTc)
+        {
+            hasTimedOut = true;
             shortTimeouts.TimedOut(View, timeout, at, [ReadyLeaderOf(View, at), ReadyLeaderOf(View.Next, at)]);
+        }
+
         if (entered.View > View) (View, enteredAt, timeout) = (entered.View, at, entered.Timeout);
         else if (entered.Timeout > timeout && entered.View == View) timeout = entered.Timeout;
     }
@@ -54,7 +61,7 @@ internal abstract class ConsensusObstacles(
     /// <summary>Forgets the evidence, as a block was finalized.</summary>
     protected void Advance()
     {
-        (IsOversized, grownTimeout) = (false, SimDuration.Zero);
+        (IsOversized, hasTimedOut, grownTimeout) = (false, false, SimDuration.Zero);
         Dissenters.Clear();
         failedLeaders.Clear();
         shortTimeouts.Clear();
@@ -82,7 +89,18 @@ internal abstract class ConsensusObstacles(
         var unready = nodes.Missing(committee, at, node => Unreadiness(node, at));
         if (!NodeConditions.HasQuorum(committee, unready.Keys)) return Of(LostQuorum, unready);
         if (Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at)) return Of(StallCause.ShortTimeout, []);
-        return OfLeaders(at, unready) ?? Of(StallCause.NotIdentified, []);
+        return OfLeaders(at, unready) ?? FailingViews(committee, at);
+    }
+
+    /// <summary>What the views show if no node is to blame, with the faults that disturb the members.</summary>
+    private Obstacle FailingViews(Committee committee, SimTime at)
+    {
+        int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
+        FaultKinds faults = ActiveFaults.Around(spec, at, members, spec.Nodes[members[0]].Role, Role.Consensus);
+        if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains))) faults |= FaultKinds.ByzantineNodes;
+        // On a bad network, even the timeout objects may not arrive to form a TC.
+        StallCause cause = hasTimedOut || at > enteredAt + timeout ? StallCause.TimedOutViews : StallCause.LongViews;
+        return Of(cause, []) with { Faults = faults };
     }
 
     private Involvement? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);

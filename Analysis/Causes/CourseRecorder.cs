@@ -43,9 +43,6 @@ internal sealed class CourseRecorder
     /// <inheritdoc cref="RunCourse.Executed"/>
     public long ExecutedHeight => course.Executed.Last;
 
-    /// <summary>Whether a node has yet to finalize the highest block that another one did.</summary>
-    public bool Trails(int node) => nodes[node].Finalized < course.Finalized.Last;
-
     public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
 
     public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(course) : null;

@@ -40,7 +40,7 @@ internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption>
         {
             // The gaps between the seals of slow blocks are no stalls of their own.
             found.RemoveAll(one => one is { Of: Progression.Sealing, During.Until: { } end } && end > from
-                && one.Obstacle.Cause is StallCause.SlowExecution or StallCause.NotIdentified
+                && (one.Obstacle.Cause is StallCause.SlowExecution || one.Obstacle.Cause.Has(CauseTrait.Residual))
                 && end - one.During.From < EndedOutages.Shortest);
             found.Add(growing with { During = new Outage(from, until), Held = at - from });
         }

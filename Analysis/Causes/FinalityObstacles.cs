@@ -11,7 +11,8 @@ internal sealed class FinalityObstacles(
     : ConsensusObstacles(directory.Spec, nodes, ShortTimeouts.OfMainChain(directory.Spec), directory.FirstView,
         directory.Spec.Parameters.Pacemaker.MinTimeout)
 {
-    private readonly Dictionary<int, SimTime> restarts = [];
+    /// <summary>The network's finalized height at each node's last restart.</summary>
+    private readonly Dictionary<int, Height> restarts = [];
 
     /// <summary>The highest block that any node finalized.</summary>
     public Block Final { get; private set; } = directory.Root;
@@ -36,7 +37,7 @@ internal sealed class FinalityObstacles(
                 Dissenters[node] = Involvement.RejectsProposals;
                 break;
             case Notice.Started started:
-                if (started.IsRestart) restarts[node] = at;
+                if (started.IsRestart) restarts[node] = Final.Height;
                 Started(node, started.IsRestart, at);
                 break;
             case Notice.Oversized { Kind: MessageKind.Proposal }:
@@ -63,9 +64,7 @@ internal sealed class FinalityObstacles(
 
     /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
     protected override Involvement? Lag(int node, SimTime at) =>
-        restarts.TryGetValue(node, out SimTime since) && at - since <= NodeConditions.StartUp && course.Trails(node)
-            ? Involvement.CatchingUp
-            : null;
+        restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? Involvement.CatchingUp : null;
 
     protected override NodeId? LeaderOf(View view) => directory.LeaderOf(view);
 

@@ -8,9 +8,7 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Tracks which nodes are unavailable, and why.</summary>
 internal sealed class NodeConditions(RunSpec spec)
 {
-    /// <summary>How long a restart explains that a node shows no progress, apart from loading its state.</summary>
-    public static readonly SimDuration StartUp = SimDuration.FromSeconds(60);
-
+    private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
     private readonly bool[] isUp = new bool[spec.Nodes.Count];
     private readonly NodeFault[] pauses = [.. spec.NodeFaults.Where(fault => fault.Effect.IsFrozen)];
     private readonly string?[] images = new string?[spec.Nodes.Count];
@@ -18,12 +16,12 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
     private readonly Involvement?[] reasons = new Involvement?[spec.Nodes.Count];
 
-    public void On(int node, Notice notice)
+    public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)
         {
             case Notice.Started:
-                (isUp[node], reasons[node]) = (true, null);
+                (isUp[node], reasons[node], starts[node]) = (true, null, at);
                 break;
             case Notice.Stopped:
                 isUp[node] = false;
@@ -68,6 +66,36 @@ internal sealed class NodeConditions(RunSpec spec)
         int centre = present.MinBy(one => WeightOf(of, present.Where(other => AreCut(cuts, one, other))));
         foreach (int node in present.Where(other => AreCut(cuts, centre, other))) missing.Add(node, Involvement.CutOff);
         return missing;
+    }
+
+    /// <summary>Those of some nodes that have a part in an obstacle.</summary>
+    public static SortedDictionary<int, Involvement> Involved(IEnumerable<int> some, Func<int, Involvement?> partOf)
+    {
+        SortedDictionary<int, Involvement> involved = [];
+        foreach (int node in some)
+        {
+            if (partOf(node) is { } how) involved[node] = how;
+        }
+
+        return involved;
+    }
+
+    /// <summary>When a node's latest process started.</summary>
+    public SimTime StartOf(int node) => starts[node];
+
+    public bool AreCut(int one, int other, SimTime at) => AreCut(CutsAt(at), one, other);
+
+    /// <summary>Whether a node that an earlier obstacle named as absent has returned.</summary>
+    public bool IsBack(InvolvedNode named, SimTime at)
+    {
+        int node = spec.Nodes.Index().First(one => one.Item.Name == named.Name).Index;
+        return named.How switch
+        {
+            Involvement.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
+            Involvement.Outdated => images[node] != named.Image,
+            Involvement.Offline or Involvement.Paused => Absence(node, at) is null,
+            _ => named.IsRestarting && Absence(node, at) is null,
+        };
     }
 
     public static bool HasQuorum(Committee of, IEnumerable<int> without) =>

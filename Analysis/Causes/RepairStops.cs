@@ -20,8 +20,7 @@ internal sealed class RepairStops
     {
         bool lacksNodes = obstacle.Cause is StallCause.TooFewExecutionNodes or StallCause.UnavailableVerifiers
             or StallCause.MissingChunkData or StallCause.LostQuorum or StallCause.MissingBeaconKeys;
-        bool lacksStoppedNode = obstacle.Nodes.Any(node =>
-            node.How is Involvement.StoppedByOperator or Involvement.CatchingUp && WasStopped(node.Name, since));
+        bool lacksStoppedNode = obstacle.Nodes.Any(node => node.IsRestarting && WasStopped(node.Name, since));
         return lacksNodes && lacksStoppedNode ? obstacle with { Cause = StallCause.Repair } : obstacle;
     }
 

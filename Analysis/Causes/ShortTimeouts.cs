@@ -24,7 +24,8 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     /// <summary>The faults that may delay or drop the messages of a node that is up.</summary>
     private readonly Window[] faults =
     [
-        .. spec.LinkFaults.Select(fault => fault.During),
+        .. spec.LinkFaults.Where(fault => fault.Receivers.Members.ToArray().Any(isMember))
+            .Select(fault => fault.During),
         .. spec.NodeFaults
             .Where(fault => !(fault.Effect.KeepsAway && fault.During.Until == SimTime.Never)
                 && fault.Nodes.Members.ToArray().Any(isMember))

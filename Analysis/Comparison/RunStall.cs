@@ -41,7 +41,14 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public Disruption? Disruption { get; init; }
 
     /// <summary>Null if nothing was identified or stored.</summary>
-    public Obstacle? Cause => Disruption?.Obstacle;
+    public Obstacle? Cause => (OfExecution ?? Disruption)?.Obstacle;
+
+    /// <summary>Execution may stop for a reason of its own while sealing waits for an earlier block.</summary>
+    private Disruption? OfExecution => Stage is Progression.Execution
+        ? Disruption?.OfExecution?.FirstOrDefault(one => one.During.From <= Middle && !(one.During.Until < Middle))
+        : null;
+
+    private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);
 
     /// <summary>Its disruption, unless that belongs to another stage.</summary>
     public Disruption? OwnDisruption => Disruption?.Of == Stage ? Disruption : null;

@@ -16,6 +16,7 @@ internal enum Progression : byte
 /// <summary>Why progress stopped. Run records and result.json store the name.</summary>
 internal enum StallCause : byte
 {
+    /// <summary>The record has no cause for the stall.</summary>
     NotIdentified,
 
     /// <summary>A chunk lacks approvals, and verifiers that could have supplied them reported a chunk fault.</summary>
@@ -128,6 +129,40 @@ internal enum StallCause : byte
 
     /// <summary>The consensus nodes' pools evict guarantees.</summary>
     FullGuaranteePool,
+
+    /// <summary>Enough execution nodes are available, but too few have executed the block.</summary>
+    NotExecuted,
+
+    /// <summary>Enough execution nodes agree, but finalized blocks hold too few of their receipts.</summary>
+    ReceiptsNotIncluded,
+
+    /// <summary>Enough verifiers are available, but too few have approved a chunk.</summary>
+    NotVerified,
+
+    /// <summary>The leaders restarted after the approvals were published, or were cut off then.</summary>
+    LostApprovals,
+
+    /// <summary>Every chunk is approved, but no finalized block holds the seal.</summary>
+    SealNotIncluded,
+
+    /// <summary>Views time out although their leaders and a quorum are available.</summary>
+    TimedOutViews,
+
+    /// <summary>No view has timed out since the last finalization.</summary>
+    LongViews,
+}
+
+/// <summary>The kinds of a scenario's faults that disturb running nodes. Run records store the names.</summary>
+[Flags]
+internal enum FaultKinds : byte
+{
+    None = 0,
+    PacketLoss = 1,
+    MessageLoss = 2,
+    SlowLinks = 4,
+    Partition = 8,
+    SlowNodes = 16,
+    ByzantineNodes = 32,
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>
@@ -163,11 +198,27 @@ internal enum Involvement : byte
 
     /// <summary>A collection node runs, but lacks blocks of its cluster, and so can neither propose nor vote.</summary>
     BehindCluster,
+
+    /// <summary>A former member is no longer in the identity table.</summary>
+    Departed,
+
+    LoadingState,
+    AwaitsCollection,
+    NoFreeWorker,
+    AwaitsChunkData,
+    VerifiesChunk,
+    WithholdsApproval,
+    LacksApprovals,
 }
 
 /// <summary>A node's part in a disruption.</summary>
 /// <param name="Image">The image that it ran; null in a run without an upgrade.</param>
-internal readonly record struct InvolvedNode(string Name, Involvement How, string? Image);
+internal readonly record struct InvolvedNode(string Name, Involvement How, string? Image)
+{
+    /// <summary>Whether it is between an operator's stop and its return to work.</summary>
+    public bool IsRestarting =>
+        How is Involvement.StoppedByOperator or Involvement.LoadingState or Involvement.CatchingUp;
+}
 
 /// <summary>A condition that prevents progress, as the trace shows it.</summary>
 /// <param name="Height">The block concerned.</param>
@@ -178,6 +229,9 @@ internal sealed record Obstacle(StallCause Cause, ulong Height, IReadOnlyList<In
 
     /// <summary>The longest view timeout of a back-off; otherwise zero.</summary>
     public SimDuration Timeout { get; init; }
+
+    /// <summary>The faults that disturbed the waiting stage, if no node is to blame.</summary>
+    public FaultKinds Faults { get; init; }
 }
 
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
@@ -195,4 +249,7 @@ internal sealed record Disruption(Progression Of, Outage During, ulong View, Obs
 
     /// <summary>Whether operators diagnosed an outage during it, which a planned pause does not need.</summary>
     public bool WasDiagnosed { get; init; }
+
+    /// <summary>The stalls of execution during it that had another cause; null for none.</summary>
+    public IReadOnlyList<Disruption>? OfExecution { get; init; }
 }

@@ -25,6 +25,10 @@ internal enum CauseTrait : byte
 
     /// <summary>It keeps transactions from reaching any cluster's pool.</summary>
     TurnsClientsAway = 32,
+
+    /// <summary>It says where the chain waits while the nodes that it needs work. A short such wait is normal after any
+    /// other obstacle, and under load.</summary>
+    Residual = 64 | Vague,
 }
 
 /// <summary>What observers and reports know of a <see cref="StallCause"/>.</summary>
@@ -35,6 +39,13 @@ internal sealed record CauseRow(string Name, string? Reason, CauseTrait Traits =
 /// <summary>The table of the causes of stalls. Every list of causes is derived from it.</summary>
 internal static class StallCauses
 {
+    private static readonly (FaultKinds Kind, string Name)[] FaultNames =
+    [
+        (FaultKinds.PacketLoss, "packet loss"), (FaultKinds.MessageLoss, "message loss"),
+        (FaultKinds.SlowLinks, "slow links"), (FaultKinds.Partition, "a partition"),
+        (FaultKinds.SlowNodes, "slow nodes"), (FaultKinds.ByzantineNodes, "Byzantine nodes"),
+    ];
+
     private static readonly CauseRow[] Table =
         [.. Enum.GetValues<StallCause>().Select(cause => new Obstacle(cause, 0, []).Row())];
 
@@ -46,11 +57,19 @@ internal static class StallCauses
     public static CauseRow Row(this Obstacle found)
     {
         CauseRow row = RowOfCause(found);
+        if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, found.Faults);
         // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
         bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
             && found.Nodes.Any(node => node.How is Involvement.CrashedOnChunk);
         if (!isFromCrashes) return row;
         return row with { Name = $"{row.Name} after crashes", Reason = $"a bug crashed nodes and {row.Reason}" };
+    }
+
+    private static CauseRow WithFaults(CauseRow row, FaultKinds faults)
+    {
+        if (faults is FaultKinds.None) return row;
+        string names = string.Join(" and ", FaultNames.Where(one => faults.HasFlag(one.Kind)).Select(one => one.Name));
+        return row with { Name = $"{row.Name} with {names}", Reason = $"{row.Reason} in a network with {names}" };
     }
 
     private static CauseRow RowOfCause(Obstacle found)
@@ -59,7 +78,16 @@ internal static class StallCauses
         string chunk = Invariant($"chunk {found.Index} of {block}"), cluster = Invariant($"cluster {found.Index}");
         return found.Cause switch
         {
-            StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Vague),
+            StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Residual),
+            StallCause.NotExecuted => Waits("a wait for execution", $"{block} waited for execution"),
+            StallCause.ReceiptsNotIncluded =>
+                Waits("a wait for receipts", $"the receipts for {block} waited for inclusion in a block"),
+            StallCause.NotVerified => Waits("a wait for verification", $"{chunk} waited for verification"),
+            StallCause.LostApprovals => Waits("lost approvals", $"consensus nodes lost the approvals for {block}"),
+            StallCause.SealNotIncluded =>
+                Waits("a wait for the seal", $"{block} was approved but waited for a leader to seal it"),
+            StallCause.TimedOutViews => Waits("timed-out views", "views timed out"),
+            StallCause.LongViews => Waits("long views", "views were slow"),
             StallCause.RefusedChunk => new("a refused chunk", $"verifiers refused {chunk}",
                 CauseTrait.Accumulates | CauseTrait.BlocksSeal),
             StallCause.UnavailableVerifiers =>
@@ -68,6 +96,8 @@ internal static class StallCauses
                 $"a live change to 0 approvals made consensus nodes drop those that {block} still needed",
                 CauseTrait.BlocksSeal),
             StallCause.MissingChunkData => new("missing chunk data", $"no execution node could serve {chunk}"),
+            StallCause.MissingCollection when HaveAllLeft(found.Nodes) => new("a collection whose guarantors have left",
+                $"all guarantors of a collection of {block} had left the network"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
             StallCause.TooFewExecutionNodes =>
                 new("too few execution nodes", $"too few execution nodes could supply a result for {block}",
@@ -122,6 +152,11 @@ internal static class StallCauses
             StallCause.FullGuaranteePool => Full("guarantee pools", "guarantee-limit"),
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
+
+        static bool HaveAllLeft(IReadOnlyList<InvolvedNode> nodes) =>
+            nodes.Count > 0 && nodes.All(node => node.How is Involvement.Departed);
+
+        static CauseRow Waits(string name, string reason) => new(name, reason, CauseTrait.Residual);
 
         static CauseRow Full(string what, string limit) => new($"full {what} ({limit})", $"{what} were full ({limit})");
 

@@ -83,7 +83,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     private OperatorWait? Named(Disruption stall)
     {
         if (stall.Of is Progression.Epochs or Progression.Execution
-            || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)) return null;
+            || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)
+            || stall.Obstacle.Cause.Has(CauseTrait.Residual)) return null;
         // A lagging member might have caught up during the longer, real wait for another.
         if (stall.Obstacle.Nodes.Any(node => node.How is Involvement.BehindCluster)) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How

@@ -66,10 +66,13 @@ internal static class Overloads
     }
 
     /// <summary>Whether a disruption holds work up, and cannot itself be the effect of an overload.</summary>
-    private static bool IsIndependent(Disruption one) => one.Of is Progression.Finalization
-        || (one.Of, one.Obstacle.Cause) is (Progression.Collection, StallCause.NotIdentified)
-        || (one.Of is not Progression.Epochs && one.Obstacle.Cause is not (StallCause.NotIdentified
-            or StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions));
+    private static bool IsIndependent(Disruption one) => one.Of switch
+    {
+        Progression.Epochs => false,
+        Progression.Sealing when one.Obstacle.Cause.Has(CauseTrait.Residual) => false,
+        _ => one.Obstacle.Cause
+            is not (StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions),
+    };
 
     /// <summary>The earliest stage whose work a stall may delay.</summary>
     private static LoadedStage FirstHeldUp(Disruption stall) => stall.Obstacle.Cause switch

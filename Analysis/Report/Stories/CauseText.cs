@@ -43,7 +43,7 @@ internal static class CauseText
         Involvement.SealPoolFull => "have exited with too many candidate seals",
         Involvement.SawFork => "have exited on conflicting seals",
         Involvement.NoBeaconKey => "have no beacon key",
-        Involvement.DropsApprovals => "dropped approvals",
+        Involvement.DropsApprovals => "have dropped approvals",
         Involvement.CannotDecode => "cannot decode the message format",
         Involvement.RejectsProposals => "reject proposals",
         Involvement.WithholdsVotes => "withhold votes",
@@ -52,6 +52,14 @@ internal static class CauseText
         Involvement.Result => "have one result",
         Involvement.OtherResult => "have a different result",
         Involvement.OwnResult => "have a result that no other node has",
+        Involvement.Departed => "are no longer in the identity table",
+        Involvement.LoadingState => "are loading the execution state",
+        Involvement.AwaitsCollection => "wait for a collection",
+        Involvement.NoFreeWorker => "have no free chunk worker",
+        Involvement.AwaitsChunkData => "wait for the chunk data",
+        Involvement.VerifiesChunk => "are still verifying",
+        Involvement.WithholdsApproval => "withhold the approval until the previous result is trusted",
+        Involvement.LacksApprovals => "have to request them again after a restart or partition",
         _ => throw new ArgumentOutOfRangeException(nameof(how)),
     };
 }

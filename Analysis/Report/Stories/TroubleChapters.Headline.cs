@@ -110,7 +110,8 @@ internal sealed partial class TroubleChapters
                 $"{halt.Of} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
-            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) => $"{clause}: {CauseText.Name(default)}",
+            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when one.Cause is null =>
+                $"{clause}: {CauseText.Name(default)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>

@@ -205,7 +205,8 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     }
 
     private bool IsOfOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause
-        is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff;
+        is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff
+        or StallCause.TimedOutViews or StallCause.LongViews;
 
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
     private Disruption? Sequel(Disruption one) => Array.Find(Disruptions, other => other.Of == one.Of

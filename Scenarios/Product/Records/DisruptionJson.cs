@@ -11,13 +11,15 @@ internal static class DisruptionJson
             one.Held.Nanoseconds, one.Obstacle.Cause.ToString(), one.Obstacle.Height, one.Obstacle.Index,
             one.Obstacle.Timeout.Nanoseconds, new JsonArray([.. one.Obstacle.Nodes.Select(node =>
                 new JsonArray(node.Name, node.How.ToString(), node.Image))]),
-            one.WasDiagnosed, one.SeenAt.Nanoseconds))]);
+            one.WasDiagnosed, one.SeenAt.Nanoseconds, one.Obstacle.Faults.ToString(), Of(one.OfExecution)))]);
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
         rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;
 
     private static Disruption One(JsonElement row)
     {
+        // Rows of releases before 0.11.0 end with the time of the first sample.
+        bool isWhole = row.GetArrayLength() > 12;
         SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
         Obstacle obstacle = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
             [.. row[9].EnumerateArray().Select(node => new InvolvedNode(string.Intern(node[0].GetString()!),
@@ -25,6 +27,7 @@ internal static class DisruptionJson
         {
             Index = row[7].GetInt32(),
             Timeout = new SimDuration(row[8].GetInt64()),
+            Faults = isWhole ? Enum.Parse<FaultKinds>(row[12].GetString()!) : FaultKinds.None,
         };
         return new Disruption(Enum.Parse<Progression>(row[0].GetString()!),
             new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), obstacle,
@@ -32,6 +35,7 @@ internal static class DisruptionJson
         {
             WasDiagnosed = row[10].GetBoolean(),
             SeenAt = new SimTime(row[11].GetInt64()),
+            OfExecution = isWhole && row[13].ValueKind is JsonValueKind.Array ? Read(row[13]) : null,
         };
     }
 }

@@ -56,7 +56,7 @@ public sealed class PlantedCauseTests
     [TestCase("{ crash: { role: execution }, during: 20s..22s }, { partition: [{ role: collection }, "
         + "{ role: execution }], during: 21s.. }", "no node could serve a collection")]
     [TestCase("{ crash: { role: verification }, during: 20s..22s }, { slow-link: { extra: 30m }, "
-        + "from: { role: execution }, to: { role: verification }, during: 18s.. }", "cause not identified")]
+        + "from: { role: execution }, to: { role: verification }, during: 18s.. }", "verification.*slow links")]
     [TestCase("{ crash: { role: verification }, during: 20s.. }, { crash: { role: consensus }, during: 160s.. }",
         "^Sealing halted[^.]*verifiers")]
     public void The_headline_blames_no_bystander(string faults, string headline) =>
@@ -161,8 +161,8 @@ public sealed class PlantedCauseTests
         Told told = new("faults: [ { crash: NODES, during: 10s.. }, { slow-link: { extra: 10m }, during: 20s.. } ]",
             "consensus-002");
 
-        told.AssertHalt("not-identified", told.Last.Height.Next, "");
-        Assert.That(told.Story.Headline, Does.Match("^Finalization halted[^.]*: cause not identified"));
+        told.AssertHalt("timed-out-views", told.Last.Height.Next, "");
+        Assert.That(told.Story.Headline, Does.Match("^Finalization halted[^.]* timed out.* with slow links"));
     }
 
     [Test]

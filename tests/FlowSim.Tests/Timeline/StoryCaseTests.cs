@@ -34,13 +34,14 @@ public sealed class StoryCaseTests
     }
 
     [Test]
-    public void A_short_stall_without_a_cause_is_told()
+    public void A_short_stall_without_a_faulty_node_is_told()
     {
         Told told = new("4 0 0 0 0", Epoch + "; duration: 150s; "
             + "faults: [ { slow-link: { extra: 30s }, during: 40s..60s } ]");
 
         Assert.That(told.Run["longest-finality-gap"], Is.InRange(10, 60));
-        Assert.That(told.Story.Headline, Does.Match(@"^Finalization stalled for \d\d s: cause not identified\.$"));
+        Assert.That(told.Story.Headline,
+            Does.Match(@"^Finalization stalled for \d\d s, because views timed out in a network with slow links\.$"));
         Assert.That(told.Text, Does.Contain("messages among all 4 consensus nodes take 30 s longer"));
     }
 

@@ -1,0 +1,66 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>The obstacle of a stall at one time.</summary>
+/// <param name="For">The time since the sample before.</param>
+/// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
+internal readonly record struct StallSample(Obstacle Obstacle, SimTime At, SimDuration For, int Repairs)
+{
+    public StallCause Cause => Obstacle.Cause;
+}
+
+/// <summary>Selects the samples of the one cause to which a stall is attributed.</summary>
+/// <remarks>A stall can meet several obstacles in turn: a planned stop, a refused chunk, and the restarts of its
+/// repair.</remarks>
+internal static class StallSamples
+{
+    /// <summary>How long the network may take to resume after an obstacle is gone.</summary>
+    public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
+
+    public static SimDuration Total(this IEnumerable<StallSample> some) => new(some.Sum(one => one.For.Nanoseconds));
+
+    /// <summary>The longest cause. One that needed a repair counts even if that repair took longer.</summary>
+    public static StallSample[] BehindEndedStall(List<StallSample> all)
+    {
+        StallSample[] unrepaired = Longest(all.Where(one => one.Repairs == 0));
+        return unrepaired is [var first, ..] && first.Cause.Has(CauseTrait.BlocksSeal) ? unrepaired : Longest(all);
+    }
+
+    /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
+    /// <param name="isBack">Whether a node is no longer absent as it was.</param>
+    public static StallSample[] BehindOpenStall(List<StallSample> all, Func<InvolvedNode, bool> isBack)
+    {
+        foreach (var sinceRepair in all.Where(one => !IsOfRepair(one)).GroupBy(one => one.Repairs).Reverse())
+        {
+            StallSample[] lasting = Longest(sinceRepair.GroupBy(one => one.Cause)
+                .Where(same => same.Key == sinceRepair.Last().Cause || !IsOver(same.Last().Obstacle))
+                .SelectMany(same => same));
+            StallCause cause = lasting[0].Cause;
+            if (cause.Has(CauseTrait.Vague) && lasting.Total() <= Aftermath) continue;
+            // A cause that a repair did not remove dates from before it.
+            return [.. all.Where(one => one.Cause == cause)];
+        }
+
+        return Longest(all);
+
+        bool IsOver(Obstacle earlier) => !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(isBack);
+    }
+
+    /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
+    private static bool IsOfRepair(StallSample sample) => sample.Repairs > 0
+        && sample.Cause is not StallCause.Repair && sample.Obstacle.Nodes.Any(node => node.IsRestarting);
+
+    /// <summary>The aftermath of an obstacle does not count against it, and neither does a drain's planned stop against
+    /// its unplanned wait.</summary>
+    private static StallSample[] Longest(IEnumerable<StallSample> some)
+    {
+        var causes = some.ToLookup(one => one.Cause);
+        var longest = causes
+            .MaxBy(same => (!same.Key.Has(CauseTrait.Residual) || same.Total() > Aftermath, same.Total()));
+        if (longest is null) return [];
+        IEnumerable<StallSample> late = causes[StallCause.LateVerifiers];
+        return [.. longest.Key is StallCause.TooFewExecutionNodes && late.Total() > Layer.Tolerance ? late : longest];
+    }
+}

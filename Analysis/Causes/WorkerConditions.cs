@@ -1,0 +1,108 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Pipeline;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Tracks why an execution or verification node does not work on an unsealed block.</summary>
+internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, CourseRecorder course)
+{
+    /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
+    private readonly Involvement?[] interruptions = new Involvement?[spec.Nodes.Count];
+
+    /// <summary>The image with which each node last stopped at a version boundary.</summary>
+    private readonly Dictionary<int, string?> outdated = [];
+
+    /// <summary>The height at which each running node has stopped executing for a drain.</summary>
+    private readonly Dictionary<int, Height> drained = [];
+
+    /// <summary>The nodes that have dropped their input to sealing, as it was in a format they cannot read.</summary>
+    private readonly HashSet<int> unreading = [];
+
+    /// <summary>The heights at which nodes have crashed with their current image.</summary>
+    private readonly HashSet<(int Node, Height Height)> crashes = [];
+
+    /// <summary>By node; null unless it is a running execution node.</summary>
+    public IExecutorStatus?[] Executors { get; } = new IExecutorStatus?[spec.Nodes.Count];
+
+    /// <summary>By node; null unless it is a running verification node.</summary>
+    public IVerifierStatus?[] Verifiers { get; } = new IVerifierStatus?[spec.Nodes.Count];
+
+    /// <summary>Where a drain is to stop; null once it is cancelled.</summary>
+    public Height? DrainsAt { get; private set; } = spec.Upgrade?.Drain?.Boundary.Height;
+
+    public Roster Roster => field ??= new Roster(spec.Nodes, NodeSpec.Keys(spec.Nodes));
+
+    public void Worked(int node) => interruptions[node] = null;
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
+                interruptions[node] ??= Involvement.CatchingUp;
+                unreading.Remove(node);
+                drained.Remove(node);
+                break;
+            case Notice.Stopped:
+                (Executors[node], Verifiers[node]) = (null, null);
+                break;
+            // A node in a crash loop is often running when it is sampled.
+            case Notice.ChunkCrashed crash:
+                crashes.Add((node, crash.Height));
+                interruptions[node] = Involvement.CrashedOnChunk;
+                break;
+            case Notice.Installed:
+                if (interruptions[node] is not null) interruptions[node] = Involvement.CatchingUp;
+                crashes.RemoveWhere(one => one.Node == node);
+                break;
+            case Notice.Draining { Step: DrainStep.Moved or DrainStep.Cancelled } change:
+                DrainsAt = change.Step is DrainStep.Moved ? change.Boundary : null;
+                break;
+            case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused, Boundary: var boundary }:
+                drained[node] = boundary;
+                break;
+            case Notice.StoppedAtBoundary:
+                outdated[node] = nodes.ImageOf(node);
+                break;
+            case Notice.Unreadable { Kind: MessageKind.ChunkDataResponse or MessageKind.CollectionResponse }:
+            case Notice.Unreadable { Kind: MessageKind.Approval or MessageKind.ReceiptResponse }:
+                unreading.Add(node);
+                break;
+        }
+    }
+
+    public bool CannotDecode(int node) => unreading.Contains(node);
+
+    /// <summary>Why a node does not run, or does not reach the consensus nodes; null if it does both.</summary>
+    public Involvement? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
+
+    /// <summary>Why a running node answers no request; null if it does.</summary>
+    public Involvement? Silence(int node)
+    {
+        if (interruptions[node] is Involvement.CrashedOnChunk) return Involvement.CrashedOnChunk;
+        return Executors[node] is { IsLoading: true } ? Involvement.LoadingState : null;
+    }
+
+    /// <summary>Why a running node does not process a block; null if no reason is known.</summary>
+    /// <param name="assigning">For a verifier, the later block that gives it this work.</param>
+    public Involvement? Lag(int node, Height block, Height? assigning = null)
+    {
+        if (CannotDecode(node)) return Involvement.CannotDecode;
+        if (crashes.Contains((node, block))) return Involvement.CrashedOnChunk;
+        if (drained.TryGetValue(node, out Height stop) && block >= stop)
+            return stop == DrainsAt ? Involvement.Outdated : Involvement.StoppedByOperator;
+        if (interruptions[node] is null) return null;
+        if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node)) return Involvement.Outdated;
+        return Silence(node) ?? (IsBelow(node, assigning ?? block) ? Involvement.CatchingUp : null);
+    }
+
+    /// <summary>The result in a node's database; null for none. A stopped node is judged by its past work.</summary>
+    public ExecutionResult? ResultOf(int node, BlockId block) => Executors[node] is { } running
+        ? running.ResultOf(block)
+        : work.KeptOn(block).LastOrDefault(one => one.Node == node).Result;
+
+    /// <summary>Every node learns of a block a moment after the first, which is no catching up.</summary>
+    private bool IsBelow(int node, Height needed) => course.LagOf(node) > 1
+        && (!course.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
+}
