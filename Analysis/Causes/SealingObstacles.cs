@@ -77,8 +77,7 @@ internal sealed class SealingObstacles(
     {
         if (Fork is { } known) return known;
         if (work.Lowest is not { } block) return Waiting(StallCause.NotExecuted, []);
-        if (awaited.Count > 0 && at > windowEnd && block.Height >= workers.DrainsAt)
-            return Waiting(StallCause.LateVerifiers, nodes.Named(awaited));
+        if (OverdueDrain(block, at) is { } overdue) return overdue;
 
         Obstacle found = AtFurthestStage(block, at);
         if (!found.Cause.Has(CauseTrait.Residual)) return found;
@@ -88,7 +87,12 @@ internal sealed class SealingObstacles(
 
     /// <summary>Why no node executes the block after a height; null if none is finalized.</summary>
     public Obstacle? OfExecution(SimTime at, Height executed) =>
-        work.FirstAbove(executed) is { } block ? execution.At(at, block, []) : null;
+        work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.At(at, block, []) : null;
+
+    private Obstacle? OverdueDrain(Block block, SimTime at) =>
+        awaited.Count > 0 && at > windowEnd && block.Height >= workers.DrainsAt
+            ? new Obstacle(StallCause.LateVerifiers, block.Height.Value, nodes.Named(awaited))
+            : null;
 
     private Obstacle AtFurthestStage(Block block, SimTime at)
     {
@@ -108,7 +112,7 @@ internal sealed class SealingObstacles(
         from node in workers.Roster.Of(Role.Execution, block.State)
         let own = workers.ResultOf(node.Index, block.Id)
         where own is not null && work.ExtendsSealed(own)
-        group (Node: node.Index, Result: own) by own.Id into same
+        group (Node: node.Index, Result: own!) by own!.Id into same
         let result = same.First().Result
         let available = same.Select(one => one.Node).Where(node => workers.Absence(node, at) is null)
         let included = work.Executors(result).Where(node => work.Including(result, node) is not null)

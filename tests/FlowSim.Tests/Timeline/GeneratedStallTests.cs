@@ -33,7 +33,7 @@ public sealed class GeneratedStallTests
               images:
                 - { name: v1, version: 0.42.0 }
                 - { name: v2, version: 0.42.1, bugs: [ {{(bug is "" ? "" : $"{{ name: bug, {bug} }}")}} ] }
-              operators: { downtime: {{Any("5s", "15s", "40s")}} }
+              operators: { downtime: {{Any("5s", "15s", "40s")}}, swap-delay: 10s }
               rollouts:
                 - { image: v2, from: {{Any("20s", "1m")}}, of: { role: execution }{{Pace()}} }
                 - { image: v2, from: {{Any("25s", "2m")}}, of: { role: {{restarted}} }{{Pace()}} }

@@ -14,7 +14,7 @@ public sealed class WaitingStageTests
         processing: { load-state: 2m }
         upgrade:
           images: [ { name: v1, version: 0.42.0 }, { name: v2, version: 0.42.1, bugs: [ { name: bug, chance: 1 } ] } ]
-          operators: { downtime: 5s, response: 1s }
+          operators: { downtime: 5s, swap-delay: 1s }
           rollouts: [ { image: v2, from: 10s, of: { role: execution } } ]
           recovery:
             - when: no-seal
