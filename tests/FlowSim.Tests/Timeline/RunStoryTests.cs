@@ -91,8 +91,8 @@ public sealed class RunStoryTests
         string story = tiny.Call("explain").Output;
 
         Assert.That(story.Count(letter => letter == '\n'), Is.AtMost(20));
-        Assert.That(story, Does.Match(@"(?s)Plan: .*refused chunk 1 of block 347\..*verification-007,\s+-010\s+and\s+"
-            + "-016.*610 s  An alert.*1,210 s  Operators' diagnosis.*Repair: .*Sealing resumes"));
+        Assert.That(story, Does.Match(@"(?s)Plan: .*refused chunk 0 of block 282\..*verification-003,\s+-011\s+and\s+"
+            + "-016.*560 s  An alert.*1,160 s  Operators' diagnosis.*Repair: .*Sealing resumes"));
     }
 
     [TestCase("plain", "5", @"(?s)123 s  verification-\d+ and -\d+ restart.*Repair: [^\n]*verif[^\n]*old.*resumes")]
