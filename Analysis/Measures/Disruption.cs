@@ -150,6 +150,15 @@ internal enum StallCause : byte
 
     /// <summary>No view has timed out since the last finalization.</summary>
     LongViews,
+
+    /// <summary>No collection node accepted the transactions.</summary>
+    RefusedSubmissions,
+
+    /// <summary>Collection nodes stopped with the last copies of transactions.</summary>
+    LostTransactionPools,
+
+    /// <summary>Consensus nodes stopped with the last copies of guarantees, or never got one.</summary>
+    LostGuarantees,
 }
 
 /// <summary>The kinds of a scenario's faults that disturb running nodes. Run records store the names.</summary>

@@ -49,6 +49,9 @@ internal sealed record Health
     /// <summary>Null without load steps.</summary>
     public LoadCourse? Load { get; init; }
 
+    /// <summary>Null without clients, and in records of releases before 0.11.0.</summary>
+    public TransactionFates? Fates { get; init; }
+
     /// <summary>Null if full pools lost no transaction, and in records of releases before 0.8.0.</summary>
     public PoolDrops? Drops { get; init; }
 

@@ -58,8 +58,4 @@ internal sealed record LoadCourse(
 {
     /// <summary>The longest time at the peak rate.</summary>
     public double PeakSeconds { get; init; }
-
-    /// <summary>The transactions that have yet to expire, but were dropped, or are overdue without a backlog.
-    /// </summary>
-    public long Dropped { get; init; }
 }

@@ -150,6 +150,9 @@ internal static class StallCauses
             StallCause.SlowVerification => new("slow verification", "all chunk workers were busy verifying"),
             StallCause.FullTransactionPool => Full("transaction pools", "tx-limit"),
             StallCause.FullGuaranteePool => Full("guarantee pools", "guarantee-limit"),
+            StallCause.RefusedSubmissions => new("refused submissions", "no collection node accepted them"),
+            StallCause.LostTransactionPools => new("lost transaction pools", "collection nodes lost their pools"),
+            StallCause.LostGuarantees => new("lost guarantees", "no consensus node held their guarantees"),
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
 

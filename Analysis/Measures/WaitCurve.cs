@@ -10,16 +10,23 @@ internal enum LatencyKind : byte
     PublicationDelay,
 }
 
-/// <summary>One kind of wait over a run, in seconds, by when the waits began. A point without any is NaN.</summary>
+/// <summary>The finished waits of one kind, in seconds, by when they began. A point without any is NaN.</summary>
 /// <param name="Seconds">The time that each point covers: a power of two.</param>
 internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
 {
+    /// <summary>Marks the kind of a packed curve that holds shares. Earlier releases skip it as unknown.</summary>
+    private const LatencyKind OfShares = (LatencyKind)0x80;
+
+    /// <summary>Each point's share of waits that did not finish; it may leave out zeros at the end. Null in records of
+    /// releases before 0.11.0, whose points include those waits.</summary>
+    public IReadOnlyList<double>? Unfinished { get; init; }
+
     /// <summary>Keeps three digits of each value, which suffice for a chart.</summary>
     public static byte[] Pack(IEnumerable<WaitCurve> curves)
     {
         using MemoryStream bytes = new();
         using BinaryWriter writer = new(bytes);
-        foreach (WaitCurve curve in curves)
+        foreach (WaitCurve curve in curves.SelectMany(one => (WaitCurve[])[one, one.Shares()]))
         {
             writer.Write((byte)curve.Kind);
             writer.Write(curve.Seconds);
@@ -35,7 +42,13 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     }
 
     /// <summary>Reads one of the packed curves; null if there is none of that kind.</summary>
-    public static WaitCurve? Of(byte[]? packed, LatencyKind kind)
+    public static WaitCurve? Of(byte[]? packed, LatencyKind kind) => Find(packed, kind) is not { } curve ? null
+        : curve with { Unfinished = Find(packed, kind | OfShares)?.Points.Select(one => one.Mean).ToArray() };
+
+    private WaitCurve Shares() => new(Kind | OfShares, Seconds,
+        [.. Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse().Select(share => (share, 0.0))]);
+
+    private static WaitCurve? Find(byte[]? packed, LatencyKind kind)
     {
         using BinaryReader reader = new(new MemoryStream(packed ?? []));
         while (reader.BaseStream.Position < reader.BaseStream.Length)

@@ -27,7 +27,8 @@ internal static class BacklogSettling
 
     /// <summary>Null if the backlog is still draining when the run ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
-    public static SettledAt? Of(WaitLog log, LatencyKind kind, SimTime start)
+    /// <param name="isLasting">Whether that disturbance is a change that stays.</param>
+    public static SettledAt? Of(WaitLog log, LatencyKind kind, SimTime start, bool isLasting)
     {
         WaitSlice[] slices = [.. log.Slices.Where(slice => slice.From >= start && Mean([slice]) is not null)];
         if (slices is []) return new SettledAt(start.TotalSeconds);
@@ -35,6 +36,9 @@ internal static class BacklogSettling
         int complete = Array.FindLastIndex(slices, slice => !slice[kind]!.HasOpen) + 1;
         bool isCutOff = complete == 0 || slices[^1].From - slices[complete - 1].From > TransactionTimes.Horizon;
         SettledAt never = new(start.TotalSeconds, IsSteady: false);
+        // Lost transactions are no backlog, and a longer run would only lose more of them.
+        if ((isLasting || HasLosses(log.Before)) && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice)))
+            return never;
         if (complete < FewestSlices && isCutOff) return slices[^1].From - start > Endless ? never : null;
         slices = slices[..complete];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
@@ -53,6 +57,11 @@ internal static class BacklogSettling
         if (isCutOff && kind is not LatencyKind.ToFinality) return never;
 
         return new SettledAt(slices.First(slice => Mean([slice]) <= Near * final).From.TotalSeconds);
+
+        bool HasLosses(WaitSlice slice) => slice.Endless[(int)kind].Share > 0;
+
+        bool IsNearEnd(WaitSlice slice) =>
+            slice.From - start > SimDuration.Max(TransactionTimes.Horizon, (slices[^1].From - start).Times(3, 4));
 
         double? Mean(IEnumerable<WaitSlice> some) => WaitingTimes.Mean(some.Select(slice => slice[kind]));
     }

@@ -7,32 +7,37 @@ internal sealed class CurveRecorder(LatencyKind kind)
 {
     private const int MostPoints = 128;
 
-    private readonly (double Sum, double Weight, double Longest)[] points = new (double, double, double)[MostPoints];
+    private readonly Point[] points = new Point[MostPoints];
     private long width = 4 * SimDuration.NanosecondsPerSecond;
     private int used;
 
     public WaitCurve Curve => new(kind, (int)(width / SimDuration.NanosecondsPerSecond),
-        [.. points.Take(used).Select(one => (one.Sum / one.Weight, one.Weight > 0 ? one.Longest : double.NaN))]);
+        [.. points.Take(used).Select(one => (one.Sum / one.Weight, one.Weight > 0 ? one.Longest : double.NaN))])
+    {
+        Unfinished = [.. points.Take(used).Select(one => one.Open > 0 ? one.Open / (one.Open + one.Weight) : 0)],
+    };
 
-    public void Add(SimTime began, SimDuration took) => Add(PointAt(began), took.TotalSeconds, 1, took.TotalSeconds);
+    public void Add(SimTime began, SimDuration took, bool isOpen) =>
+        Add(PointAt(began), took.TotalSeconds, 1, took.TotalSeconds, isOpen);
 
     /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
-    public void AddEvenly(SimTime from, SimTime until, SimTime served)
+    public void AddEvenly(SimTime from, SimTime until, SimTime served, bool isOpen)
     {
         while (from < until)
         {
             int point = PointAt(from);
             SimTime next = SimTime.Min(until, new SimTime((point + 1) * width));
             double longest = (served - from).TotalSeconds, length = (next - from).TotalSeconds;
-            Add(point, longest - length / 2, length, longest);
+            Add(point, longest - length / 2, length, longest, isOpen);
             from = next;
         }
     }
 
-    private void Add(int index, double mean, double weight, double longest)
+    /// <remarks>An open wait's age is only the time left in the run. As a latency, it would look like a recovery.
+    /// </remarks>
+    private void Add(int index, double mean, double weight, double longest, bool isOpen)
     {
-        ref var point = ref points[index];
-        point = (point.Sum + mean * weight, point.Weight + weight, Math.Max(point.Longest, longest));
+        points[index] = points[index].Plus(isOpen ? new(0, 0, 0, weight) : new(mean * weight, weight, longest, 0));
         used = Math.Max(used, index + 1);
     }
 
@@ -44,13 +49,15 @@ internal sealed class CurveRecorder(LatencyKind kind)
 
     private void Widen()
     {
-        for (int i = 0; i < MostPoints / 2; i++)
-        {
-            var (first, second) = (points[2 * i], points[2 * i + 1]);
-            points[i] = (first.Sum + second.Sum, first.Weight + second.Weight, Math.Max(first.Longest, second.Longest));
-        }
-
+        for (int i = 0; i < MostPoints / 2; i++) points[i] = points[2 * i].Plus(points[2 * i + 1]);
         Array.Clear(points, MostPoints / 2, MostPoints / 2);
         (width, used) = (2 * width, (used + 1) / 2);
+    }
+
+    /// <param name="Open">The weight of the unfinished waits, which the other members leave out.</param>
+    private readonly record struct Point(double Sum, double Weight, double Longest, double Open)
+    {
+        public Point Plus(Point more) =>
+            new(Sum + more.Sum, Weight + more.Weight, Math.Max(Longest, more.Longest), Open + more.Open);
     }
 }

@@ -114,7 +114,7 @@ internal sealed class HealthObserver : IMeter
         ];
         Health counted = RecordedHealth.Counts(run);
         string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
-        LossObserver? losses = meters.OfType<LossObserver>().SingleOrDefault();
+        LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
         // Without clients, the only transactions are the few of governance.
         TransactionTimes? clients = Requirement.Transactions.IsMet(spec) ? pipeline?.Transactions : null;
         return run with
@@ -130,8 +130,9 @@ internal sealed class HealthObserver : IMeter
                 UnsealedShare = clients?.UnsealedShare,
                 LateShare = clients?.LateShare,
                 Overloads = Overloads.Among(Backlogs?.End() ?? [], run, kept, end),
-                Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!),
-                Drops = losses?.Drops(end),
+                Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
+                Drops = losses?.Fates().Drops(),
+                Fates = clients is null ? null : Fates(losses!, clients, meters.OfType<PeriodObserver>().Single()),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,
@@ -144,6 +145,12 @@ internal sealed class HealthObserver : IMeter
             },
         };
     }
+
+    private static TransactionFates Fates(LossMetrics losses, TransactionTimes clients, PeriodObserver periods) =>
+        losses.Fates() with
+        {
+            Endless = [.. clients.Endless.Concat(periods.Endless).Where(one => one.Waits.Share > 0)],
+        };
 
     private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Of, stall.During!.Value);
 

@@ -24,7 +24,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     /// <summary>The metrics that every answer on load steps shows.</summary>
     public static readonly string[] Shown =
-        [PipelineMetrics.SealingLagMax.Name, RecoveryTime.Name, LossObserver.Expired.Name];
+        [PipelineMetrics.SealingLagMax.Name, RecoveryTime.Name, LossMetrics.Expired.Name];
 
     private const int MostPoints = 256;
 
@@ -77,18 +77,16 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Bound is Bound.AtLeast;
 
-    public LoadCourse Course(SimTime end, LossObserver losses)
+    public LoadCourse Course(SimTime end, long transactions)
     {
         Workload load = pipeline.Workload;
         long peak = load.Periods().Where(IsReached).Select(one => one.CallsPerThousandSeconds).DefaultIfEmpty().Max();
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(InRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
             load.Periods().Where(one => IsReached(one) && one.CallsPerThousandSeconds == peak).Select(InRun));
-        return new LoadCourse(peak / 1e3, losses.Submitted, secondsPerPoint, lags, steps)
+        return new LoadCourse(peak / 1e3, transactions, secondsPerPoint, lags, steps)
         {
             PeakSeconds = peaks.Select(one => (one.Until!.Value - one.From).TotalSeconds).DefaultIfEmpty().Max(),
-            Dropped = losses.LostBeforeExpiry(
-                finalizedAt, hasBacklog: recovery.Longest(end)?.Bound is not Bound.None || IsFull),
         };
 
         Outage InRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));

@@ -1,181 +1,175 @@
+using FlowSim.Access;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
+using FlowSim.Clusters;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts the transactions that reach no finalized block, because they expire or full pools drop them.
-/// </summary>
-/// <remarks>Several nodes hold each transaction and guarantee, so it is dropped only when the last one evicts it.
-/// </remarks>
+/// <summary>Notes in each transaction's record which nodes hold a copy, and why it was refused.</summary>
 internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter, IStageProbe
 {
-    public static readonly MetricDefinition Expired = new("tx-expired", "transactions",
-        "Transactions that expired before they reached a finalized block, or were refused because their reference "
-        + "block was too old, over the whole run. One that a full pool dropped counts only once it has expired.",
-        Criterion.Absolute(Good.Lower, 1, "one transaction"), Unfinished.UpToTheEnd, 0)
-    { IsOccasional = true, IsTrouble = true, Headline = "expired transactions", Needs = Requirement.Transactions };
-
-    public static readonly MetricDefinition Dropped = new("tx-dropped", "transactions",
-        "Transactions that [full pools dropped](../load.md#lost-transactions) (`tx-limit` or `guarantee-limit`), and "
-        + "that reached no finalized block, over the whole run.",
-        Criterion.Absolute(Good.Lower, 1, "one transaction"), Unfinished.UpToTheEnd, 0)
-    { IsOccasional = true, IsTrouble = true, Label = "dropped transactions", Needs = Requirement.Transactions };
-
-    public static readonly MeterKind Kind = new([Expired, Dropped], (spec, _) => new LossObserver(spec, spec.Pipeline!))
+    public static readonly MeterKind Kind = new([LossMetrics.Expired, LossMetrics.Dropped, LossMetrics.Lost],
+        (spec, _) => new LossObserver(spec, spec.Pipeline!))
     {
         Needs = Requirement.Pipeline,
-        Frequent = [typeof(Notice.Finalized)],
+        Frequent = [typeof(Notice.Finalized), typeof(Notice.Pledged)],
     };
 
-    /// <summary>For so long after an eviction, a block that was proposed before it may still be finalized.</summary>
-    private static readonly SimDuration InFlight = SimDuration.FromSeconds(10);
+    /// <summary>A cluster block so far below the newest is finalized or orphaned. Following the clusters' finality
+    /// instead would take every notice of every member.</summary>
+    private const ulong DecidedDepth = 10;
 
     /// <summary>The age of a reference block from which some node refuses a transaction.</summary>
     private readonly ulong greatestAge = spec.SwitchesOf(Role.Collection)
         .Select(own => own.Clusters.TransactionExpiry - own.Clusters.IngestExpiryBuffer)
         .Append(pipeline.Access.GreatestAge).Min();
 
-    /// <summary>The transactions that no finalized block has, apart from refused ones.</summary>
-    private readonly Dictionary<TransactionId, Waiting> waiting = [];
+    private readonly RolePools transactions = new(spec, Role.Collection), guarantees = new(spec, Role.Consensus);
+    private readonly ProposedCopies inBlocks = new();
+    private readonly Dictionary<ClusterId, ProposedCopies> inClusterBlocks = [];
+    private TransactionAccount account = null!;
+    private LoadObserver? load;
+    private Height finalized;
 
-    private long refusedAsOld;
-    private ulong finalized;
+    public LossMetrics Counts { get; private set; } = null!;
 
-    public long Submitted { get; private set; }
-
-    /// <summary>Null without load steps.</summary>
-    public LoadObserver? Load { private get; set; }
-
-    public void Pooled(SimTime at, Transaction added, Transaction? evicted)
+    /// <param name="steps">Null without load steps.</param>
+    public void Use(TransactionAccount records, LoadObserver? steps)
     {
-        if (Find(added) is { IsGuaranteed: false } taken) taken.Copies.Add();
-        if (Find(evicted) is { IsGuaranteed: false } lost) Evict(lost, at);
+        (account, load, Counts) = (records, steps, new LossMetrics(records));
+        account.Closed += Counts.Count;
+        account.Closed += (record, _) => Forget(record.Copies);
     }
 
-    public void Pooled(SimTime at, Guarantee added, Guarantee? evicted)
-    {
-        if (FirstIn(added) is { } taken)
-        {
-            if (!taken.IsGuaranteed) Guaranteed(added.Collection);
-            taken.Copies.Add();
-        }
+    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) =>
+        BeginCopies(transaction, LossReason.TransactionNotReceived, at);
 
-        if (evicted is not null && FirstIn(evicted) is { } lost) Evict(lost, at);
+    public void Abandoned(SimTime at, TransactionId transaction)
+    {
+        account.Find(transaction)?.IsCallOver = true;
+        BeginCopies(transaction, LossReason.AccessNodeStopped, at);
+    }
+
+    public void Pooled(SimTime at, NodeId node, Transaction added, Transaction? evicted)
+    {
+        if (CopiesOf(added) is { } taken) transactions.Add(node, taken);
+        if (evicted is not null && CopiesOf(evicted) is { } lost)
+            transactions.Evict(node, lost, Ending(LossReason.FullTransactionPool, at));
+    }
+
+    public void Pooled(SimTime at, NodeId node, Guarantee added, Guarantee? evicted)
+    {
+        if (CopiesOf(added) is { } taken) guarantees.Add(node, taken);
+        if (evicted is not null && CopiesOf(evicted) is { } lost)
+            guarantees.Evict(node, lost, Ending(LossReason.FullGuaranteePool, at));
+    }
+
+    public void Collected(SimTime at, ClusterId cluster, Block clusterBlock)
+    {
+        if (clusterBlock.Payload is not Payload.OfCluster payload) return;
+        if (!inClusterBlocks.TryGetValue(cluster, out ProposedCopies? proposed))
+            inClusterBlocks[cluster] = proposed = new ProposedCopies();
+        proposed.ReleaseUpTo(clusterBlock.Height.Value);
+        foreach (Transaction transaction in payload.Collection.Transactions.Items())
+            proposed.Hold(CopiesOf(transaction), clusterBlock.Height.Value + DecidedDepth);
     }
 
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
-            case Notice.Finalized { Block: { Payload: Payload.Main payload, Height.Value: var height } }:
-                if (height > finalized && spec.Nodes[entry.Node.Index].Role is Role.Consensus)
-                    Finalized(height, payload);
+            case Notice.Finalized { Block: var block }:
+                if (block.Height > finalized && guarantees.Has(entry.Node)) Finalized(block);
                 break;
-            case Notice.Submitted { Transaction: var transaction }:
-                if (waiting.TryAdd(transaction.Id, new(entry.At, transaction.ReferenceHeight.Value))) Submitted++;
+            case Notice.Pledged { Guarantee: var guarantee }:
+                if (CopiesOf(guarantee) is null) Guaranteed(guarantee.Collection, entry.At);
                 break;
-            case Notice.StatusChanged { Status: TransactionStatus.Refused } changed:
-                if (waiting.Remove(changed.TransactionId, out Waiting? refused) && IsTooOld(refused)) refusedAsOld++;
+            case Notice.Published { Block: { Payload: Payload.Main payload, Height.Value: var height } }:
+                foreach (Guarantee included in payload.Guarantees.Items()) inBlocks.Hold(CopiesOf(included), height);
+                break;
+            case Notice.StatusChanged { Status: TransactionStatus.Refused, TransactionId: var id }:
+                if (account.Find(id) is { Transaction: { } refused } record) record.Refusal = WhyRefused(refused);
+                break;
+            case Notice.Started:
+                guarantees.Start(entry.Node);
+                transactions.Start(entry.Node);
+                break;
+            case Notice.Stopped:
+                guarantees.Stop(entry.Node, Ending(LossReason.ConsensusNodesStopped, entry.At));
+                transactions.Stop(entry.Node, Ending(LossReason.CollectionNodesStopped, entry.At));
                 break;
         }
     }
 
+    /// <remarks>The <see cref="PipelineObserver"/> has closed the account by now.</remarks>
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        if (Submitted == 0 || !Requirement.Transactions.IsMet(spec)) return;
-        bool mayExpire = Load?.EndsWithBacklog(end) is true || Overdue(end) > 0;
-        long expired = refusedAsOld + waiting.Values.Count(HasExpired);
-        sheet.Put(Expired, new Bounded(expired, mayExpire ? Bound.AtLeast : Bound.None));
-
-        bool isDropping = waiting.Values.Any(one => one.Copies.GoneAt is not null && !IsDropped(one, end));
-        sheet.Put(Dropped, new Bounded(Drops(end)?.Count ?? 0, isDropping ? Bound.AtLeast : Bound.None));
+        if (Requirement.Transactions.IsMet(spec)) Counts.Report(sheet, load?.EndsWithBacklog(end) is true);
     }
 
-    /// <summary>Null if no transaction was dropped.</summary>
-    public PoolDrops? Drops(SimTime end)
+    private CopyEnd Ending(LossReason reason, SimTime at) => new(reason, at, finalized.Value);
+
+    private LossReason WhyRefused(Transaction transaction)
     {
-        Waiting[] dropped = [.. waiting.Values.Where(one => IsDropped(one, end))];
-        int guaranteed = dropped.Count(one => one.IsGuaranteed);
-        return dropped is [] ? null : new PoolDrops(Submitted, dropped.Length - guaranteed, guaranteed);
+        if (transaction.ReferenceHeight.Value + greatestAge <= finalized.Value) return LossReason.OldReference;
+        bool isOverLimit = pipeline.Access.RefusalOf(transaction, finalized) is AccessRefusal.Size or AccessRefusal.Gas
+            || IngestRules.RefusalOf(pipeline.Clusters, transaction, finalized)
+                is IngestRefusal.Size or IngestRefusal.Gas;
+        return isOverLimit ? LossReason.OverLimit : LossReason.NotAccepted;
     }
 
-    /// <summary>The lost transactions that have yet to expire. Without a backlog, every overdue one is lost.</summary>
-    public int LostBeforeExpiry(SimTime at, bool hasBacklog) =>
-        waiting.Values.Count(one => !HasExpired(one) && (IsDropped(one, at) || (!hasBacklog && IsOverdue(one, at))));
+    private void BeginCopies(TransactionId transaction, LossReason ifUnreceived, SimTime at)
+    {
+        if (account.Find(transaction) is { Block: null, Copies: null } record)
+            record.Copies = new HeldCopies(transactions.Count, Ending(ifUnreceived, at));
+    }
 
-    private static bool IsDropped(Waiting one, SimTime at) => one.Copies.GoneAt is { } gone && gone + InFlight <= at;
+    /// <summary>Null once it is guaranteed, as no cluster collects a transaction twice.</summary>
+    private HeldCopies? CopiesOf(Transaction transaction) =>
+        account.Find(transaction.Id)?.Copies is { IsOfGuarantee: false } own ? own : null;
 
-    private static bool IsOverdue(Waiting one, SimTime at) => at - one.Since > TransactionTimes.Horizon;
-
-    private int Overdue(SimTime at) => waiting.Values.Count(one => !HasExpired(one) && IsOverdue(one, at));
-
-    private bool HasExpired(Waiting one) => one.Reference + pipeline.Clusters.TransactionExpiry < finalized;
-
-    private bool IsTooOld(Waiting one) => one.Reference + greatestAge <= finalized;
-
-    private Waiting? Find(Transaction? transaction) =>
-        transaction is not null && waiting.TryGetValue(transaction.Id, out Waiting? found) ? found : null;
-
-    /// <summary>A collection may begin with the nodes' own transactions, which are not followed.</summary>
-    private Waiting? FirstIn(Guarantee guarantee)
+    /// <remarks>A collection may begin with the nodes' own transactions, which have no records.</remarks>
+    private HeldCopies? CopiesOf(Guarantee guarantee)
     {
         foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
         {
-            if (Find(transaction) is { } found) return found;
+            if (account.Find(transaction.Id) is { } first)
+                return first.Copies is { IsOfGuarantee: true } shared ? shared : null;
         }
 
         return null;
     }
 
-    /// <summary>The eviction of an expired transaction loses nothing.</summary>
-    private void Evict(Waiting one, SimTime at)
-    {
-        if (!HasExpired(one)) one.Copies.Remove(at);
-    }
-
     /// <summary>From now on, a collection's transactions share the copies of its guarantee.</summary>
-    private void Guaranteed(Collection collection)
+    private void Guaranteed(Collection collection, SimTime at)
     {
-        PooledCopies shared = new();
+        LossReason ifUnreceived =
+            guarantees.AreAllStopped ? LossReason.ConsensusNodesStopped : LossReason.GuaranteeNotReceived;
+        HeldCopies shared = new(guarantees.Count, Ending(ifUnreceived, at)) { IsOfGuarantee = true };
         foreach (Transaction transaction in collection.Transactions.Items())
         {
-            if (Find(transaction) is { } one) (one.IsGuaranteed, one.Copies) = (true, shared);
+            if (account.Find(transaction.Id) is not { Block: null } record) continue;
+            Forget(record.Copies);
+            record.Copies = shared;
         }
     }
 
-    private void Finalized(ulong height, Payload.Main payload)
+    private void Forget(HeldCopies? copies)
     {
-        finalized = height;
-        foreach (Guarantee guarantee in payload.Guarantees.Items())
+        if (copies is not null) (copies.IsOfGuarantee ? guarantees : transactions).Forget(copies);
+    }
+
+    private void Finalized(Block block)
+    {
+        // Nodes begin at a spork's root without finalizing it, and the old clusters' blocks are gone.
+        if (block.IsSporkRoot() || block.Height > finalized.Next)
         {
-            foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
-                waiting.Remove(transaction.Id);
+            foreach (ProposedCopies proposed in inClusterBlocks.Values) proposed.ReleaseUpTo(ulong.MaxValue);
         }
-    }
 
-    private sealed record Waiting(SimTime Since, ulong Reference)
-    {
-        public bool IsGuaranteed { get; set; }
-
-        public PooledCopies Copies { get; set; } = new();
-    }
-
-    /// <summary>The copies of a transaction or guarantee in the nodes' pools.</summary>
-    private sealed class PooledCopies
-    {
-        private int count;
-        private SimTime? lastEviction;
-
-        /// <summary>When the last one was evicted; null if that has not happened.</summary>
-        public SimTime? GoneAt => count == 0 ? lastEviction : null;
-
-        public void Add() => count++;
-
-        public void Remove(SimTime at)
-        {
-            count--;
-            if (lastEviction is null || lastEviction < at) lastEviction = at;
-        }
+        finalized = block.Height;
+        inBlocks.ReleaseUpTo(finalized.Value);
+        foreach (Guarantee guarantee in ((block.Payload as Payload.Main)?.Guarantees).Items())
+            Forget(CopiesOf(guarantee));
     }
 }

@@ -33,8 +33,8 @@ public static class MetricCatalogue
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
     internal static IEnumerable<MetricDefinition> After070(RunSpec spec)
     {
-        yield return LossObserver.Dropped;
-        if (!LoadObserver.Kind.Needs!.IsMet(spec)) yield return LossObserver.Expired;
+        yield return LossMetrics.Dropped;
+        if (!LoadObserver.Kind.Needs!.IsMet(spec)) yield return LossMetrics.Expired;
         if (ObservedCommittee.LastEnd(spec) is not null) yield break;
         yield return Recovery.Time;
         yield return Recovery.Unrecovered;
@@ -94,7 +94,8 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
         health = meters.OfType<HealthObserver>().Single();
-        meters.OfType<LossObserver>().SingleOrDefault()?.Load = meters.OfType<LoadObserver>().SingleOrDefault();
+        meters.OfType<LossObserver>().SingleOrDefault()
+            ?.Use(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
         meters.OfType<PeriodObserver>().Single().Use(consensus, pipeline, divergence);
         health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
     }
@@ -151,7 +152,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Upgrade = divergence?.Course(end),
             Divergence = divergence?.Log,
             LatencyQuantiles = arrivals.LatencyQuantiles,
-            Budget = pipeline?.Stages.At(end),
+            Budget = pipeline?.Stages.Budget(),
             FinalizedBlocks = pipeline is null ? arrivals.Blocks : null,
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,

@@ -42,9 +42,11 @@ internal static class MetricTable
         new("0.7.0", LoadObserver.Kind, MetricTopic.Load),
         new("0.7.0", LossObserver.Kind, MetricTopic.Load),
 
-        new("0.8.0", [LossObserver.Dropped]),
+        new("0.8.0", [LossMetrics.Dropped]),
 
         new("0.9.0", PeriodMetrics.All),
+
+        new("0.11.0", [LossMetrics.Lost]),
     ];
 
     /// <summary>Each metric once, at the position of its last entry.</summary>

@@ -36,10 +36,18 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         };
     }
 
+    public IEnumerable<EndlessLatency> Endless(SimTime? after) =>
+        from slice in log.Slices.Prepend(log.Before)
+        group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, after) into period
+        from kind in Enum.GetValues<LatencyKind>()
+        let waits = period.Select(slice => slice.Endless[(int)kind]).Aggregate((sum, more) => sum.Plus(more))
+        select new EndlessLatency(kind, period.Key, waits);
+
     /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
     private SettledAt? Settled()
     {
-        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Of(log, kind, lastEnd))];
+        bool isLasting = disturbances.Any(one => one.From == lastEnd && one.Kind is not DisturbanceKind.Activation);
+        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Of(log, kind, lastEnd, isLasting))];
         if (disturbances.Where(one => one.IsOfConsensus).MaxBy(one => one.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));

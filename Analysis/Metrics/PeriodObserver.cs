@@ -38,6 +38,9 @@ internal sealed class PeriodObserver : IMeter
         firstCounted = arrivals.FirstView + warmupViews;
     }
 
+    /// <summary>The endless waits of each period, once <see cref="Periods"/> has divided the run.</summary>
+    public IEnumerable<EndlessLatency> Endless { get; private set; } = [];
+
     /// <summary>Connects the meters that time blocks, transactions and activations.</summary>
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
@@ -88,9 +91,9 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>The periods, once the other meters have reported.</summary>
     public RunPeriods Periods(Measurement run, SimTime end)
     {
-        RunPeriods periods = recoveries.Disturbances is []
-            ? new RunPeriods([], end, Settling.Settled, [])
-            : new PeriodDivision(run, log, recoveries, end).Periods();
+        PeriodDivision? division = recoveries.Disturbances is [] ? null : new(run, log, recoveries, end);
+        RunPeriods periods = division?.Periods() ?? new RunPeriods([], end, Settling.Settled, []);
+        Endless = division?.Endless(periods.AfterFrom) ?? [];
         return periods with
         {
             Curves = WaitCurve.Pack(log.Curves),

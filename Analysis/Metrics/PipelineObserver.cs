@@ -13,12 +13,13 @@ public sealed class PipelineObserver : IMeter
         (spec, warmupViews) => new PipelineObserver(spec, warmupViews))
     { Needs = Requirement.Pipeline, Frequent = [typeof(Notice.Finalized), typeof(Notice.Pledged)] };
 
+    private readonly RunSpec spec;
     private readonly ObservedCommittee committee;
     private readonly StageLoads loads = new();
     private readonly TransactionTimes transactions;
 
     /// <summary>The transactions of the warm-up, which count only in a period after a disturbance.</summary>
-    private readonly TransactionTimes early = new(new StageLoads());
+    private readonly TransactionTimes early;
 
     private readonly SealingWatch sealing = new();
     private readonly CollectionWatch collections;
@@ -43,8 +44,12 @@ public sealed class PipelineObserver : IMeter
     public PipelineObserver(RunSpec spec, ulong warmupViews)
     {
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
-        transactions = new TransactionTimes(loads);
-        Stages = new StageTimes(spec);
+        this.spec = spec;
+        Account = new TransactionAccount(spec.Pipeline?.Clusters.TransactionExpiry ?? 0);
+        transactions = new TransactionTimes(loads, Account, isOfWarmUp: false);
+        early = new TransactionTimes(loads, Account, isOfWarmUp: true);
+        Stages = new StageTimes(spec, Account);
+        Account.Closed += (record, _) => Stages.Count(record);
         unverifiedSeals = spec.AllRequiredApprovals.Contains(0) ? 0 : null;
         collections = spec.Pipeline is { Clusters: var clusters, Access: var access }
             && spec.Nodes.Any(node => node.Role is Role.Collection)
@@ -58,7 +63,13 @@ public sealed class PipelineObserver : IMeter
         if (committee.Contains(entry.Node.Index)) OfConsensus(entry.Node.Index, entry.Notice, entry.At);
         else OfOthers(entry.Node.Index, entry.Notice, entry.At);
         Stages.On(entry);
+
+        // This comes last, as the stages of a sealed block are noted while the account still has it.
+        if (entry.Notice is Notice.Finalized { Block: var block } && block.Height.Value > Account.FinalizedHeight
+            && spec.Nodes[entry.Node.Index].Role is Role.Consensus) Account.Finalized(block, entry.At);
     }
+
+    internal TransactionAccount Account { get; }
 
     internal TransactionTimes Transactions => transactions;
 
@@ -74,8 +85,10 @@ public sealed class PipelineObserver : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        if (result is null) return;
         early.End(end);
+        transactions.End(end);
+        Account.End(end);
+        if (result is null) return;
         transactions.Report(sheet, end);
         collections.Report(sheet, end);
         sheet.Put(PipelineMetrics.ExecutionForks, forked.Count);
@@ -124,21 +137,21 @@ public sealed class PipelineObserver : IMeter
         {
             case Notice.Submitted submitted:
                 collections.Submitted(submitted.Transaction, at);
-                Submitted(submitted.Transaction.Id, at);
+                Called(submitted.Transaction.Id, submitted.Transaction.Call, at).Transaction ??= submitted.Transaction;
                 break;
             case Notice.Pledged pledged:
                 collections.Guaranteed(pledged.Guarantee, at);
                 break;
-            case Notice.Unanswered { Call: { IsScript: false, Id: var id } }:
+            case Notice.Unanswered { Call: { IsScript: false, Id: var id } call }:
                 collections.Unanswered(new TransactionId(id), at);
-                Submitted(new TransactionId(id), at);
+                Called(new TransactionId(id), call.Contract, at);
                 break;
             case Notice.StatusChanged changed:
                 transactions.Changed(changed, at);
-                early.Changed(changed, at);
                 break;
             case Notice.Executed { Result: var result }:
                 loads.Executed(node, result.Height, at);
+                Account.Executed(result, at);
                 break;
             case Notice.Diverged:
                 diverged.Add(node);
@@ -149,10 +162,12 @@ public sealed class PipelineObserver : IMeter
         }
     }
 
-    private void Submitted(TransactionId transaction, SimTime at)
+    private TransactionRecord Called(TransactionId transaction, ContractCall? contract, SimTime at)
     {
         (since is null ? early : transactions).Submitted(transaction, at);
-        if (since is not null) Stages.Submitted(transaction, at);
+        TransactionRecord record = Account.Find(transaction)!;
+        (record.LastCall, record.IsOfGovernance) = (at, contract is not null);
+        return record;
     }
 
     private void Finalized(Block block, SimTime at)

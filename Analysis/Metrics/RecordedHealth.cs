@@ -45,6 +45,9 @@ internal static class RecordedHealth
         Drift = ScheduleDrift.In(run),
     };
 
+    /// <summary>Whether a run had clients, but is of a release before 0.11.0.</summary>
+    public static bool LacksFates(Measurement run) => Of(run) is { UnsealedShare: not null, Fates: null };
+
     /// <summary>The indicators that apply to a run, but that its record lacks.</summary>
     public static IEnumerable<Indicator> NotStored(Measurement run)
     {

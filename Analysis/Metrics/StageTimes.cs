@@ -5,19 +5,15 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Splits the time to seal of the transactions that <see cref="TransactionTimes"/> counts into stages.
 /// </summary>
-/// <remarks>It forgets a block at its seal, a transaction once it is counted, and either after <see cref="Kept"/>.
-/// </remarks>
-internal sealed class StageTimes(RunSpec spec) : IStageProbe
+/// <remarks>It forgets a block at its seal, or after <see cref="Kept"/>.</remarks>
+internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
     private readonly int mostApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
     private readonly NodeSettings settings = new(spec);
-    private readonly Queue<Life> young = new();
-    private readonly Queue<Life> late = new();
     private readonly Queue<BlockPath> unsealed = new();
 
     /// <summary>For each stage, the sum over transactions of the nanoseconds from submission to its end.</summary>
     private readonly Int128[] elapsed = new Int128[LatencyBudget.StageCount];
-    private IdMap<Life> lives = new();
     private IdMap<BlockPath> blocks = new();
     private View newestFinal;
     private SimTime sealable;
@@ -25,18 +21,10 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
     private long covered;
 
     /// <summary>How long a transaction may take to be covered. This bounds the memory in a stall.</summary>
-    public SimDuration Kept { get; init; } = SimDuration.FromSeconds(3_600);
+    public SimDuration Kept { get; init; } = TransactionAccount.LongestReport;
 
-    /// <summary>How many entries for transactions and blocks it holds.</summary>
-    public int Held => lives.Count + young.Count + late.Count + blocks.Count + unsealed.Count;
-
-    /// <inheritdoc cref="TransactionTimes.Submitted"/>
-    public void Submitted(TransactionId transaction, SimTime at)
-    {
-        var life = new Life(transaction, at);
-        if (lives.TryAdd(transaction.Value, life)) young.Enqueue(life);
-        Ripen(at);
-    }
+    /// <summary>How many entries for blocks it holds.</summary>
+    public int Held => blocks.Count + unsealed.Count;
 
     public void On(in TraceEvent entry)
     {
@@ -54,9 +42,6 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
             case Notice.Approved { Approval: var approval }:
                 blocks.Find(approval.BlockId.Value)?.Approved(entry.At, approval, mostApprovals);
                 break;
-            case Notice.StatusChanged { Status: TransactionStatus.Sealed } changed:
-                Sealed(changed.TransactionId, entry.At);
-                break;
             case Notice.Published published:
                 Track(published.Block, SimTime.Min(published.Ready, entry.At), entry.At);
                 break;
@@ -67,7 +52,7 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
     }
 
     public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) =>
-        lives.Find(transaction.Value)?.Ingested ??= at;
+        account.Find(transaction)?.Ingested ??= at;
 
     /// <remarks>If a cluster block is orphaned, its transactions wait for another.</remarks>
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock)
@@ -75,7 +60,7 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
         if (clusterBlock.Payload is not Payload.OfCluster payload) return;
         foreach (Transaction transaction in payload.Collection.Transactions.Items())
         {
-            if (lives.Find(transaction.Id.Value) is { Guaranteed: null } life) life.Collected = at;
+            if (account.Find(transaction.Id) is { Guaranteed: null } record) record.Collected = at;
         }
     }
 
@@ -93,9 +78,8 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
         PathOf(result)?.ChunkReached(at, verifier, result.Id, chunk, step);
 
     /// <summary>The run's budget; null if no transaction counts.</summary>
-    public LatencyBudget? At(SimTime end)
+    public LatencyBudget? Budget()
     {
-        Ripen(end);
         if (counted == 0) return null;
         if (covered == 0) return new LatencyBudget(counted, 0, []);
 
@@ -123,12 +107,11 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
     {
         foreach (Transaction transaction in collection.Transactions.Items())
         {
-            if (lives.Find(transaction.Id.Value) is not { } life) continue;
+            if (account.Find(transaction.Id) is not { } record) continue;
 
             // Every member of the cluster guarantees the collection.
-            if (life.Collection == collection.Id) return;
-            life.Collection = collection.Id;
-            life.Guaranteed ??= at;
+            if (record.Guaranteed is not null) return;
+            record.Guaranteed = at;
         }
     }
 
@@ -140,18 +123,13 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
 
         // If no execution node has the block by now, it is waiting for them, and not for consensus.
         path.Certified(at);
-        foreach (Guarantee guarantee in payload.Guarantees.Items())
-        {
-            foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
-                lives.Find(transaction.Id.Value)?.Block ??= path;
-        }
-
         foreach (ExecutionReceipt receipt in payload.Receipts.Items())
             PathOf(receipt.Result)?.CarriedBy(path, receipt.Result.Id);
         foreach (Seal seal in payload.Seals.Items())
         {
             if (block.IsSporkRoot() || blocks.Find(seal.BlockId.Value) is not { } done) continue;
             sealable = done.Sealed(seal, path, RulesFor(seal, done, block.Proposer.Index), sealable);
+            account.UnsealedAt(seal.Height)?.StageEnds = done.Ends;
         }
 
         while (unsealed.TryPeek(out BlockPath? oldest) && oldest.Height <= payload.LastSeal.Height) ForgetOldestBlock();
@@ -174,68 +152,27 @@ internal sealed class StageTimes(RunSpec spec) : IStageProbe
             ? Track(block, sibling.Built, sibling.Published)
             : Track(block, at, at);
 
-    private void Sealed(TransactionId transaction, SimTime at)
+    /// <summary>Adds a closed record. A stage that ended before the previous one did takes no time.</summary>
+    public void Count(TransactionRecord record)
     {
-        if (lives.Find(transaction.Value) is not { } life) return;
-        life.Sealed = at;
-        if (life.IsCounted) Close(life);
-    }
-
-    private void Ripen(SimTime now)
-    {
-        while (young.TryPeek(out Life? oldest) && oldest.Submitted + TransactionTimes.Horizon <= now)
-        {
-            young.Dequeue();
-            oldest.IsCounted = true;
-            counted++;
-            if (oldest.Sealed is null) late.Enqueue(oldest);
-            else Close(oldest);
-        }
-
-        while (late.TryPeek(out Life? open) && (open.Sealed is not null || open.Submitted + Kept < now))
-            lives.Remove(late.Dequeue().Id.Value);
-    }
-
-    /// <summary>Adds a sealed transaction. A stage that ended before the previous one did takes no time.</summary>
-    private void Close(Life life)
-    {
-        lives.Remove(life.Id.Value);
-        if (life is not { Block.Ends: { } shared, Sealed: { } told } || told > life.Submitted + Kept) return;
+        if (!record.IsMeasured || !record.IsCounted) return;
+        counted++;
+        if (record is not { Block.StageEnds: { } shared, Seal: { } took } || took > Kept) return;
+        SimTime told = record.At + took;
         covered++;
-        SimTime reached = life.Submitted;
+        SimTime reached = record.At;
         for (int stage = 0; stage < elapsed.Length; stage++)
         {
             SimTime end = (LatencyStage)stage switch
             {
-                LatencyStage.ToCollectionNode => life.Ingested ?? reached,
-                LatencyStage.WaitForClusterBlock => life.Collected,
-                LatencyStage.ClusterConsensus => life.Guaranteed ?? reached,
+                LatencyStage.ToCollectionNode => record.Ingested ?? reached,
+                LatencyStage.WaitForClusterBlock => record.Collected,
+                LatencyStage.ClusterConsensus => record.Guaranteed ?? reached,
                 LatencyStage.SealFinalized => told,
                 _ => shared[stage],
             };
             reached = SimTime.Min(told, SimTime.Max(reached, end));
-            elapsed[stage] += (reached - life.Submitted).Nanoseconds;
+            elapsed[stage] += (reached - record.At).Nanoseconds;
         }
-    }
-
-    private sealed class Life(TransactionId id, SimTime submitted)
-    {
-        public TransactionId Id => id;
-
-        public SimTime Submitted => submitted;
-
-        public SimTime? Ingested { get; set; }
-
-        public SimTime Collected { get; set; }
-
-        public CollectionId Collection { get; set; }
-
-        public SimTime? Guaranteed { get; set; }
-
-        public BlockPath? Block { get; set; }
-
-        public SimTime? Sealed { get; set; }
-
-        public bool IsCounted { get; set; }
     }
 }

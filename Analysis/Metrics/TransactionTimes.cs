@@ -1,12 +1,12 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Transaction latencies, measured from submission to an access node.</summary>
 /// <remarks>A transaction counts only once it is <see cref="Horizon"/> old, so that fast ones near the end do not bias
-/// the result. Memory holds younger transactions, and unsealed ones for at most <see cref="Kept"/>.</remarks>
-/// <param name="loads">Receives each transaction's finalization latency.</param>
-public sealed class TransactionTimes(StageLoads loads)
+/// the result.</remarks>
+public sealed class TransactionTimes
 {
     /// <summary>
     /// The age at which a transaction enters the statistics: about three times mainnet's sealing latency.
@@ -17,12 +17,14 @@ public sealed class TransactionTimes(StageLoads loads)
     private static readonly SimDuration Limit =
         SimDuration.FromMilliseconds(DurationHistogram.Bins);
 
-    /// <summary>An unsealed transaction is dropped at this age: it expired long ago.</summary>
+    /// <summary>An unsealed transaction counts as an open wait at this age.</summary>
     private static readonly SimDuration Kept = SimDuration.FromSeconds(600);
 
-    private readonly Dictionary<TransactionId, Life> lives = [];
-    private readonly Queue<Life> byAge = new();
-    private readonly Queue<Life> late = new();
+    private readonly StageLoads loads;
+    private readonly TransactionAccount account;
+    private readonly bool isOfWarmUp;
+    private readonly Queue<TransactionRecord> byAge = new();
+    private readonly Queue<TransactionRecord> late = new();
     private readonly Waits submission = new(new DurationHistogram());
     private readonly Waits finality = new(new DurationHistogram());
     private readonly Waits execution = new(new DurationHistogram());
@@ -31,10 +33,7 @@ public sealed class TransactionTimes(StageLoads loads)
     private readonly Waits toldExecuted = new(new DurationHistogram());
     private readonly Waits toldSealed = new(new DurationHistogram());
     private readonly Waits gap = new(new DurationHistogram());
-
-    /// <summary>The transactions that were overdue when they were dropped. A long stall may end in their seal.
-    /// </summary>
-    private readonly HashSet<TransactionId> dropped = [];
+    private readonly EndlessWaits[] endless = new EndlessWaits[WaitLog.Kinds];
 
     private long sealedLate;
     private long unfinished;
@@ -43,6 +42,21 @@ public sealed class TransactionTimes(StageLoads loads)
     private long unsealed;
     private long decided;
     private SimDuration? quickestSeal;
+
+    /// <param name="loads">Receives each transaction's finalization latency.</param>
+    public TransactionTimes(StageLoads loads)
+        : this(loads, new TransactionAccount(expiry: 0), isOfWarmUp: false)
+    {
+    }
+
+    internal TransactionTimes(StageLoads loads, TransactionAccount account, bool isOfWarmUp)
+    {
+        (this.loads, this.account, this.isOfWarmUp) = (loads, account, isOfWarmUp);
+        account.Closed += CountLateSeal;
+    }
+
+    internal IEnumerable<EndlessLatency> Endless =>
+        endless.Select((waits, kind) => new EndlessLatency((LatencyKind)kind, null, waits));
 
     /// <summary>Also gets the waits.</summary>
     internal WaitLog? Log { get; set; }
@@ -65,56 +79,43 @@ public sealed class TransactionTimes(StageLoads loads)
     /// </summary>
     public void Submitted(TransactionId transaction, SimTime at)
     {
-        var life = new Life(transaction, at);
-        if (lives.TryAdd(transaction, life)) byAge.Enqueue(life);
+        if (account.Find(transaction) is null)
+        {
+            TransactionRecord record = account.Open(transaction, at);
+            record.IsMeasured = !isOfWarmUp;
+            byAge.Enqueue(record);
+        }
+
         Ripen(at);
     }
 
     public void Changed(Notice.StatusChanged changed, SimTime at)
     {
-        if (changed.Status is TransactionStatus.Sealed && dropped.Remove(changed.TransactionId)) sealedLate++;
-        if (!lives.TryGetValue(changed.TransactionId, out Life? life)) return;
-        switch (changed.Status)
-        {
-            case TransactionStatus.Pending:
-                life.Submission = at - life.At;
-                break;
-            case TransactionStatus.Finalized:
-                life.Finality = at - life.At;
-                loads.Ordered(life.At, at);
-                break;
-            case TransactionStatus.Executed:
-                life.Execution = changed.Since - life.At;
-                life.SoftFinality = at - life.At;
-                break;
-            case TransactionStatus.Sealed:
-                life.Seal = at - life.At;
-                if (!(quickestSeal <= life.Seal)) quickestSeal = life.Seal;
-                break;
-            case TransactionStatus.Refused:
-                life.IsRefused = true;
-                break;
-        }
+        if (account.Find(changed.TransactionId) is not { } record) return;
+        record.Tell(changed, at);
+        if (!record.IsMeasured || record.IsCounted) return;
+        if (changed.Status is TransactionStatus.Finalized) loads.Ordered(record.At, at);
+        if (changed.Status is TransactionStatus.Sealed && !(quickestSeal <= record.Seal)) quickestSeal = record.Seal;
     }
 
     /// <summary>Counts the transactions that are old enough when the run ends.</summary>
     internal void End(SimTime at)
     {
         Ripen(at);
-        while (late.TryDequeue(out Life? open)) Count(open, at);
+        while (late.TryDequeue(out TransactionRecord? open)) Count(open, at);
     }
 
     public void Report(MetricSheet sheet, SimTime end)
     {
         End(end);
         if (counted == 0) return;
-        Put(sheet, PipelineMetrics.TimeToSubmission, submission);
-        Put(sheet, PipelineMetrics.TimeToFinality, finality);
-        Put(sheet, PipelineMetrics.TimeToExecution, execution);
-        Put(sheet, PipelineMetrics.TimeToSoftFinality, softFinality);
-        Put(sheet, PipelineMetrics.TimeToSeal, seal);
-        Put(sheet, PipelineMetrics.ToldExecuted, toldExecuted);
-        Put(sheet, PipelineMetrics.ToldSealed, toldSealed);
+        Put(sheet, PipelineMetrics.TimeToSubmission, submission, LatencyKind.TxSubmission);
+        Put(sheet, PipelineMetrics.TimeToFinality, finality, LatencyKind.TxFinality);
+        Put(sheet, PipelineMetrics.TimeToExecution, execution, LatencyKind.TxExecution);
+        Put(sheet, PipelineMetrics.TimeToSoftFinality, softFinality, LatencyKind.TxSoftFinality);
+        Put(sheet, PipelineMetrics.TimeToSeal, seal, LatencyKind.TxSeal);
+        Put(sheet, PipelineMetrics.ToldExecuted, toldExecuted, LatencyKind.ToldExecuted);
+        Put(sheet, PipelineMetrics.ToldSealed, toldSealed, LatencyKind.ToldSealed);
         sheet.Put(PipelineMetrics.SealAfterExecution, gap.Quantile(0.5));
         sheet.Put(PipelineMetrics.Unsealed, unfinished / (double)counted);
         sheet.Put(PipelineMetrics.Refused, refused / (double)counted);
@@ -125,90 +126,89 @@ public sealed class TransactionTimes(StageLoads loads)
     /// </summary>
     private void Ripen(SimTime now)
     {
-        while (byAge.TryPeek(out Life? oldest) && oldest.At + Horizon <= now)
+        while (byAge.TryPeek(out TransactionRecord? oldest) && oldest.At + Horizon <= now)
         {
             byAge.Dequeue();
             if (oldest.Seal is not null) Count(oldest, now);
             else late.Enqueue(oldest);
         }
 
-        while (late.TryPeek(out Life? open) && (open.Seal is not null || open.At + Kept <= now))
+        while (late.TryPeek(out TransactionRecord? open) && (open.Seal is not null || open.At + Kept <= now))
             Count(late.Dequeue(), now);
     }
 
-    private void Count(Life life, SimTime now)
+    private void Count(TransactionRecord record, SimTime now)
     {
-        SimDuration age = now - life.At;
-        lives.Remove(life.Id);
-        counted++;
-        if (life.IsRefused) refused++;
-        if (life.Seal is null || life.Seal > Limit) unfinished++;
-        bool hasFailed = life.IsRefused || IsOverdue(life, age);
-        if (hasFailed) CountFailure(life);
-        if (hasFailed || life.Seal is not null) decided++;
-        Add(submission, LatencyKind.TxSubmission, life.Submission, age);
-        Add(finality, LatencyKind.TxFinality, life.Finality, age);
-        Add(execution, LatencyKind.TxExecution, life.Execution, age);
-        Add(softFinality, LatencyKind.TxSoftFinality, life.SoftFinality, age);
-        Add(seal, LatencyKind.TxSeal, life.Seal, age);
-        Add(toldExecuted, LatencyKind.ToldExecuted, Told(life, life.SoftFinality), age);
-        Add(toldSealed, LatencyKind.ToldSealed, Told(life, life.Seal), age);
-        if (life.SoftFinality is { } executed)
-            Add(gap, LatencyKind.SealAfterExecution, life.Seal - executed, age - executed);
+        SimDuration age = now - record.At;
+        Fate fate = account.FateAt(record, now);
+        record.IsCounted = true;
+        CountShares(record, now);
+        Add(submission, LatencyKind.TxSubmission, record.Submission, age);
+        Add(finality, LatencyKind.TxFinality, record.Finality, age);
+        Add(execution, LatencyKind.TxExecution, record.Execution, age);
+        Add(softFinality, LatencyKind.TxSoftFinality, record.SoftFinality, age);
+        Add(seal, LatencyKind.TxSeal, record.Seal, age);
+        Add(toldExecuted, LatencyKind.ToldExecuted, Told(record, record.SoftFinality), age);
+        Add(toldSealed, LatencyKind.ToldSealed, Told(record, record.Seal), age);
+        if (record.SoftFinality is { } executed)
+            Add(gap, LatencyKind.SealAfterExecution, record.Seal - executed, age - executed);
 
         void Add(Waits waits, LatencyKind kind, SimDuration? took, SimDuration soFar)
         {
             if (took is { } over) waits.Add(over);
             else waits.AddOpen(soFar);
-            Log?.Add(kind, now - soFar, took ?? soFar, isOpen: took is null);
+            EndlessWaits one = took is not null ? new(1, 0, 0)
+                : new(1, fate is Fate.Refused ? 1 : 0, fate is Fate.Lost ? 1 : 0);
+            endless[(int)kind] = endless[(int)kind].Plus(one);
+            Log?.Add(kind, now - soFar, took ?? soFar, isOpen: took is null, one);
         }
     }
 
-    private void CountFailure(Life life)
+    private void CountShares(TransactionRecord record, SimTime now)
     {
-        unsealed++;
-        if (life.IsRefused) return;
-        if (life.Seal is null) dropped.Add(life.Id);
-        else sealedLate++;
+        SimDuration? sealedAfter = SealedAfter(record, now);
+        counted++;
+        if (record.Refusal is not null) refused++;
+        if (!(sealedAfter <= Limit)) unfinished++;
+        record.IsOverdue = record is { Refusal: not null, Block: null } || IsOverdue(record.At, sealedAfter, now);
+        if (record.IsOverdue) unsealed++;
+        if (record.IsOverdue || sealedAfter is not null) decided++;
     }
 
-    private bool IsOverdue(Life life, SimDuration age)
+    private void CountLateSeal(TransactionRecord record, SimTime now)
     {
-        SimDuration took = life.Seal ?? age;
+        if (record is { IsMeasured: true, IsOverdue: true } && SealedAfter(record, now) is not null) sealedLate++;
+    }
+
+    /// <summary>The time to seal. The chain gives it if the access node is offline or behind.</summary>
+    private static SimDuration? SealedAfter(TransactionRecord record, SimTime now)
+    {
+        SimDuration? onChain = record.Block?.Sealed - record.At;
+        return onChain + TransactionAccount.InFlight < (record.Seal ?? now - record.At) ? onChain : record.Seal;
+    }
+
+    private bool IsOverdue(SimTime submitted, SimDuration? sealedAfter, SimTime now)
+    {
+        SimDuration took = sealedAfter ?? now - submitted;
         SimDuration most =
-            life.Seal is null && quickestSeal is { } least ? SimDuration.Min(Limit, least + Horizon) : Limit;
-        return took > most && took - (Excused?.Invoke(life.At, life.At + took) ?? SimDuration.Zero) > most;
+            sealedAfter is null && quickestSeal is { } least ? SimDuration.Min(Limit, least + Horizon) : Limit;
+        return took > most && took - (Excused?.Invoke(submitted, submitted + took) ?? SimDuration.Zero) > most;
     }
 
-    private static SimDuration? Told(Life life, SimDuration? status) =>
-        life is { Submission: { } accepted, Finality: { } final, SoftFinality: { } executed } && status is { } since
-            ? PollingClient.Told(accepted + PollingClient.Phase(life.Id), final, executed, since)
+    private static SimDuration? Told(TransactionRecord record, SimDuration? status) =>
+        record is { Submission: { } accepted, Finality: { } final, SoftFinality: { } executed } && status is { } since
+            ? PollingClient.Told(accepted + PollingClient.Phase(record.Id), final, executed, since)
             : null;
 
-    private static void Put(MetricSheet sheet, IReadOnlyList<MetricDefinition> metrics, Waits times)
+    private void Put(MetricSheet sheet, IReadOnlyList<MetricDefinition> metrics, Waits times, LatencyKind kind)
     {
-        for (int i = 0; i < metrics.Count; i++)
-            sheet.Put(metrics[i], times.Quantile(PipelineMetrics.Probabilities[i]));
-    }
+        foreach ((MetricDefinition metric, double level) in metrics.Zip(PipelineMetrics.Probabilities))
+        {
+            sheet.Put(metric, times.Quantile(level));
 
-    /// <summary>One transaction's latencies; null for stages not yet reached.</summary>
-    private sealed class Life(TransactionId id, SimTime at)
-    {
-        public TransactionId Id { get; } = id;
-
-        public SimTime At { get; } = at;
-
-        public SimDuration? Submission { get; set; }
-
-        public SimDuration? Finality { get; set; }
-
-        public SimDuration? Execution { get; set; }
-
-        public SimDuration? SoftFinality { get; set; }
-
-        public SimDuration? Seal { get; set; }
-
-        public bool IsRefused { get; set; }
+            // A quantile ignores the open waits that are younger than itself, but a lost one ranks last at any age.
+            if (endless[(int)kind].Include(level)) sheet.Grows([metric]);
+        }
     }
 }
 

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
@@ -52,16 +53,19 @@ internal sealed class WaitLog
     }
 
     /// <param name="isOpen">Whether the wait goes on, so that its time is a lower bound.</param>
-    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false)
+    /// <param name="count">For a transaction's wait, how it counts among the endless ones.</param>
+    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? count = null)
     {
-        CurveOf(kind).Add(began, took);
-        if (mayBeDisturbed) SliceOf(began, began + took).Slice?.Add(kind, took, took + Resolution, isOpen);
+        CurveOf(kind).Add(began, took, isOpen);
+        if (!mayBeDisturbed || SliceOf(began, began + took).Slice is not { } slice) return;
+        slice.Add(kind, took, took + Resolution, isOpen);
+        if (count is { } one) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(one);
     }
 
     /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
     public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime served, bool isOpen)
     {
-        CurveOf(kind).AddEvenly(from, until, served);
+        CurveOf(kind).AddEvenly(from, until, served, isOpen);
         while (mayBeDisturbed && from < until)
         {
             (WaitSlice? slice, SimTime limit) = SliceOf(from, served);
@@ -125,6 +129,9 @@ internal sealed class WaitSlice(SimTime from)
 
     public SimTime From => from;
 
+    /// <summary>By <see cref="LatencyKind"/>.</summary>
+    public EndlessWaits[] Endless { get; } = new EndlessWaits[WaitLog.Kinds];
+
     /// <summary>Null if no such wait began here.</summary>
     public WaitingTimes? this[LatencyKind kind] => waits[(int)kind];
 
@@ -139,6 +146,7 @@ internal sealed class WaitSlice(SimTime from)
     {
         for (int kind = 0; kind < waits.Length; kind++)
         {
+            Endless[kind] = Endless[kind].Plus(other.Endless[kind]);
             if (other.waits[kind] is { } more) (waits[kind] ??= new WaitingTimes()).Add(more);
         }
     }

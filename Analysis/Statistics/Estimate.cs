@@ -36,6 +36,9 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     /// </summary>
     internal (double Least, double Most)? Span { get; init; }
 
+    /// <summary>If the median run's quantile falls on a wait that never ends, that run's counts.</summary>
+    internal EndlessWaits? Never { get; init; }
+
     /// <summary>False for a single run, which gives no error estimate.</summary>
     public bool HasInterval => !double.IsNaN(Low) && !double.IsNaN(High);
 

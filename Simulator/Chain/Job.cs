@@ -62,7 +62,7 @@ public abstract record Job
 public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, ContractCall? Contract = null)
 {
     /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
-    private static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
+    internal static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
 
     /// <summary>Whether the client gives up before its access node answers. The service account never does.</summary>
     internal bool IsGivenUp(SimTime since, SimTime answer) => Contract is null && since + GivenUpAfter <= answer;

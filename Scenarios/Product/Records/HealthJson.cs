@@ -13,7 +13,7 @@ internal static class HealthJson
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
-        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks";
+        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates";
 
     public static JsonObject? Of(Health? health)
     {
@@ -35,6 +35,7 @@ internal static class HealthJson
             (Load, health.Load is { } load ? LoadJson.Of(load) : null),
             (Drops, health.Drops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
+            (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Drift, health.Drift),
@@ -78,6 +79,7 @@ internal static class HealthJson
             Drops = List(Drops, one => one.GetInt64()) is [var all, var transactions, var guaranteed]
                 ? new PoolDrops(all, transactions, guaranteed)
                 : null,
+            Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),

@@ -1,0 +1,64 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>What became of a client's transaction.</summary>
+internal enum Fate : byte { Sealed, Refused, Lost, UnderWay }
+
+/// <summary>Why a transaction was refused, or how its last copy ended. Records and result.json have the names.
+/// </summary>
+internal enum LossReason : byte
+{
+    NotAccepted,
+    OldReference,
+    OverLimit,
+    ClientGaveUp,
+
+    FullTransactionPool,
+    FullGuaranteePool,
+    AccessNodeStopped,
+    CollectionNodesStopped,
+    ConsensusNodesStopped,
+    TransactionNotReceived,
+    GuaranteeNotReceived,
+    Expired,
+}
+
+/// <summary>The transactions that were refused or lost for one reason.</summary>
+internal readonly record struct Loss(LossReason Reason, long Count)
+{
+    public Fate Fate => FateFor(Reason);
+
+    public static Fate FateFor(LossReason reason) => reason <= LossReason.ClientGaveUp ? Fate.Refused : Fate.Lost;
+}
+
+/// <summary>The endless waits of one latency.</summary>
+/// <param name="Period">Null for the whole run.</param>
+internal readonly record struct EndlessLatency(LatencyKind Kind, Period? Period, EndlessWaits Waits);
+
+/// <summary>The fates of all transactions of a run, including those of its warm-up and its last seconds.</summary>
+/// <param name="Losses">The commonest reason first.</param>
+internal sealed record TransactionFates(long Sealed, long UnderWay, IReadOnlyList<Loss> Losses)
+{
+    public long Refused { get; } = Losses.Where(one => one.Fate is Fate.Refused).Sum(one => one.Count);
+
+    public long Lost { get; } = Losses.Where(one => one.Fate is Fate.Lost).Sum(one => one.Count);
+
+    public long Failed => Refused + Lost;
+
+    public long Submitted => Sealed + Failed + UnderWay;
+
+    public double FailedShare => Failed / (double)Submitted;
+
+    /// <summary>The latencies that have any endless wait.</summary>
+    public IReadOnlyList<EndlessLatency> Endless { get; init; } = [];
+
+    /// <summary>Null if full pools lost no transaction.</summary>
+    public PoolDrops? Drops()
+    {
+        PoolDrops drops = new(Submitted, Count(LossReason.FullTransactionPool), Count(LossReason.FullGuaranteePool));
+        return drops.Count > 0 ? drops : null;
+    }
+
+    private long Count(LossReason reason) => Losses.FirstOrDefault(one => one.Reason == reason).Count;
+}

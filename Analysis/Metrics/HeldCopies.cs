@@ -1,0 +1,109 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>How and when a copy ended.</summary>
+/// <param name="Height">The finalized height at that time.</param>
+internal readonly record struct CopyEnd(LossReason Reason, SimTime At, ulong Height);
+
+/// <summary>The copies of a transaction or guarantee, in pools and in unfinalized blocks.</summary>
+/// <param name="pools">The number of nodes that have such a pool.</param>
+/// <param name="unreceived">Its end if no pool ever takes it.</param>
+internal sealed class HeldCopies(int pools, CopyEnd unreceived)
+{
+    private const int PerWord = 64;
+
+    private readonly ulong[] holders = new ulong[pools / PerWord + 1];
+    private CopyEnd last = unreceived;
+
+    public bool IsOfGuarantee { get; init; }
+
+    /// <summary>The proposals that have it, and may still be finalized. They survive restarts.</summary>
+    public int Proposals { get; set; }
+
+    public bool IsPooled => holders.AsSpan().ContainsAnyExcept(0UL);
+
+    /// <summary>The end of the last copy; null while there is one.</summary>
+    public CopyEnd? End => Proposals > 0 || IsPooled ? null : last;
+
+    public void Add(int pool) => holders[pool / PerWord] |= Bit(pool);
+
+    public void Remove(int pool, CopyEnd end)
+    {
+        if ((holders[pool / PerWord] & Bit(pool)) == 0) return;
+        holders[pool / PerWord] &= ~Bit(pool);
+
+        // Guarantees are delivered in batches, so an earlier eviction may be reported later.
+        if (end.At >= last.At) last = end;
+    }
+
+    private static ulong Bit(int pool) => 1UL << (pool % PerWord);
+}
+
+/// <summary>The pools of one role's nodes. A stopped node's pool is gone.</summary>
+internal sealed class RolePools
+{
+    private readonly int?[] poolOfNode;
+    private readonly HashSet<NodeId> stopped = [];
+
+    /// <summary>What any pool holds. The pools' limits bound it, and so the work of a stop.</summary>
+    private readonly HashSet<HeldCopies> pooled = [];
+
+    public RolePools(RunSpec spec, Role role)
+    {
+        poolOfNode = new int?[spec.Nodes.Count];
+        for (int node = 0; node < poolOfNode.Length; node++)
+        {
+            if (spec.Nodes[node].Role == role) poolOfNode[node] = Count++;
+        }
+    }
+
+    public int Count { get; }
+
+    public bool AreAllStopped => stopped.Count == Count;
+
+    public bool Has(NodeId node) => poolOfNode[node.Index] is not null;
+
+    public void Add(NodeId node, HeldCopies copies)
+    {
+        if (!copies.IsPooled) pooled.Add(copies);
+        copies.Add(poolOfNode[node.Index]!.Value);
+    }
+
+    public void Evict(NodeId node, HeldCopies copies, CopyEnd end)
+    {
+        copies.Remove(poolOfNode[node.Index]!.Value, end);
+        if (!copies.IsPooled) Forget(copies);
+    }
+
+    public void Forget(HeldCopies copies) => pooled.Remove(copies);
+
+    public void Start(NodeId node) => stopped.Remove(node);
+
+    public void Stop(NodeId node, CopyEnd end)
+    {
+        if (poolOfNode[node.Index] is not { } pool) return;
+        stopped.Add(node);
+        foreach (HeldCopies copies in pooled) copies.Remove(pool, end);
+        pooled.RemoveWhere(copies => !copies.IsPooled);
+    }
+}
+
+/// <summary>The copies in one chain's proposals, until the chain has passed them.</summary>
+internal sealed class ProposedCopies
+{
+    private readonly PriorityQueue<HeldCopies, ulong> byHeight = new();
+
+    public void Hold(HeldCopies? copies, ulong untilHeight)
+    {
+        if (copies is null) return;
+        copies.Proposals++;
+        byHeight.Enqueue(copies, untilHeight);
+    }
+
+    public void ReleaseUpTo(ulong height)
+    {
+        while (byHeight.TryPeek(out _, out ulong until) && until <= height) byHeight.Dequeue().Proposals--;
+    }
+}

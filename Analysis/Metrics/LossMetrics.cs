@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts the fates of an account's records as they close.</summary>
+internal sealed class LossMetrics(TransactionAccount account)
+{
+    public static readonly MetricDefinition Expired = new("tx-expired", "transactions",
+        "Transactions that expired before they reached a finalized block, or were refused because their reference "
+        + "block was too old, over the whole run. One that a full pool dropped counts only once it has expired.",
+        Criterion.Absolute(Good.Lower, 1, "one transaction"), Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, IsTrouble = true, Headline = "expired transactions", Needs = Requirement.Transactions };
+
+    public static readonly MetricDefinition Dropped = new("tx-dropped", "transactions",
+        "Transactions that [full pools dropped](../load.md#lost-transactions) (`tx-limit` or `guarantee-limit`), and "
+        + "that reached no finalized block, over the whole run.",
+        Criterion.Absolute(Good.Lower, 1, "one transaction"), Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, IsTrouble = true, Label = "dropped transactions", Needs = Requirement.Transactions };
+
+    public static readonly MetricDefinition Lost = new("tx-lost", "share",
+        "Share of all transactions of the run that are [lost](../load.md#lost-transactions): they are in no "
+        + "finalized block, and have expired, or no node holds a copy. It leaves out refused ones.",
+        Criterion.Absolute(Good.Lower, 0.001, "one transaction in a thousand"), Unfinished.UpToTheEnd, 4)
+    { IsOccasional = true, Label = "share of lost transactions", Needs = Requirement.Transactions };
+
+    private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];
+    private long sealedCount, underWay, expired;
+    private bool mayExpire, mayDrop, mayLose;
+
+    /// <summary>The transactions whose call an access node took.</summary>
+    public long Taken { get; private set; }
+
+    public TransactionFates Fates() => new(sealedCount, underWay,
+    [
+        .. byReason.Select((count, reason) => new Loss((LossReason)reason, count))
+            .Where(loss => loss.Count > 0).OrderByDescending(loss => loss.Count),
+    ]);
+
+    public void Count(TransactionRecord record, SimTime now)
+    {
+        if (record.IsSealed) sealedCount++;
+        else if (account.WhyFailed(record, now) is { } reason) byReason[(int)reason]++;
+        else CountUnderWay(record, now);
+
+        if (record.Transaction is null) return;
+        Taken++;
+        if (record.Block is null) CountExpiry(record, now);
+    }
+
+    public void Report(MetricSheet sheet, bool endsWithBacklog)
+    {
+        if (Taken == 0) return;
+        TransactionFates fates = Fates();
+        Put(Expired, expired, mayExpire || endsWithBacklog);
+        Put(Dropped, fates.Drops()?.Count ?? 0, mayDrop);
+        Put(Lost, fates.Lost / (double)fates.Submitted, mayLose || mayDrop);
+
+        void Put(MetricDefinition metric, double value, bool mayGrow) =>
+            sheet.Put(metric, new Bounded(value, mayGrow ? Bound.AtLeast : Bound.None));
+    }
+
+    private static bool IsHeldUp(TransactionRecord record, SimTime now) =>
+        now - record.LastCall > TransactionTimes.Horizon;
+
+    private void CountUnderWay(TransactionRecord record, SimTime now)
+    {
+        underWay++;
+        if (record.Block is not null) return;
+        LossReason? recentEnd = record.Copies?.End?.Reason;
+        mayDrop |= recentEnd is LossReason.FullTransactionPool or LossReason.FullGuaranteePool;
+        mayLose |= IsHeldUp(record, now) || recentEnd is LossReason.AccessNodeStopped
+            or LossReason.CollectionNodesStopped or LossReason.ConsensusNodesStopped;
+    }
+
+    private void CountExpiry(TransactionRecord record, SimTime now)
+    {
+        if (record.Refusal is not (null or LossReason.OldReference)) return;
+        if (record.Refusal is LossReason.OldReference || account.HasExpired(record)) expired++;
+        else mayExpire |= IsHeldUp(record, now);
+    }
+}

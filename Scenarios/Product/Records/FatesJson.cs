@@ -1,0 +1,30 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>JSON form of the fates of a run's transactions, as positional arrays.</summary>
+internal static class FatesJson
+{
+    public static JsonArray Write(TransactionFates fates) => new(fates.Sealed, fates.UnderWay,
+        new JsonArray([.. fates.Losses.Select(Row)]), new JsonArray([.. fates.Endless.Select(Row)]));
+
+    public static TransactionFates Read(JsonElement row) =>
+        new(row[0].GetInt64(), row[1].GetInt64(), [.. row[2].EnumerateArray().Select(ReadLoss)])
+        {
+            Endless = [.. row[3].EnumerateArray().Select(ReadLatency)],
+        };
+
+    private static JsonArray Row(Loss loss) => new(loss.Reason.ToString(), loss.Count);
+
+    private static JsonArray Row(EndlessLatency one) =>
+        new((int)one.Kind, (int?)one.Period, one.Waits.Total, one.Waits.Refused, one.Waits.Lost);
+
+    private static Loss ReadLoss(JsonElement row) =>
+        new(Enum.Parse<LossReason>(row[0].GetString()!), row[1].GetInt64());
+
+    private static EndlessLatency ReadLatency(JsonElement row) => new((LatencyKind)row[0].GetByte(),
+        row[1].ValueKind is JsonValueKind.Null ? null : (Period)row[1].GetByte(),
+        new EndlessWaits(row[2].GetInt64(), row[3].GetInt64(), row[4].GetInt64()));
+}
