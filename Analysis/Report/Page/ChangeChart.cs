@@ -68,7 +68,8 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
 
     private static ChangeFacet[] FacetsOf(ScenarioResult result, IGrouping<string, ScopedRuns> sets)
     {
-        bool hasWaits = sets.All(set => set.Runs.All(run => run.Periods?.Curves is not null));
+        bool hasWaits = sets.SelectMany(set => set.Runs)
+            .All(run => run.Periods?.Curves is not null && !LatencyCourse.MixesInUnfinished(run));
         IEnumerable<LatencyCourse> courses = hasWaits
             ? LatencySubject.Latencies(result).Select(LatencyCourse.Of)
             : Enum.GetValues<ChangeMeasure>().Select(LatencyCourse.Of);
@@ -82,11 +83,21 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
 
         ChangeCurve? CurveOf(LatencyCourse course, ScopedRuns sample)
         {
-            if (course.MeanOf(sample.Runs) is not var (seconds, values)) return null;
+            if (course.MeanOf(sample.Runs) is not var (seconds, points)) return null;
             string set = sample.Scope.Set!;
-            return new(set, SeriesOf(result, set, sets.Key), seconds, result.IsCancelled(set, sets.Key) ? [] : values);
+            if (result.IsCancelled(set, sets.Key)) points = [];
+            return new(set, SeriesOf(result, set, sets.Key), seconds, [.. points.Select(one => Rounded(one.Value))])
+            {
+                Unfinished = points.Any(one => one.Unfinished > 0)
+                    ? [.. points.Select(one => Rounded(100 * one.Unfinished))]
+                    : [],
+                Dropouts = [.. Enumerable.Range(0, points.Length).Where(at => points[at].Value is not null
+                    && points[at].DroppedRuns > points.ElementAtOrDefault(at - 1).DroppedRuns)],
+            };
         }
     }
+
+    private static double? Rounded(double? value) => value is { } known ? Math.Round(known, 3) : null;
 
     private static Series SeriesOf(ScenarioResult result, string set, string condition)
     {
@@ -102,5 +113,12 @@ internal sealed record ChangeCondition(string Name, IReadOnlyList<double[]> Step
 /// <summary>The subplot of one measure.</summary>
 internal sealed record ChangeFacet(string Axis, IReadOnlyList<ChangeCurve> Curves);
 
-/// <summary>One set's value in each interval of <paramref name="Seconds"/>; null where it has no wait.</summary>
-internal sealed record ChangeCurve(string Set, Series Series, int Seconds, IReadOnlyList<double?> Values);
+/// <summary>One set's value in each interval of <paramref name="Seconds"/>; null where no wait finished.</summary>
+internal sealed record ChangeCurve(string Set, Series Series, int Seconds, IReadOnlyList<double?> Values)
+{
+    /// <summary>The percentage of each interval's waits that did not finish; empty if all did.</summary>
+    public IReadOnlyList<double?> Unfinished { get; init; } = [];
+
+    /// <summary>The indices of the values at which runs drop out of the mean.</summary>
+    public IReadOnlyList<int> Dropouts { get; init; } = [];
+}

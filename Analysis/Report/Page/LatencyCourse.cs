@@ -1,11 +1,12 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>Reads one quantity over time from runs, for the <see cref="ChangeChart"/>.</summary>
 /// <param name="Read">A run's points, and the seconds that each covers; null if it has none.</param>
-internal sealed record LatencyCourse(string Axis, Func<Measurement, (int Seconds, double?[] Points)?> Read)
+internal sealed record LatencyCourse(string Axis, Func<Measurement, (int Seconds, CoursePoint[] Points)?> Read)
 {
     /// <summary>A point has too few waits for a quantile. So the mean stands for a median, and the longest wait for a
     /// high quantile.</summary>
@@ -16,31 +17,63 @@ internal sealed record LatencyCourse(string Axis, Func<Measurement, (int Seconds
         string name = metric.Latency.Called.Split(' ', 2)[1];
         return new($"{(isTail ? "peak" : "mean")} {name} (s)", run =>
             WaitCurve.Of(run.Periods!.Curves, metric.Kind) is { } curve
-                ? (curve.Seconds, [.. curve.Points.Select(one => Known(isTail ? one.Longest : one.Mean))])
+                ? (curve.Seconds, [.. curve.Points.Select((one, i) =>
+                    Point(isTail ? one.Longest : one.Mean, curve.Unfinished?.ElementAtOrDefault(i)))])
                 : null);
 
-        static double? Known(double value) => double.IsNaN(value) ? null : value;
+        static CoursePoint Point(double seconds, double? unfinished) =>
+            double.IsNaN(seconds) ? new(null, unfinished > 0 ? unfinished : null) : new(seconds, unfinished);
+    }
+
+    /// <summary>Whether a record of a release before 0.11.0 has unfinished waits in its curves, at their age.</summary>
+    public static bool MixesInUnfinished(Measurement run)
+    {
+        if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
+        return run[PipelineMetrics.Unsealed.Name] > 0
+            || run.Periods!.Values.Any(one => one is { Bound: not Bound.None, Name: not RunPeriods.RecoveryLength });
     }
 
     /// <summary>Shard files, and records of releases before 0.9.0, have only these means, for runs with a change.
     /// </summary>
     public static LatencyCourse Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(one => one.Measure == measure) is { } curve
-            ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => point / 1e3)])
+            ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new CoursePoint(point / 1e3, null))])
             : null);
 
     /// <summary>The mean over runs, at the coarsest of their resolutions; null if no run has a point.</summary>
-    public (int Seconds, double?[] Points)? MeanOf(IEnumerable<Measurement> runs)
+    public (int Seconds, CoursePoint[] Points)? MeanOf(IEnumerable<Measurement> runs)
     {
-        (int Seconds, double?[] Points)[] curves = [.. runs.Select(Read).OfType<(int, double?[])>()];
-        if (curves.All(curve => curve.Points.All(point => point is null))) return null;
+        (Measurement Run, int Seconds, CoursePoint[] Points)[] curves =
+        [
+            .. from run in runs
+               let curve = Read(run)
+               where curve is not null
+               select (run, curve.Value.Seconds, curve.Value.Points),
+        ];
+        if (curves.All(curve => curve.Points.All(point => point == default))) return null;
         int width = curves.Max(curve => curve.Seconds);
-        ILookup<int, double?> points = curves
-            .SelectMany(curve => curve.Points.Select((value, i) => (At: i * curve.Seconds / width, Value: value)))
-            .ToLookup(point => point.At, point => point.Value);
-        return (width, [.. Enumerable.Range(0, points.Count)
-            .Select(at => points[at].Average() is { } mean ? Math.Round(mean, 3) : (double?)null)]);
+        (Measurement Run, CoursePoint[] Points)[] widened = Array.ConvertAll(
+            curves, curve => (curve.Run, curve.Points.Chunk(width / curve.Seconds).Select(Mean).ToArray()));
+        return (width, [.. Enumerable.Range(0, widened.Max(curve => curve.Points.Length))
+            .Select(at => Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, at, width))]))]);
     }
+
+    /// <summary>Tells a run that has dropped out from one that merely had nothing to time.</summary>
+    private static CoursePoint PointOfRun(Measurement run, CoursePoint[] points, int at, int width)
+    {
+        CoursePoint point = points.ElementAtOrDefault(at);
+        if (points.Skip(at).Any(later => later.Value is not null)) return point;
+
+        // A halted chain has no blocks to time, and its run may be given up early.
+        bool isStuck = points is [.., { Unfinished: > 0 }];
+        bool isHalted = (run.Halted?.Since ?? (isStuck ? run.UnsealedSince : null))?.TotalSeconds <= at * width;
+        if (isHalted && isStuck) point = point with { Unfinished = 1 };
+        bool hasEnded = run.Periods?.End.TotalSeconds <= at * width;
+        return point with { DroppedRuns = isHalted || isStuck || hasEnded ? 1 : 0 };
+    }
+
+    private static CoursePoint Mean(CoursePoint[] points) => new(points.Average(one => one.Value),
+        points.Average(one => one.Unfinished), points.Sum(one => one.DroppedRuns));
 
     private static string AxisOf(ChangeMeasure measure) => measure switch
     {
@@ -52,3 +85,9 @@ internal sealed record LatencyCourse(string Axis, Func<Measurement, (int Seconds
         _ => "schedule error (s), late is positive",
     };
 }
+
+/// <summary>The waits that began in one interval.</summary>
+/// <param name="Value">That of the finished ones; null without any.</param>
+/// <param name="Unfinished">The share of the others; null without waits, or if it was not stored.</param>
+/// <param name="DroppedRuns">The runs that have halted or ended, or finish no wait from here on.</param>
+internal readonly record struct CoursePoint(double? Value, double? Unfinished, int DroppedRuns = 0);

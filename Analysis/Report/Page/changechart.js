@@ -1,7 +1,8 @@
 // The latency of each set around the disturbances, by simulated time.
 
 /**
- * @typedef {{ set: string, series: Series, seconds: number, values: (number | null)[] }} ChangeCurve
+ * @typedef {{ set: string, series: Series, seconds: number, values: (number | null)[],
+ *   unfinished: (number | null)[], dropouts: number[] }} ChangeCurve
  * @typedef {{ name: string, steps: number[][], facets: { axis: string, curves: ChangeCurve[] }[] }} ChangeCondition
  */
 
@@ -10,7 +11,7 @@
  * @param {Scenario} scenario
  */
 kinds.changechart = (panel, scenario) => {
-  const left = 62, right = 14, gap = 16, lowest = 130, mostCurves = 6;
+  const left = 62, right = 14, gap = 16, lowest = 130, stripHeight = 96, mostCurves = 6;
 
   /**
    * A line that breaks where nothing completed. A lone point is a short dash.
@@ -26,6 +27,25 @@ kinds.changechart = (panel, scenario) => {
     });
     return shape('path', { d: corners.join(''), class: `curve ${colourClass(series.colour)}` },
       shape('title', {}, series.name));
+  };
+
+  /** Rings the points at which runs drop out. @type {(...all: Parameters<typeof lineOf>) => SVGElement[]} */
+  const dropoutsOf = ({ series, seconds, values, dropouts }, x, y) =>
+    dropouts.map(i => shape('g', { class: colourClass(series.colour) },
+      marker(1, x.at((i + 0.5) * seconds), y.at(values[i] ?? 0), true)));
+
+  /**
+   * The shares of unfinished waits, under their latency.
+   * @param {ChangeCurve[]} curves
+   * @param {number[][]} steps
+   * @param {Scale} x
+   * @param {number} top
+   */
+  const stripOf = (curves, steps, x, top) => {
+    const y = scaleOf([0, ...curves.flatMap(curve => curve.unfinished).flatMap(share => share ?? [])],
+      top + stripHeight, top + gap);
+    return [...steps.flatMap(step => marksOf(step, x, y)), yAxis(y, x.from, x.to, 'unfinished (%)'),
+      ...curves.map(curve => lineOf({ ...curve, values: curve.unfinished }, x, y))];
   };
 
   /** @type {(step: number[], x: Scale, y: Scale) => SVGElement[]} */
@@ -44,19 +64,28 @@ kinds.changechart = (panel, scenario) => {
     const single = Math.max(0, labels.indexOf(scenario.state.changeSet)), shown = isCrowded ? [all[single]] : all;
     const room = roomIn(host, selector('Condition', names, chosen, at => { scenario.state.change = names[at]; }),
       ...isCrowded ? [selector('Set', labels, single, at => { scenario.state.changeSet = labels[at]; })] : []);
+    const drawn = facets.map(facet => facet.curves.filter(curve => shown.some(one => one.set === curve.set)));
+    const strips = drawn.map(own => own.filter(curve => curve.unfinished.length > 0));
+    /** The height of the first facets' strips. @param {number} count */
+    const stripsOver = count => stripHeight * strips.slice(0, count).filter(own => own.length > 0).length;
+    /** @type {(x: number, y: number) => SVGElement} */
+    const symbol = (x, y) => marker(1, x, y, true);
     const legend = legendOf([...shown.map(({ series }) => styleKey(series.name, `curve ${colourClass(series.colour)}`)),
+      ...drawn.flat().some(curve => curve.dropouts.length > 0) ? [{ text: 'runs drop out of the mean', symbol }] : [],
       styleKey('disturbance', 'target'),
       ...steps.some(([start, end]) => end > start) ? [styleKey('while it lasts', 'fault')] : []], room.width);
-    const each = isNarrow() ? lowest : Math.max(lowest, (room.height - legend.height - axisHeight) / facets.length);
-    const bottom = legend.height + each * facets.length;
+    const free = room.height - legend.height - axisHeight - stripsOver(facets.length);
+    const each = isNarrow() ? lowest : Math.max(lowest, free / facets.length);
+    const bottom = legend.height + each * facets.length + stripsOver(facets.length);
     const ends = [...curves.map(one => one.seconds * one.values.length), ...steps.map(([, end]) => end)];
     const x = scaleOf([0, ...ends], left, room.width - right, 0);
     const plots = facets.flatMap((facet, i) => {
-      const own = facet.curves.filter(curve => shown.some(one => one.set === curve.set));
-      const values = own.flatMap(curve => curve.values).flatMap(value => value ?? []), top = legend.height + i * each;
+      const own = drawn[i], top = legend.height + i * each + stripsOver(i);
+      const values = own.flatMap(curve => curve.values).flatMap(value => value ?? []);
       const y = scaleOf(values, top + each, top + gap);
       return [...steps.flatMap(step => marksOf(step, x, y)), yAxis(y, x.from, x.to, facet.axis),
-        ...own.map(curve => lineOf(curve, x, y))];
+        ...own.flatMap(curve => [lineOf(curve, x, y), ...dropoutsOf(curve, x, y)]),
+        ...strips[i].length > 0 ? stripOf(strips[i], steps, x, top + each) : []];
     });
     host.append(fill(chartOf(room.width, bottom + axisHeight, `Latency of each set over time, ${name}.`),
       { 'data-subject': name },
@@ -64,5 +93,5 @@ kinds.changechart = (panel, scenario) => {
   };
 
   return [{ title: 'Over time', heading: panel.title, draw,
-    hint: 'Each point covers the waits of a few seconds. In a gap, there were none.' }];
+    hint: 'Each point covers the finished waits that began in a few seconds. In a gap, there were none.' }];
 };

@@ -5,8 +5,17 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>Latencies over time around the disturbances, with a panel for each measure and condition.</summary>
 internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
 {
+    private const string StripAxis = "unfinished (%)";
+    private const double StripGap = 36, StripHeight = 130;
+
     internal override IEnumerable<string> Footnotes =>
-        ["▼ and shading mark the disturbances. A line has a gap where there was nothing to time."];
+    [
+        "▼ and shading mark the disturbances. A latency covers only the waits that finished.",
+        .. HasDropouts ? ["Hollow mark: runs drop out of the mean."] : (string[])[],
+    ];
+
+    private bool HasDropouts => Chart.Conditions.SelectMany(one => one.Facets).SelectMany(facet => facet.Curves)
+        .Any(curve => curve.Dropouts.Count > 0);
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -33,18 +42,25 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
         (double Left, double Top, double Width) box)
     {
         Scale y = new(facet.Curves.SelectMany(curve => curve.Values).OfType<double>(), box.Top + 280, box.Top);
-        Scale x = new([0, end], box.Left + y.MarginFor(facet.Axis), box.Left + box.Width - 20, room: 0);
+        ChangeCurve[] shares = [.. facet.Curves.Where(curve => curve.Unfinished.Count > 0)
+            .Select(curve => curve with { Values = curve.Unfinished, Dropouts = [] })];
+        Scale? strip = shares is [] ? null : new(shares.SelectMany(curve => curve.Values).OfType<double>().Append(0),
+            y.From + StripGap + StripHeight, y.From + StripGap);
+        double margin = Math.Max(y.MarginFor(facet.Axis), strip?.MarginFor(StripAxis) ?? 0), foot = (strip ?? y).From;
+        Scale x = new([0, end], box.Left + margin, box.Left + box.Width - 20, room: 0);
         y.DrawUp(canvas, facet.Axis, x.From, x.To);
-        double bottom = x.DrawAcross(canvas, Chart.Axis, y.To, y.From, x.To - x.From);
+        strip?.DrawUp(canvas, StripAxis, x.From, x.To);
+        double bottom = x.DrawAcross(canvas, Chart.Axis, y.To, foot, x.To - x.From);
         foreach (double[] step in steps)
         {
             double at = x.At(step[0]);
-            canvas.Box(at, x.At(step[1]), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
-            canvas.Line(at, y.To, at, y.From, NodeGlyphs.Warn, 2);
+            canvas.Box(at, x.At(step[1]), y.To, foot, NodeGlyphs.Warn.WithAlpha(0.18));
+            canvas.Line(at, y.To, at, foot, NodeGlyphs.Warn, 2);
             canvas.Shape([(at - 9, y.To - 16), (at + 9, y.To - 16), (at, y.To)], NodeGlyphs.Warn, NodeGlyphs.Warn, 1);
         }
 
         foreach (ChangeCurve curve in facet.Curves) DrawCurve(canvas, curve, x, y);
+        foreach (ChangeCurve curve in shares) DrawCurve(canvas, curve, x, strip!);
         return bottom;
     }
 
@@ -59,6 +75,12 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
             canvas.Curve([.. part], curve.Series.Colour);
             canvas.Mark(part[^1].X, part[^1].Y, curve.Series.Colour);
             part.Clear();
+        }
+
+        foreach (int i in curve.Dropouts)
+        {
+            canvas.Mark(x.At((i + 0.5) * curve.Seconds), y.At(curve.Values[i]!.Value), curve.Series.Colour,
+                isHollow: true);
         }
     }
 }
