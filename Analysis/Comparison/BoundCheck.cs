@@ -43,6 +43,9 @@ internal enum UnknownCause : byte
 
     /// <summary>The network keeps fluctuating or drifting, so its recovery has no end.</summary>
     NeverSettles,
+
+    /// <summary>The quantile falls on a refused or lost transaction.</summary>
+    LostTransactions,
     Censored,
 
     /// <summary>A rate whose denominator is 0.</summary>
@@ -63,6 +66,9 @@ internal sealed record BoundValue(Bounded? Value, UnknownCause? Cause = null)
 {
     /// <summary>A value that may be anything.</summary>
     private static readonly Bounded Any = new(0, Bound.InPart);
+
+    /// <summary>Beyond every limit, but finite, so that medians and differences are numbers.</summary>
+    public static readonly Bounded Endless = new(float.MaxValue, Bound.AtLeast);
 
     /// <summary>What the true value may be.</summary>
     public Bounded Range { get; init; } = Value ?? Any;

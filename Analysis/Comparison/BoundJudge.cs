@@ -156,6 +156,10 @@ internal sealed record BoundJudge(bool IsExpectation)
         bool isExact = value.Bound is Bound.None || TakesUnfinished
             || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
+
+        // A wait that never ends exceeds every limit, however young it was when the run ended.
+        if (EndlessQuantiles.InRun(run, metric.Name) is not null)
+            return new(value, UnknownCause.LostTransactions) { Range = BoundValue.Endless };
         return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
     }
 
@@ -184,6 +188,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (isOfSchedule && run.HasNoSchedule) return UnknownCause.NoSchedule;
         if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
+        if (metric == LossMetrics.Lost && RecordedHealth.LacksFates(run)) return UnknownCause.NotStored;
         if (!RunPeriods.Has(metric.Name)) return Hiding(metric, run) ?? UnknownCause.NotMeasured;
         if (run.Periods is null) return UnknownCause.NotStored;
         return Hiding(metric, run)

@@ -16,7 +16,8 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     /// <summary>The estimate from the runs that have a value; null without any.</summary>
     public Estimate? Measured => field ??= IsMean && bound.IsRelative ? RelativeMean()
         : metric.IsOfWindow ? OfWindow()
-        : Typical([.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()]);
+        : EndlessQuantiles.Marked(Typical([.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()]),
+            check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
 
     /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
     public bool IsPartial => check.Runs.Any(run => run.Found.IsPartial && !IsCovered(run.Found.Cause));
@@ -91,6 +92,15 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     /// <summary>The change from the reference in one pair of runs.</summary>
     /// <param name="isSameRun">Whether both have one trace, so that censoring hides no difference.</param>
     public static BoundValue Change(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
+    {
+        BoundValue change = ObservedChange(bound, Observed(own), Observed(reference), isSameRun);
+        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Bound is Bound.AtLeast;
+        return isEndless ? change with { Range = BoundValue.Endless } : change;
+
+        static BoundValue Observed(BoundValue one) => one.Range == BoundValue.Endless ? new(one.Value, one.Cause) : one;
+    }
+
+    private static BoundValue ObservedChange(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
     {
         UnknownCause? cause = ((UnknownCause?[])[own.Cause, reference.Cause]).Min();
         if (own.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);

@@ -187,8 +187,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal bool IsShown(MetricDefinition metric)
     {
         if (IsOfUpgrade) return metric.IsOfWindow;
-        if (IsNew(metric.Name)) return false;
-        if (metric == LossObserver.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
+        // Problems has the losses, with their reasons.
+        if (IsNew(metric.Name) || metric == LossMetrics.Lost) return false;
+        if (metric == LossMetrics.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
         return LossObserver.Kind.Metrics.Contains(metric) ? Runs.Any(run => run[metric.Name] > 0) : metric.IsHeadline;
     }
 

@@ -48,10 +48,11 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Of(runs, metric.Unit);
         var mean = PairedSample.Of(!RateMetrics.Has(metric.Name) ? runs
             : [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(one => one.Value)]);
-        return new SetFigure(set.Name, set.Runs.Count, estimate)
+        bool hasNoMean = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
+        return new SetFigure(set.Name, set.Runs.Count, EndlessQuantiles.Marked(estimate, set.Runs, metric.Name))
         {
             Mean = mean is null ? null : new Bounded(mean.Mean, mean.Bound),
-            MeanBeside = estimate is null ? null
+            MeanBeside = estimate is null || hasNoMean ? null
                 : Beside(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
             Absolute = metric.Criterion.Good is Good.Zero
                 ? Median.Of([.. runs.Select(run => run.Magnitude)], metric.Unit)

@@ -33,7 +33,7 @@ internal static class SymptomMetrics
         (SymptomKind.ExecutionStall, ["execution-pause", "execution-paused", "execution-lost", "execution-stalls"]),
         (SymptomKind.SealingStall, ["sealing-lost", "sealing-lag-max", "expected-downtime", "outage-time"]),
         (SymptomKind.EpochFallback, ["epoch-extensions", "next-epoch-missed", "sealing-halts-to-fallback"]),
-        (SymptomKind.UnsealedTransactions, ["tx-unfinished", "tx-refused", "tx-expired", "tx-dropped"]),
+        (SymptomKind.UnsealedTransactions, ["tx-unfinished", "tx-refused", "tx-expired", "tx-dropped", "tx-lost"]),
         (SymptomKind.Overload, ["collection-load", "execution-load", "sealing-load"]),
         (SymptomKind.CrashLoop, ["chunk-crashes", "refused-starts"]),
         (SymptomKind.StuckNodes, ["executors-not-back", "followers-stopped", "replicas-left-behind"]),

@@ -193,9 +193,25 @@ internal static class Symptoms
         {
             Cause = isExplained ? stall!.Cause : run.Disruptions?.Where(one => one.Held >= EndedOutages.Shortest
                 && one.Of is Progression.Collection or Progression.Clients or Progression.Execution)
-                .MaxBy(one => one.Held)?.Obstacle ?? health.Overloads.Select(one => one.Obstacle).FirstOrDefault(),
+                .MaxBy(one => one.Held)?.Obstacle ?? health.Overloads.Select(one => one.Obstacle).FirstOrDefault()
+                ?? CommonestLoss(health, share),
             IsConsequence = isExplained || run.ForkedSince is not null,
         };
+    }
+
+    /// <summary>Null unless losses are half of the unsealed share.</summary>
+    private static Obstacle? CommonestLoss(Health health, double share)
+    {
+        if (health.Fates is not { Losses: [var commonest, ..] } fates || fates.FailedShare < share / 2) return null;
+        StallCause? cause = commonest.Reason switch
+        {
+            LossReason.NotAccepted or LossReason.OverLimit => StallCause.RefusedSubmissions,
+            LossReason.OldReference => StallCause.ExpiredTransactions,
+            LossReason.CollectionNodesStopped => StallCause.LostTransactionPools,
+            LossReason.ConsensusNodesStopped or LossReason.GuaranteeNotReceived => StallCause.LostGuarantees,
+            _ => null,
+        };
+        return cause is { } known ? new Obstacle(known, 0, []) : null;
     }
 
     /// <summary>A lag is a consequence if execution as a whole is late, or if the node is behind a stall.</summary>

@@ -84,6 +84,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>The two compared estimates. Metrics whose ideal is 0 use absolute values.</summary>
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
 
+    /// <inheritdoc cref="IntervalEstimate.IsEndless"/>
+    internal bool IsEndless => Difference?.IsEndless is true;
+
     internal WorstCaseLead AtWorst { get; init; }
 
     /// <inheritdoc cref="Judged.AreTwins"/>
@@ -215,7 +218,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         {
             SetValue = judged.Figure.Estimate?.Value,
             ReferenceValue = other.Estimate?.Value,
-            Difference = IntervalEstimate.Of(judged.Difference, metric.Metric),
+            Difference = IntervalEstimate.Of(judged.Difference, metric.Metric)?.Between(judged.Figure, other),
             MeanDifference = judged.Sample?.Mean,
             Pairs = judged.Sample?.N ?? 0,
             Higher = judged.Sample?.Above ?? 0,

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -39,6 +40,16 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
+    /// <inheritdoc cref="Estimate.Never"/>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal EndlessWaits? Never { get; init; }
+
+    /// <summary>Whether it is a difference from or to a wait that never ends, and so has no size.</summary>
+    internal bool IsEndless { get; private init; }
+
+    internal IntervalEstimate Between(SetFigure set, SetFigure reference) =>
+        this with { IsEndless = Value != 0 && (set.Estimate?.Never ?? reference.Estimate?.Never) is not null };
+
     /// <summary>
     /// Converts a metric's estimate. Unlike <c>OfLimited</c>, drops the confidence interval of a mean failure count.
     /// </summary>
@@ -73,6 +84,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
             Level = (low ?? high) is null ? null : level,
             Censoring = estimate.Bound,
             CensoredRuns = estimate.Unfinished,
+            Never = estimate.Never,
         };
     }
 

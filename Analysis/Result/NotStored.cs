@@ -47,4 +47,10 @@ public enum NotStored
 
     /// <summary>The nodes' shares of blocks, in a comparison of rules. Releases before 0.5.0 store none.</summary>
     BlockShares,
+
+    /// <summary>Which transactions were refused or lost. Releases before 0.11.0 do not store that.</summary>
+    TransactionFates,
+
+    /// <summary>Which waits over time did not finish. Releases before 0.11.0 store them as latencies.</summary>
+    UnfinishedWaits,
 }

@@ -41,6 +41,9 @@ internal enum Topic : byte
     /// <summary>What exposes execution nodes to a divergence, and the risk if they are.</summary>
     Exposure,
 
+    /// <summary>Refused and lost transactions.</summary>
+    Losses,
+
     /// <summary>The stages in which the time to seal is spent.</summary>
     Budget,
 

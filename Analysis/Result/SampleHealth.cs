@@ -20,6 +20,9 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     /// <summary>The largest overload of each stage in each run.</summary>
     public IReadOnlyList<OverloadResult> Overloads { get; private init; } = [];
 
+    /// <summary>The fates in each run that has clients, and stored them.</summary>
+    public IReadOnlyList<FatesResult> Transactions { get; private init; } = [];
+
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
         [.. sample.Symptoms.Select(SymptomResult.Of)],
         [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
@@ -28,8 +31,20 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         Stalls = [.. sample.Runs.SelectMany(RunStalls.Of)
             .Where(one => one.IsHalt || one.IsInHealth || one.Cause is not null).Select(StallResult.Of)],
         Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.Of)],
+        Transactions =
+        [
+            .. from run in sample.Runs
+               let fates = run.Health?.Fates
+               where fates is not null && run.ForkedSince is null
+               select new FatesResult(
+                   run.Key.Seed, fates.Sealed, fates.Refused, fates.Lost, fates.UnderWay, fates.Losses),
+        ],
     };
 }
+
+/// <summary>What became of a run's transactions.</summary>
+internal sealed record FatesResult(
+    ulong Seed, long Sealed, long Refused, long Lost, long UnderWay, IReadOnlyList<Loss> Losses);
 
 /// <summary>An entry of a run's list of stalls. Times are real.</summary>
 internal sealed record StallResult(ulong Seed, Progression Stage, double? StartSeconds, double Seconds, Bound Bound,

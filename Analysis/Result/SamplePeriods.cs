@@ -72,7 +72,8 @@ internal sealed record SamplePeriods(string Set, string Condition)
     {
         MetricDefinition metric = PeriodMetrics.In(latency, period);
         Bounded[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<Bounded>()];
-        return IntervalEstimate.Of(Median.Of(values, metric.Unit), metric);
+        Estimate? median = EndlessQuantiles.Marked(Median.Of(values, metric.Unit), Measured, metric.Name);
+        return IntervalEstimate.Of(median, metric);
     }
 
     /// <summary>A latency in a period minus that before the disturbance, paired by run; null without a pair.</summary>

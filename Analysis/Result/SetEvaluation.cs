@@ -27,7 +27,7 @@ public static class SetEvaluation
         Measurement[] stepped = judged.IsOfUpgrade ? []
             : [.. worlds.SelectMany(there => there.Judged.Runs).Where(run => run.Health?.Load is not null)];
         IEnumerable<string> load = LoadObserver.Shown.Where(metric => stepped.Any(run => run[metric] is not null));
-        if (stepped.Any(run => run.Health!.Drops is not null)) load = load.Append(LossObserver.Dropped.Name);
+        if (stepped.Any(run => run.Health!.Drops is not null)) load = load.Append(LossMetrics.Dropped.Name);
         string[] key = [.. cruise.Union([.. primary, .. limited, .. load])];
         HashSet<string> wanted = new([.. named ?? [], .. key,
             .. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []]);

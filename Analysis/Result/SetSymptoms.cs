@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
@@ -42,21 +43,29 @@ internal static class SetSymptoms
         public bool NeedsMoreUplink(string set) => result.SamplesOf(set).Where(ExceedsUplink).Any(own =>
             result.Samples.Any(rival => rival.Scope.Condition == own.Scope.Condition && !ExceedsUplink(rival)));
 
-        /// <summary>Whether more of a set's transactions are lost than of a rival's, which relieves its later stages.
-        /// </summary>
-        public bool LosesMore(string set) => result.SamplesOf(set).Any(own => LostShare(own) is > 0 and var share
-            && result.Samples.Any(rival => rival.Scope with { Set = null } == own.Scope with { Set = null }
-                && share - LostShare(rival) > LostMargin));
+        /// <summary>Whether more of a set's transactions are refused or lost than of a rival that one could choose
+        /// instead. That relieves its later stages.</summary>
+        public bool LosesMore(string set) => result.SamplesOf(set)
+            .Where(own => own.Runs.Any(run => FailedShare(run) > LostMargin))
+            .Any(own => result.Samples.Any(rival => rival.Scope with { Set = set } == own.Scope
+                && ExceedsInLosses(own, rival) && IsAlternative(result, rival)));
     }
 
-    /// <summary>The share of a sample's transactions that expired or were dropped; null without any.
-    /// Without load steps, only the dropped ones count.</summary>
-    public static double? LostShare(ScopedRuns sample) => sample.Runs.Average(run => run.Health switch
+    /// <summary>In a halt, transactions stay under way, so a rival would gain by halting.</summary>
+    private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
+        !rival.Symptoms.Any(one => one.Kind is SymptomKind.Halt or SymptomKind.Fork)
+        && result.Decision?.Ranking.FirstOrDefault(one => one.Set == rival.Scope.Set) is not { IsEligible: false };
+
+    private static bool ExceedsInLosses(ScopedRuns own, ScopedRuns rival)
     {
-        { Load: { } load } => (run[LossObserver.Expired.Name] + load.Dropped) / load.Transactions,
-        { Drops: { } drops } => drops.Share,
-        _ => run[LossObserver.Dropped.Name] is null ? null : 0,
-    });
+        IEnumerable<double?> bySeed = own.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
+            (run, other) => FailedShare(run) - FailedShare(other));
+        double[] excess = [.. bySeed.OfType<double>()];
+        return excess is not [] && excess.Average() > LostMargin && Estimate.OfMean(excess, "share")!.Low > 0;
+    }
+
+    private static double? FailedShare(Measurement run) =>
+        run is { Health.Fates: { Submitted: > 0 } fates, ForkedSince: null } ? fates.FailedShare : null;
 
     private static bool ExceedsUplink(ScopedRuns sample) => sample.Runs.Any(run => run.ExceededUplink is not null);
 

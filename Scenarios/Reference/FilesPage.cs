@@ -18,7 +18,8 @@ internal static class FilesPage
             keep their positions. Tables of estimates end with their [`qualifiers`](../statistics.md#numbers),
             separated by spaces, and those of a row's difference (`difference-qualifiers`). In a sweep, a scenario's
             tables of estimates also have a column for each factor. If a fault ends within the runs, `run-length` gives
-            the seconds that each latency covers. Reports on another build's runs may end with
+            the seconds that each latency covers. If a percentile reads ["never"](load-rules.md#losses-in-answers),
+            `never-share` gives the share that was refused or lost. Reports on another build's runs may end with
             [`not-stored`](../compatibility.md#open-an-earlier-releases-results). See also
             [Use the data](../read-results.md#use-the-data).
             """);

@@ -13,7 +13,8 @@ internal static class StoryAnswer
         if (statement is not { Context.Story: { } story, Source: { Divergence.Arms: [{ Runs: 1 } arm] } result })
             return statement;
         // A run with a problem opens with that. Studies of liveness judge the next epoch themselves.
-        bool isSuccess = !statement.Diagnostics.Any(one => one.CountsRuns) && LivenessRow.Of(result) is [];
+        bool isSuccess = !statement.Diagnostics.Any(one => one is { CountsRuns: true, Code: not LossFindings.Code })
+            && LivenessRow.Of(result) is [];
         string? achieved = isSuccess ? story.Upgrade?.Sentence() : null;
         Prose?[] sentences = [achieved, story.Headline, .. Remarks(statement, story, arm)];
         return statement with
@@ -33,7 +34,7 @@ internal static class StoryAnswer
     {
         if (claim.Place > ClaimPlace.Answer) return false;
         if (claim.Code is { } code) return code is "divergence" || SymptomClaims.RankOf(code) is not null;
-        return claim.Topic is Topic.Divergence or Topic.Liveness
+        return claim.Topic is Topic.Divergence or Topic.Liveness or Topic.Losses
             || (claim.Topic is Topic.Study && result.Subject.IsOfUpgrade());
     }
 

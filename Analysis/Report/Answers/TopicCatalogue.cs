@@ -42,6 +42,7 @@ internal static class TopicCatalogue
             RollbackText.Of(result),
             new(Topic.Divergence) { Values = RecoveryText.Values(result) },
             ExposureText.Of(result),
+            LossClaims.For(result),
             StageBudget.Of(result),
             PeriodClaims.Of(result),
             ExpectationText.Of(result),

@@ -66,7 +66,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         row = row with { Verdict = PairedChange.Verdict(change, cells.Deciding.Contains(change.Metric)) };
         if (row is { Verdict: "better", Tone: Tone.Plain }) row = row with { Tone = Tone.Good };
         if (change is { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return row;
-        if (change is { Verdict: Claim.Identical, IsEqual: true } || row.Bar is null) return row;
+        if (change is { Verdict: Claim.Identical, IsEqual: true } or { IsEndless: true } || row.Bar is null)
+            return row;
         if (isDetailed) return With(row, PairedChange.Absolute(ExposureFigures.Shown(result, change)));
         bool isCount = change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric));
         return isCount ? row : With(row, PairedChange.Relative(change));
@@ -95,7 +96,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private static ValueBar? Bar(KeyCell cell)
     {
-        if (cell.Figure is not { IsUnknown: false } figure || !double.IsFinite(figure.Value)) return null;
+        if (cell.Figure is not { IsUnknown: false, Never: null } figure || !double.IsFinite(figure.Value))
+            return null;
         if (cell.IsZeroByConstruction) return new ValueBar(0, null, null);
         return new ValueBar(figure.Value, figure.Low, figure.High);
     }

@@ -34,6 +34,9 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>Whether halts hide so much that the value says nothing.</summary>
     public bool IsUnknown { get; init; }
 
+    /// <summary>The waits that never end, if the value falls on one. They are then printed instead of it.</summary>
+    public EndlessWaits? Never { get; init; }
+
     /// <summary>Whether it is a mean that could be taken for a median.</summary>
     public bool IsMeanPerRun { get; init; }
 
@@ -56,7 +59,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     public Prose UpperEnd => new Prose(this, FigurePart.High) + Notation.Unit;
 
     /// <summary>The value and its unit alone, for a table that marks bounds in its own way.</summary>
-    public Prose Amount => Number + Notation.Unit;
+    public Prose Amount => Never is { } waits ? NeverText(waits) : Number + Notation.Unit;
 
     /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>. The heading must name a population.</summary>
     public Prose Cell => IsUnknown ? "unknown" : (IsMeanPerRun ? "mean " : "") + Marked(Amount);
@@ -75,6 +78,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     {
         get
         {
+            if (Never is not null) return Amount;
             Prose amount = Number + Notation.UnitInWords + (IsMeanPerRun ? " per run" : "");
             return Bound switch
             {
@@ -99,6 +103,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
             Low = estimate.Low,
             High = estimate.High,
             Level = estimate.Level,
+            Never = estimate.Never,
         };
 
     /// <summary>A mean or share, with its 95% confidence interval.</summary>
@@ -148,6 +153,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>Marks another spelling of the value, such as the counts of a share, with its bound.</summary>
     public Prose Marked(Prose amount)
     {
+        if (Never is not null) return Amount;
         string sign = IsNarrow ? Bounded.Sign(Bound).TrimEnd() : Bounded.Sign(Bound);
         return sign + amount + (Bound is Bound.InPart ? " until halt" : "");
     }
@@ -159,6 +165,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>The interval without its level; null without one.</summary>
     public Prose? Ends(UnitAt unit = UnitAt.Neither, string between = " to ")
     {
+        if (Never is not null) return null;
         return (Low, High) switch
         {
             (null, null) => null,
@@ -180,6 +187,9 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
 
     /// <summary>The <see cref="Words"/>, so that a sentence cannot quote a figure without its bound.</summary>
     public override string ToString() => Words.Text;
+
+    private static Prose NeverText(EndlessWaits waits) =>
+        Say($"never: {Notation.Share.Text(waits.Share)} were {LossText.Verb(waits.Refused, waits.Lost)}");
 
     private static Prose Parenthesized(Prose? text) => text is null ? "" : Say($" ({text})");
 }

@@ -100,11 +100,24 @@ internal static class AllRunsCsv
     public static readonly IReadOnlyList<Column<RunRow>> Last =
     [
         new("censored", "The metrics whose value in this row is only a bound, because the run halted or ended first, "
-            + "or time compression may hide its stalls. They are separated by spaces; `none` if there are none.",
+            + "or time compression may hide its stalls. They are separated by spaces; `none` if there are none. "
+            + "For `tx-lost`, the column `tx-lost-censored` is 1 instead.",
             row => row.Run is null ? null
                 : string.Join(' ', ValuesOf(row.Run).Where(value => value.Bound is not Bound.None)
-                    .Select(value => value.Name).Where(name => !row.Run.IsNew(name)).DefaultIfEmpty("none"))),
+                    .Select(value => value.Name).Where(name => !row.Run.IsNew(name) && name != LossMetrics.Lost.Name)
+                    .DefaultIfEmpty("none"))),
         new("digest", "The hash of the run's trace: equal digests mean equal runs.", row => row.Run?.Digest),
+    ];
+
+    /// <summary>A column of its own, so that <c>censored</c> keeps its released values.</summary>
+    private static readonly Column<RunRow>[] OfLosses =
+    [
+        new("tx-lost-censored", "", row => row.Run?.Find(LossMetrics.Lost.Name)?.Bound switch
+        {
+            null => null,
+            Bound.None => "0",
+            _ => "1",
+        }),
     ];
 
     /// <summary>The last columns of all, in a scenario with a risk per exposed start.</summary>
@@ -145,7 +158,8 @@ internal static class AllRunsCsv
         [
             .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name),
-            .. isNewest[true], .. PeriodColumns.Of(rows), .. Metrics(measured, MetricTable.Newest),
+            .. isNewest[true], .. PeriodColumns.Of(rows), .. OfLosses.Where(IsUsed),
+            .. Metrics(measured, MetricTable.Newest),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 

@@ -90,11 +90,22 @@ public static class CsvFormat
                 .. hasPeriods
                     ? [new("run-length", "", row => LengthOf(about(row))) { IsAfter040 = true }]
                     : (Column<TRow>[])[],
+                .. rows.Any(row => NeverShare(about(row)) is not null)
+                    ? [new("never-share", "", row => NeverShare(about(row))) { IsAfter040 = true }]
+                    : (Column<TRow>[])[],
             ], released?.BeforeOrigin ?? columns.Count, released?.BeforeClock ?? columns.Count, rows);
 
         double? LengthOf(Estimated one) => one.Metric is { Name: var metric } && ResultOf(one) is { } result
             ? PeriodText.Of(result, metric, one.Condition ?? result.Conditions[0]).FirstOrDefault()?.RunSeconds
             : null;
+
+        double? NeverShare(Estimated one)
+        {
+            if (one is not { Censoring: Bound.AtLeast, Metric.Name: var metric } || ResultOf(one) is not { } result)
+                return null;
+            string condition = one.Condition ?? result.Conditions[0];
+            return EndlessQuantiles.InMedianRun(KeyMetricText.RunsOf(result, one.Set, condition), metric)?.Share;
+        }
 
         ScenarioResult? ResultOf(Estimated one) => report?.Results.FirstOrDefault(result =>
             result.Scenario == (one.Scenario ?? result.Scenario));

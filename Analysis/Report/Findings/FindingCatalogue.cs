@@ -146,7 +146,8 @@ public static class FindingCatalogue
             "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
             + "the largest share."),
         new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
-            "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share."),
+            "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share. "
+            + "Problems counts them under `lost-transactions`."),
         new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "
@@ -216,6 +217,9 @@ public static class FindingCatalogue
         new(UplinkFindings.Code, UplinkFindings.Label, Warning, UplinkFindings.Of, UplinkFindings.Say,
             "Relaying gossip [needs more bandwidth](../model.md#bandwidth) than `network.uplink`, so the simulated "
             + "latencies are too low. `value` is the highest need of a run, in bits per second and node."),
+        new(LossFindings.Code, LossFindings.Label, Warning, LossFindings.Detect, LossFindings.Say,
+            "Transactions were [refused or lost](load-rules.md#lost-transactions). `count` is their number over all "
+            + "runs, `value` the largest share of a run, and `cause` the commonest reason."),
         new("low-headroom", null, Warning, StudyFindings.LowHeadroom, text => text.Each(),
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
         new("few-outages", null, Warning, StudyFindings.FewOutages, text => text.Each(),

@@ -105,6 +105,7 @@ internal static class ProblemLabels
             + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : ""),
         "unsealed-transactions" =>
             Say($"{Largest(some)} of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}"),
+        LossFindings.Code => LossText.Clause(some.SelectMany(one => one.Runs)),
         UplinkFindings.Code => UplinkFindings.Sized(some),
         DropFindings.Code => Say($"{Largest(some)} of transactions {DropFindings.Predicate}"),
         "off-schedule" when some.All(one => one.Size is not null) =>

@@ -20,9 +20,11 @@ internal sealed record ProblemRow(Diagnostic Finding, string Label, IReadOnlyDic
 /// <summary>Counts the runs that have each finding.</summary>
 internal static class ProblemRows
 {
-    /// <summary>Errors, then symptoms by their gravity, then other findings.</summary>
+    /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have
+    /// some.</summary>
     public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
-        (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue));
+        (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue,
+            one.Code is LossFindings.Code));
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its main causes.</summary>
     public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)

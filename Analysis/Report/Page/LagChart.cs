@@ -45,7 +45,7 @@ internal sealed record LagCurve(string Set, int Seconds, IReadOnlyList<int> Lags
     public static LagCurve Of(Measurement run)
     {
         LoadCourse load = run.Health!.Load!;
-        string losses = run.Find(LossObserver.Expired.Name) is { Value: > 0 } lost
+        string losses = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
             ? $"{new Figure(lost.Value / load.Transactions, Notation.Rate, lost.Bound)} expired"
             : "";
         return new LagCurve(run.Key.Set, load.Seconds, load.Lags, losses);

@@ -114,6 +114,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         if (EstimateOf(set, condition) is not { } estimate) return row;
 
         Figure figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
+        if (figure.Never is not null) return row with { Text = figure.Cell.Text };
         string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
         string story = $"{SweepLabels.Of(result, set)?.Whole ?? label}{Digits.Under(condition, result)}, {Called}: "
             + text + (figure.Interval() is { } interval ? $" ({interval.Text})." : ".");
@@ -131,7 +132,8 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     public double[] RunsOf(string set, string condition)
     {
         if (Names.IsOfWindow) return [];
-        double[] values = [.. KeyMetricText.RunsOf(result, set, condition).Select(run => run[metric]).OfType<double>()];
+        double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
+            .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
         return values.Length is < 2 or > MostDots ? []
             : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
     }

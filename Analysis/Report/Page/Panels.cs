@@ -151,7 +151,8 @@ public sealed record MarginRow(
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    amounts.Paired(IntervalEstimate.Of(other.Difference, of)).Text, PlaceOf(metric, other))
+                    amounts.Paired(IntervalEstimate.Of(other.Difference, of)?.Between(other.Figure, metric.Baseline))
+                        .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(other)
                         + (other is { Claim: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } }

@@ -244,7 +244,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private static string Uncertainty(MetricEstimate one, Digits amounts) =>
         one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
-        : one.Estimate!.Censoring is not Bound.None ? "censored: runs halted or ended first"
+        : one.Estimate!.Never is not null ? BoundText.Endless
+        : one.Estimate.Censoring is not Bound.None ? "censored: runs halted or ended first"
         : $"median of {Strings.Count(one.Estimate.Runs, "run")}"
             + (amounts.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (one.SkewedMean is { } mean ? $" · mean {amounts.Text(mean)}" : "");

@@ -9,6 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Words the value and verdict of an expectation or limit, for the answer and for a check's reports.</summary>
 internal static class BoundText
 {
+    public const string Endless = "the percentile falls on refused or lost transactions";
+
     public const string NeverSettles = "the network never settles", NoSchedule = "the profile has no epoch schedule";
 
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
@@ -59,6 +61,7 @@ internal static class BoundText
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
         UnknownCause.NeverSettles => NeverSettles,
+        UnknownCause.LostTransactions => Endless,
         UnknownCause.Censored => "censored by the end of the run",
         UnknownCause.NoCase => "no case to count",
         UnknownCause.ShortTail => "the runs are too short for this quantile",
@@ -90,6 +93,7 @@ internal static class BoundText
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>
             "remove the lasting fault, load or drift that keeps the network from settling, or bound a latency instead",
+        UnknownCause.LostTransactions => "bound tx-lost and tx-refused, or a lower percentile",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
         UnknownCause.FewSeeds => Invariant($"use at least {Median.Fewest} seeds"),
@@ -113,7 +117,9 @@ internal static class BoundText
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
-        string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound).Words.Text;
+        EndlessWaits? never = bound.Max is null ? null
+            : measured.Select(run => EndlessQuantiles.InRun(run, bound.Metric)).MaxBy(waits => waits?.Share);
+        string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {

@@ -31,12 +31,13 @@ internal static class ContrastText
 
     /// <summary>A difference as a phrase, such as <c>0.36 s (12%) higher</c>.</summary>
     public static Prose Change(Contrast contrast) =>
-        $"{Amount(contrast)} {(IsHigher(contrast) ? "higher" : "lower")}{OnAverage(contrast)}";
+        (contrast.IsEndless ? "" : Say($"{Amount(contrast)} "))
+        + Say($"{(IsHigher(contrast) ? "higher" : "lower")}{OnAverage(contrast)}");
 
     /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
     public static Prose Effect(Contrast contrast, bool hasAmount = true) =>
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
-        + (hasAmount ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
+        + (hasAmount && !contrast.IsEndless ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
 
     /// <summary>
     /// The suffix <c> in typical runs</c> if the verdict is not about means; otherwise empty.
@@ -56,7 +57,7 @@ internal static class ContrastText
         Digits amounts = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
         Prose? interval = amounts.Interval(difference);
-        return difference.Censoring is Bound.InPart ? "censored"
+        return difference.Censoring is Bound.InPart || contrast.IsEndless ? "censored"
             : Say($"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
     }
 

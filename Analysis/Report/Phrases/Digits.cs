@@ -96,7 +96,7 @@ internal sealed class Digits
         Figure.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is Bound.None) with
         {
             IsDifference = isSigned,
-            IsUnknown = isSigned && estimate.Censoring is Bound.InPart,
+            IsUnknown = isSigned && (estimate.Censoring is Bound.InPart || estimate.IsEndless),
             IsMeanPerRun = estimate.Statistic is Statistic.Mean,
         };
 

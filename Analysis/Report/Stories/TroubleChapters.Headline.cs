@@ -12,7 +12,8 @@ internal sealed partial class TroubleChapters
     public string Headline => string.Join(' ', Outcomes()
         .DefaultIfEmpty(Harmless)
         .Concat(LoadChapters.Outcome(run))
-        .Concat(PlannedPause()));
+        .Concat(PlannedPause())
+        .Concat(LossText.Sentences(run)));
 
     /// <inheritdoc cref="RunStory.TellsDivergence"/>
     public bool TellsDivergence => !Outcomes().Any() || Divergence() is not null;

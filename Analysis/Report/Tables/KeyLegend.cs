@@ -11,6 +11,7 @@ internal static class KeyLegend
         (BlockSets.NotInFlowGo, $"{BlockSets.NotInFlowGo} Not in flow-go."),
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
+        ("never:", "never: the percentile falls on a refused or lost transaction. The share is of that period."),
         ("inconclusive", "inconclusive: needs more seeds; the test is stricter than the CI."),
         ("unknown", "unknown: halts hide too much of the value."),
         ("cases lost", "cases lost: the conditions and variants in which it is beaten, breaks a limit or halts."),
@@ -24,7 +25,7 @@ internal static class KeyLegend
     [
         (PairedChange.Likely, "the CI is beyond the equivalence margin; a verdict needs more seeds."),
         (PairedChange.Small, "the CI is within the equivalence margin; a verdict needs more seeds."),
-        ("censored", "the runs halted or ended before they showed the difference."),
+        ("censored", "halts, losses or the end of the runs hid the difference."),
         ("mixed", "typical runs differ one way, and the mean the other."),
         (BlockRows.NeverSettles, "at least half of the runs never settle."),
     ];

@@ -63,10 +63,16 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
         if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
         if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
+        if (result.LosesMore(set)) return $"{Scope}{name} leads, but loses more transactions than another set.";
         if (!result.MayBeBest(set)) return $"{Scope}{name} leads, but has a problem that another set avoids.";
         if (SkipsActions(set)) return $"{Scope}{name} leads, but did not complete its plan in every run.";
         if (InconclusiveText.IsLeaderCensored(result, decision))
-            return $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
+        {
+            return result.PrimaryMetrics.Any(metric => result.Find(metric, set)?.Estimate?.Never is not null)
+                ? $"{Scope}{name} leads, but loses too many transactions for a full comparison."
+                : $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
+        }
+
         return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
     }
 

@@ -38,6 +38,7 @@ internal static class GravestProblems
             double? mildest = worst.Where(one => !lead.ToldOnsets.Contains((harm.Code, one.Key.Set)))
                 .Min(one => (double?)one.Value.Share);
             worst = [.. worst.Where(one => one.Value.Share >= mildest)];
+            bool isCovered = LossFindings.Covers(harm, findings);
             bool isGrave = rank == 0 || AlwaysTold.Contains(harm.Code);
             var told = worst.Where(one => untold.Remove(one.Key.Set) || isGrave).ToArray();
             if (harm.IsLate)
@@ -62,7 +63,7 @@ internal static class GravestProblems
             bool isFirst = result.Sets.Count == 1 && harm.Severity is not FindingSeverity.Note
                 && (result.Runs == 1 || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout);
             ClaimPlace place = isFirst ? ClaimPlace.Alarm : ClaimPlace.Conclusion;
-            if (lead.ToldProblems.Contains(harm.Code)) place = ClaimPlace.Details;
+            if (lead.ToldProblems.Contains(harm.Code) || isCovered) place = ClaimPlace.Details;
             Prose sentence = RepeatsDivergence(result, harm, findings)
                 ? $"Diverged nodes crashed repeatedly{Whose(result, counts.Keys)}."
                 : Sentence(result, harm, places);

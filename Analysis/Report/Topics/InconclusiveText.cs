@@ -103,6 +103,7 @@ internal static class InconclusiveText
             return $"{new ReadoutNames(result).Set(set)} has no start that the metric counts";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "some halted or ended first";
+        if (HasEndlessRun(result, contrast)) return BoundText.Endless;
         if (NeverSettles(result, contrast)) return BoundText.NeverSettles;
         Period? period = PeriodMetrics.Find(contrast.Metric)?.Period;
         if (period is Period.After) return "that period is too short; lengthen 'duration'";
@@ -110,6 +111,11 @@ internal static class InconclusiveText
             return $"{(contrast.SetValue is null ? contrast.Set : contrast.Reference)} has no such period";
         return result.Divergence is null ? "they ended first; lengthen 'duration'" : "they ended first";
     }
+
+    private static bool HasEndlessRun(ScenarioResult result, Contrast contrast) =>
+        new[] { contrast.Set, contrast.Reference }
+            .SelectMany(set => KeyMetricText.RunsOf(result, set, contrast.Condition))
+            .Any(run => EndlessQuantiles.InRun(run, contrast.Metric) is not null);
 
     public static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
 

@@ -18,8 +18,6 @@ internal static class LoadText
         return new Claims(Topic.Load)
         {
             Conclusion = Conclusion(result),
-            Qualifiers = [Losses(result)],
-            Values = [.. Losing(result).Select(set => Say($"Expired or dropped with {set}: {LostIn(result, set)}."))],
             Caveats =
                 [("capacity", "Capacities follow from assumed processing times; put measured ones under "
                     + "'processing'.")],
@@ -36,13 +34,13 @@ internal static class LoadText
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
         List<Prose> parts = [Say($"The sealing lag reaches {new Figure(lag.Value, Counted, lag.Bound)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
-        if (valueOf(LossObserver.Expired) is { Value: > 0 } lost)
+        if (valueOf(LossMetrics.Expired) is { Value: > 0 } lost)
         {
             string verb = lost.Value == 1 ? "transaction expires" : "transactions expire";
             parts.Add(Say($"{new Figure(lost.Value, Counted, lost.Bound)} {verb}"));
         }
 
-        if (valueOf(LossObserver.Dropped) is { Value: > 0 } dropped)
+        if (valueOf(LossMetrics.Dropped) is { Value: > 0 } dropped)
         {
             string noun = dropped.Value == 1 ? "transaction" : "transactions";
             parts.Add(Say($"full pools drop {new Figure(dropped.Value, Counted, dropped.Bound)} {noun}"));
@@ -96,37 +94,4 @@ internal static class LoadText
 
     private static Bounded? Typical(ScenarioResult result, ScopedRuns set, MetricDefinition metric) =>
         result.Find(metric.Name, set.Scope.Set!)?.Estimate is { } median ? new(median.Value, median.Censoring) : null;
-
-    /// <summary>Names the sets whose backlog is smaller by the transactions that they lose.</summary>
-    private static Prose? Losses(ScenarioResult result)
-    {
-        string[] sets = Losing(result);
-        if (sets is []) return null;
-        Figure most = Figure.Largest(sets.Select(set => LostIn(result, set)));
-        Prose lost = Say($"With {Named(result, sets)}, {most} of transactions expire or are dropped.");
-        bool hasLoadSteps = result.Samples.Any(one => PeakRate(one) is not null);
-        if (result.Subject.IsOfUpgrade() && !hasLoadSteps) return lost;
-        return lost + " They add nothing to the lag or the recovery time.";
-    }
-
-    /// <summary>A long list is cut, and could then hide the winner. So this names a single set without losses instead.
-    /// </summary>
-    private static string Named(ScenarioResult result, string[] sets)
-    {
-        if (sets.Length <= OverrideText.MostNamed || result.Sets.Except(sets).ToArray() is not [var other])
-            return OverrideText.Named(sets);
-        bool losesNone = result.SamplesOf(other).All(one => SetSymptoms.LostShare(one) is 0);
-        return losesNone ? $"every set but {other}" : OverrideText.Named(sets);
-    }
-
-    private static string[] Losing(ScenarioResult result) => [.. result.Sets.Where(set => result.LosesMore(set))];
-
-    private static Figure LostIn(ScenarioResult result, string set) =>
-        Figure.Largest(result.SamplesOf(set).Where(one => SetSymptoms.LostShare(one) > 0).Select(LostIn));
-
-    private static Figure LostIn(ScopedRuns sample)
-    {
-        bool isOpen = sample.Runs.Any(run => run.Find(LossObserver.Expired.Name)?.Bound is Bound.AtLeast);
-        return new Figure(SetSymptoms.LostShare(sample)!.Value, Notation.Share, isOpen ? Bound.AtLeast : Bound.None);
-    }
 }

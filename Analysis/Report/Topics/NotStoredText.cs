@@ -15,6 +15,7 @@ public static class NotStoredText
             // Without stored views, views.csv has no rows.
             NotStored.Views => file is "views.csv" or "summary.md" or "result.json",
             NotStored.DivergenceCases or NotStored.CaseStates or NotStored.BlockShares => file is not "views.csv",
+            NotStored.TransactionFates or NotStored.UnfinishedWaits => file is "summary.md" or "result.json",
             _ => true,
         }),
     ];
@@ -39,6 +40,9 @@ public static class NotStoredText
         NotStored.Views => "the views of runs that were simulated in shards.",
         NotStored.ControllerTerms => "the terms of cruise control, the timeouts and the offline nodes of each view.",
         NotStored.BlockShares => "block-share-min, so a rule that excludes honest leaders shows no such drawback.",
+        NotStored.TransactionFates => "the fates of transactions, and tx-lost. A loss may show only as a latency, and "
+            + "counts against no set.",
+        NotStored.UnfinishedWaits => "which waits did not finish, so charts over time leave out the stored waits.",
         _ => throw new ArgumentOutOfRangeException(nameof(gaps)),
     })];
 

@@ -253,8 +253,9 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         foreach (ResultFinding finding in RunFindings.Of(measured)
             .Where(one => !told.Contains(one.Code)))
         {
-            yield return (RunEvent.All.First(one => one.Name == finding.Code),
-                finding.Message.TrimEnd('.'));
+            // A warning such as lost transactions, which most restarts have, is no adverse event.
+            if (RunEvent.All.FirstOrDefault(one => one.Name == finding.Code) is { } adverse)
+                yield return (adverse, finding.Message.TrimEnd('.'));
         }
     }
 }

@@ -88,6 +88,7 @@ public static partial class Expected
         return value.Bound switch
         {
             Bound.None => number,
+            Bound.AtLeast when check.Found.Cause is UnknownCause.LostTransactions => $"never ({BoundText.Endless})",
             Bound.AtLeast when check.Found.Cause is UnknownCause.NeverSettles =>
                 $"at least {number} ({BoundText.NeverSettles})",
             Bound.AtLeast => $"at least {number} (censored)",

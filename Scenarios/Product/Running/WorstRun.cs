@@ -53,6 +53,7 @@ internal static class WorstRun
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>
     public static PlannedRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find) =>
-        runs.MaxBy(run =>
-            find(run) is { } record ? (true, Symptoms.Gravity(run.Judged(record.Measurement))) : (false, default))!;
+        runs.MaxBy(run => find(run) is { Measurement: var measured }
+            ? (true, Symptoms.Gravity(run.Judged(measured)), measured.Health?.Fates?.Failed > 0)
+            : (false, default, false))!;
 }

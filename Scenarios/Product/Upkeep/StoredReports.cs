@@ -101,6 +101,9 @@ internal sealed class StoredReports(
             (NotStored.ViolationCause, scenario.Violations > 0),
             (NotStored.BlockShares, own.Result is { SetsWithRules.Count: > 0, Divergence: null }
                 && runs.All(run => run[Analysis.Metrics.BlockShares.Min.Name] is null && run.Disruptions is null)),
+            (NotStored.TransactionFates, runs.Any(Analysis.Metrics.RecordedHealth.LacksFates)),
+            (NotStored.UnfinishedWaits,
+                runs.Any(run => run.IsDisturbed && Analysis.Report.Page.LatencyCourse.MixesInUnfinished(run))),
         ];
         NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
             .Where(gap => own.Report is ReportKind.Summary || gap is not NotStored.Views)

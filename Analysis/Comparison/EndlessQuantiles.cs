@@ -1,0 +1,34 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Finds the latency quantiles that fall on a refused or lost transaction. Their stored bound is only that
+/// transaction's age, which grows with the run.</summary>
+internal static class EndlessQuantiles
+{
+    /// <summary>Null unless the metric is such a quantile in the run.</summary>
+    public static EndlessWaits? InRun(Measurement run, string metric)
+    {
+        if (run.Health?.Fates is not { Failed: > 0 } fates) return null;
+        string latency = PeriodMetrics.Plain(metric);
+        if (!PeriodMetrics.IsLatency(latency)) return null;
+        PeriodMetric quantile = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
+        Period? period = run.IsDisturbed ? PeriodMetrics.Find(metric)?.Period : null;
+        EndlessWaits waits =
+            fates.Endless.FirstOrDefault(one => (one.Kind, one.Period) == (quantile.Kind, period)).Waits;
+        return waits.Include(quantile.Level) ? waits : null;
+    }
+
+    /// <summary>Null unless at least half of the runs that measured the metric have such a quantile.</summary>
+    public static EndlessWaits? InMedianRun(IEnumerable<Measurement> runs, string metric)
+    {
+        EndlessWaits?[] worstFirst = [.. runs.Where(run => run[metric] is not null)
+            .Select(run => InRun(run, metric)).OrderByDescending(waits => waits?.Share)];
+        return worstFirst.ElementAtOrDefault((worstFirst.Length - 1) / 2);
+    }
+
+    public static Estimate? Marked(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
+        median is { Bound: Bound.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
+}

@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Measures;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Words for refused and lost transactions.</summary>
+internal static class LossText
+{
+    public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
+
+    public static string Verb(long refused, long lost) => (refused, lost) switch
+    {
+        (0, _) => "lost",
+        (_, 0) => "refused",
+        _ => "refused or lost",
+    };
+
+    /// <summary>The count of the worst run, and the commonest reason of all. At least one must have a loss.</summary>
+    public static string Clause(IEnumerable<Measurement> runs)
+    {
+        TransactionFates[] all = [.. runs.Where(HasLoss).Select(run => run.Health!.Fates!)];
+        TransactionFates worst = all.MaxBy(one => (one.Failed, one.FailedShare))!;
+        LossReason[] reasons = Reasons(all);
+        string count = Invariant($"{worst.Failed:N0} of {worst.Submitted:N0} transactions");
+        if (all.Length > 1) count = $"up to {count} per run";
+        return $"{count} {Were(worst.Failed)} {Verb(all.Sum(one => one.Refused), all.Sum(one => one.Lost))}, "
+            + $"{(reasons.Length > 1 ? "mainly " : "")}as {Why(reasons[0])}";
+    }
+
+    /// <summary>A run's loss, and the count for each reason if it has several.</summary>
+    public static IEnumerable<string> Sentences(Measurement run)
+    {
+        if (!HasLoss(run)) yield break;
+        yield return $"{Clause([run])}.";
+        foreach (Loss loss in run.Health!.Fates!.Losses.Skip(1))
+        {
+            yield return Invariant($"Of these, {loss.Count:N0} {Were(loss.Count)} {Strings.NameOf(loss.Fate)} ")
+                + $"as {Why(loss.Reason)}.";
+        }
+    }
+
+    /// <summary>The commonest first.</summary>
+    public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>
+    [
+        .. runs.SelectMany(one => one.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
+            .OrderByDescending(same => same.Sum()).Select(same => same.Key),
+    ];
+
+    private static string Were(long count) => count == 1 ? "was" : "were";
+
+    private static string Why(LossReason reason) => reason switch
+    {
+        LossReason.NotAccepted => "no collection node accepted the call",
+        LossReason.OldReference => "the reference block was too old",
+        LossReason.OverLimit => "a size or gas limit was exceeded",
+        LossReason.ClientGaveUp => "clients gave up on an offline access node",
+        LossReason.FullTransactionPool => "transaction pools were full (tx-limit)",
+        LossReason.FullGuaranteePool => "guarantee pools were full (guarantee-limit)",
+        LossReason.AccessNodeStopped => "an access node went offline during the call",
+        LossReason.CollectionNodesStopped => "collection nodes went offline",
+        LossReason.ConsensusNodesStopped => "consensus nodes went offline",
+        LossReason.TransactionNotReceived => "the responsible cluster got no copy",
+        LossReason.GuaranteeNotReceived => "no consensus node took the guarantee",
+        LossReason.Expired => "the reference block expired",
+        _ => throw new ArgumentOutOfRangeException(nameof(reason)),
+    };
+}

@@ -1,0 +1,62 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Puts refused and lost transactions in the Answer, if they bear on it.</summary>
+internal static class LossClaims
+{
+    public static Claims? For(ScenarioResult result)
+    {
+        string[] sets = [.. result.Sets.Where(set => BearsOnAnswer(result, set))];
+        if (sets is []) return null;
+        Claims claims = new(Topic.Losses) { MayLead = false };
+        if (result.Sets.Count == 1) return claims with { Qualifiers = [$"{Digits.Capitalized(Loss(result, sets))}."] };
+        bool hasLoadSteps = result.Samples.Any(sample => sample.Runs[0].Health?.Load is not null);
+        string relief = hasLoadSteps ? " They add nothing to the lag or the recovery time." : "";
+        return claims with
+        {
+            Qualifiers = [$"With {Named(result, sets)}, {Loss(result, sets)}.{relief}"],
+            Values = IsInProblems(result, sets) ? [] : [$"Losses with {Named(result, sets)}: {Loss(result, sets)}."],
+        };
+    }
+
+    private static bool BearsOnAnswer(ScenarioResult result, string set)
+    {
+        if (!Losing(result, [set]).Any()) return false;
+        return result.Sets.Count == 1 || result.LosesMore(set) || result.Estimates.Any(one =>
+            one.Estimate?.Never is not null && one.Set == set && IsQuoted(result, one.Metric));
+    }
+
+    private static bool IsQuoted(ScenarioResult result, string metric) => result.PrimaryMetrics.Contains(metric)
+        || result.Decides.Contains(Metrics.PeriodMetrics.Plain(metric));
+
+    /// <summary>Problems has only the largest count of all sets.</summary>
+    private static bool IsInProblems(ScenarioResult result, string[] sets) =>
+        Clause(Losing(result, sets)) == Clause(result.Samples);
+
+    private static IEnumerable<ScopedRuns> Losing(ScenarioResult result, IEnumerable<string> sets) =>
+        sets.SelectMany(result.SamplesOf).Where(sample => sample.Runs.Any(LossText.HasLoss));
+
+    private static string Clause(IEnumerable<ScopedRuns> samples) =>
+        LossText.Clause(samples.SelectMany(sample => sample.Runs));
+
+    private static string Loss(ScenarioResult result, string[] sets)
+    {
+        ScopedRuns[] samples = [.. Losing(result, sets)];
+        string[] places = [.. samples.Select(sample => FindingText.Where(result, sample.Scope)).Distinct()];
+        string where = places is [var only] ? only : " under the worst condition";
+        if (samples is [{ Runs: var runs }] && runs.Count(LossText.HasLoss) is var some && some < runs.Count)
+            where = FormattableString.Invariant($" in {some} of {runs.Count} runs{where}");
+        return where is "" ? Clause(samples) : $"{where.TrimStart()}, {Clause(samples)}";
+    }
+
+    /// <summary>A long list is cut, and could then hide the winner. So this names a single set without losses instead.
+    /// </summary>
+    private static string Named(ScenarioResult result, string[] sets) => result.Sets.Except(sets).ToArray() switch
+    {
+        [] => "every set",
+        [var other] when sets.Length > OverrideText.MostNamed && !Losing(result, [other]).Any() =>
+            $"every set but {other}",
+        _ => OverrideText.Named(sets.OrderBy(set => set != result.Decision?.Leader)),
+    };
+}
