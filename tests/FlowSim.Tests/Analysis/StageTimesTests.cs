@@ -105,9 +105,9 @@ public sealed class StageTimesTests
         int HeldAfter(int seconds)
         {
             RunSpec spec = Planned("", more, seconds).Spec;
-            var watch = new Watch(spec, 0) { All = new(spec) { Kept = SimDuration.FromSeconds(keptSeconds) } };
+            var watch = new Watch(spec, 0) { All = new(spec, keptSeconds) };
             Simulation.Run(spec, [watch]);
-            return watch.All.Held;
+            return watch.All.Stages.Held;
         }
     }
 
@@ -117,7 +117,7 @@ public sealed class StageTimesTests
         LatencyBudget all = watch.All.At(later)!;
         Assert.That(all.Sealed, Is.EqualTo(watch.Took.Count).And.GreaterThan(15));
         Assert.That(all.Microseconds.Sum(), Is.EqualTo(watch.Took.Values.Sum() / watch.Took.Count / 1_000));
-        foreach ((StageTimes single, TransactionId id) in watch.Singles.Zip(watch.Submitted.Keys))
+        foreach ((Observers single, TransactionId id) in watch.Singles.Zip(watch.Submitted.Keys))
         {
             if (!watch.Took.TryGetValue(id, out long nanoseconds)) continue;
             LatencyBudget own = single.At(later)!;
@@ -147,19 +147,50 @@ public sealed class StageTimesTests
             {{more}}
         """);
 
+    /// <summary>The stages of only those transactions that a test submits.</summary>
+    private sealed class Observers
+    {
+        private readonly TransactionAccount account = new(expiry: 600);
+
+        public Observers(RunSpec spec, int keptSeconds = 3_600)
+        {
+            Stages = new StageTimes(spec, account) { Kept = SimDuration.FromSeconds(keptSeconds) };
+            Times = new TransactionTimes(new StageLoads(), account, isOfWarmUp: false);
+            account.Closed += (record, _) => Stages.Count(record);
+        }
+
+        public StageTimes Stages { get; }
+
+        public TransactionTimes Times { get; }
+
+        public void On(in TraceEvent entry)
+        {
+            Stages.On(entry);
+            if (entry.Notice is Notice.StatusChanged changed) Times.Changed(changed, entry.At);
+            if (entry.Notice is Notice.Finalized final) account.Finalized(final.Block, entry.At);
+        }
+
+        public LatencyBudget? At(SimTime end)
+        {
+            Times.End(end);
+            account.End(end);
+            return Stages.Budget();
+        }
+    }
+
     /// <summary>Measures all transactions together, the first ones each alone, and what their clients see.</summary>
     private sealed class Watch(RunSpec spec, int singles) : IProbe, IHasStageProbes
     {
-        public StageTimes All { get; init; } = new(spec);
+        public Observers All { get; init; } = new(spec);
 
-        public StageTimes[] Singles { get; } = [.. Enumerable.Range(0, singles).Select(_ => new StageTimes(spec))];
+        public Observers[] Singles { get; } = [.. Enumerable.Range(0, singles).Select(_ => new Observers(spec))];
 
         public OrderedDictionary<TransactionId, SimTime> Submitted { get; } = [];
 
         /// <summary>Each sealed transaction's time to seal, in nanoseconds.</summary>
         public Dictionary<TransactionId, long> Took { get; } = [];
 
-        public IEnumerable<IStageProbe> StageProbes => [All, .. Singles];
+        public IEnumerable<IStageProbe> StageProbes => Singles.Prepend(All).Select(one => one.Stages);
 
         public void On(in TraceEvent entry)
         {
@@ -168,13 +199,13 @@ public sealed class StageTimesTests
             if (entry.Notice is Notice.StatusChanged { Status: TransactionStatus.Sealed, TransactionId: var id })
                 Took.Add(id, (entry.At - Submitted[id]).Nanoseconds);
             All.On(entry);
-            foreach (StageTimes single in Singles) single.On(entry);
+            foreach (Observers single in Singles) single.On(entry);
         }
 
         private void Submit(TransactionId id, SimTime at)
         {
-            All.Submitted(id, at);
-            if (Submitted.TryAdd(id, at)) Singles.ElementAtOrDefault(Submitted.Count - 1)?.Submitted(id, at);
+            All.Times.Submitted(id, at);
+            if (Submitted.TryAdd(id, at)) Singles.ElementAtOrDefault(Submitted.Count - 1)?.Times.Submitted(id, at);
         }
     }
 }

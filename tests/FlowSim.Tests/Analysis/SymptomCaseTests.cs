@@ -40,7 +40,7 @@ public sealed class SymptomCaseTests
     [TestCase("150s")]
     [TestCase("300s")]
     public void The_share_of_unsealed_transactions_does_not_depend_on_the_length(string duration) => Assert.That(
-        Result(Small, Load, Epoch, $"duration: {duration}", "faults: [ { crash: { role: access }, during: 5s.. } ]")
+        Result(Small, Load, Epoch, $"duration: {duration}", "faults: [ { crash: { role: access }, during: 0s.. } ]")
             .Samples[0].Runs[0].Health!.UnsealedShare, Is.EqualTo(1));
 
     [TestCase(NodesBehind, "processing: { execute-block: 200ms }", "faults: [ { slow-node: { factor: 30 }, "

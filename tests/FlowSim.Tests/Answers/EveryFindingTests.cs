@@ -43,6 +43,8 @@ public sealed partial class EveryFindingTests
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
         ["dropped-transactions"] = () => Plain(run => run with { Health = new() { Drops = new(100, 3, 0) } }),
+        ["lost-transactions"] = () =>
+            Plain(run => run with { Health = new() { Fates = new(97, 0, [new(LossReason.Expired, 3)]) } }),
         ["unsealed-transactions"] = () => Plain(run => run with { Health = new() { UnsealedShare = 0.3 } }),
         ["crash-loop"] = () =>
             Plain(run => run with { Health = new() { Crashes = [new("execution-001", CrashCause.Bug, 5)] } }),

@@ -85,6 +85,14 @@ public sealed class TopicPairTests
                     arm with { Exposure = new ArmExposure(ExposureSource.Bug, 3, new Estimate(1, 0, 2, "nodes", 2)) })],
             },
         }, "the longer the network runs"),
+        [Topic.Losses] = (result => result with
+        {
+            Samples = [.. result.Samples.Select((sample, i) => i > 0 ? sample : sample with
+            {
+                Runs = [.. sample.Runs.Select(run =>
+                    run with { Health = run.Health! with { Fates = new(100, 0, [new(LossReason.Expired, 900)]) } })],
+            })],
+        }, "900 of 1,000"),
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
@@ -138,6 +146,7 @@ public sealed class TopicPairTests
         // A curve ranks nothing, so it has no winner for an override to withhold.
         result = Topics.Keys.Except([Topic.Sweep]).Aggregate(result, (one, topic) => Topics[topic].Add(one));
         Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No verdict: [^.]*[.] "
+            + "With rolling, [^.]* were lost[^.]*[.] They add nothing [^.]*[.] "
             + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
     }
 

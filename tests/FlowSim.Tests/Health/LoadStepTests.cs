@@ -93,11 +93,11 @@ public sealed class LoadStepTests
         ScenarioResult result = Simulated(
             Load("rate: 0, steps: [ { rate: 10, during: 20s..80s } ]", "builder-max-collection-size: 3"),
             "processing: { execute-transaction: 1s }", "epoch: { views: 10000, target-view-time: 400ms }",
-            "duration: 480s", "decides: [load-recovery]",
+            "duration: 480s", "seeds: 1..3", "decides: [load-recovery]",
             $"sets: [ {{ name: usual }}, {{ name: early, pipeline: {{ switches: {{ {Early} }} }} }} ]");
         Assert.That(result.Samples.Select(one => one.Runs[0]["tx-expired"] > 0), Is.EqualTo([false, true]));
         Assert.That((result.LosesMore("usual"), result.LosesMore("early")), Is.EqualTo((false, true)));
-        Assert.That(ResultText.Of(result).Answer, Does.Match(@"With early, .*\d+% of transactions expire"));
+        Assert.That(ResultText.Of(result).Answer, Does.Match(@"With early, up to \d+ of \d+ transactions"));
     }
 
     [Test, Long]
@@ -125,7 +125,7 @@ public sealed class LoadStepTests
     [Test, Long]
     public void Dropped_transactions_are_lost_before_they_expire()
     {
-        ScenarioResult result = Simulated("duration: 70s",
+        ScenarioResult result = Simulated("duration: 70s", "seeds: 1..3",
             Load("rate: 1, steps: [ { rate: 40, during: 10s..20s } ]", "builder-max-collection-size: 1"),
             "sets: [ { name: keep }, { name: drop, pipeline: { switches: { tx-limit: 20 } } } ]");
         Assert.That((result.LosesMore("keep"), result.LosesMore("drop")), Is.EqualTo((false, true)));

@@ -11,7 +11,7 @@ public sealed class LostTransactionTests
     [Test]
     public void Each_set_names_only_its_own_full_pool()
     {
-        ScenarioResult result = Simulated(Fast, Load("rate: 20"), "duration: 80s", "warmup-views: 5",
+        ScenarioResult result = Simulated(Fast, Load("rate: 20"), "duration: 80s", "warmup-views: 5", "seeds: 1..3",
             "sets: [ { name: usual }, { name: tx, pipeline: { switches: { tx-limit: 2 } } }, "
             + "{ name: guarantees, pipeline: { switches: { guarantee-limit: 1 } } }, "
             + "{ name: slow, pipeline: { switches: { builder-max-collection-size: 1 } } } ]");

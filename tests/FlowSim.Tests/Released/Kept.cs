@@ -124,7 +124,10 @@ internal static class Kept
     private static JsonNode?[] WithoutNewFindings(JsonArray released, JsonArray today)
     {
         (bool has060, bool has070) = (released.Any(IsOf060), released.Any(IsOf070));
-        return [.. today.Where(one => (has060 || !IsOf060(one)) && (has070 || !IsOf070(one)))];
+        return [.. today.Where(one => (has060 || !IsOf060(one)) && (has070 || !IsOf070(one)))
+            .Where(one => !IsOf0110(one) || released.Any(IsOf0110))];
+
+        static bool IsOf0110(JsonNode? one) => CodeOf(one) is LossFindings.Code;
 
         static bool IsOf060(JsonNode? one) => CodeOf(one) is "unsealed-transactions" or "nodes-behind";
 

@@ -49,7 +49,7 @@ public sealed class StoredStudyTests
         using Release then = new(Release.Fifth);
         string folder = Opened(then, "parts/results", Build030);
         AssertSame(then.PathOf("results/sets/sets"), Path.Combine(folder, "sets"), "divergence-rates.csv");
-        Assert.That(GapsIn(folder, "sets"), Is.Empty);
+        Assert.That(GapsIn(folder, "sets"), Is.EqualTo(["transaction-fates"]));
         Assert.That(GapsIn(folder, "nightly"), Is.EqualTo(["views"]));
         Assert.That(File.ReadAllText(Path.Combine(folder, "nightly", "summary.md")),
             Does.Contain("Not stored: the views"));
@@ -70,7 +70,7 @@ public sealed class StoredStudyTests
             Is.EqualTo(Scenario(released)["timeCompression"]?.ToJsonString()));
         Assert.That(Scenario(now)["divergenceRates"], Is.Not.Null);
 
-        Assert.That(GapsIn(folder, name), Is.EqualTo(["case-states"]));
+        Assert.That(GapsIn(folder, name), Is.EqualTo(["case-states", "transaction-fates"]));
         Assert.That(Column(now, "views.csv", "not-stored"), Is.Not.Empty.And.All.EqualTo("controller-terms"));
         Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("Not stored: stuck nodes"));
         Assert.That(Column(now, "divergence-cases.csv", "stuck", "not-stored"), Is.All.EqualTo(",case-states"));
@@ -313,8 +313,8 @@ public sealed class StoredStudyTests
             !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change)
             && !corrected.Any(name => change.Contains($".{name}: "))).Take(5),
             Is.Empty, scenario);
-        Assert.That(Scenario(now)["notStored"]?.ToJsonString(),
-            Is.EqualTo(scenario is "own/own" ? """["block-shares"]""" : null), scenario);
+        Assert.That(GapsIn(now, "").Except(["transaction-fates", "unfinished-waits"]),
+            Is.EqualTo(scenario is "own/own" ? ["block-shares"] : (string[])[]), scenario);
     }
 
     /// <summary>Compares the released columns of a table, except those that name the file and the build.</summary>
