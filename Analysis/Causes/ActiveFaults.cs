@@ -13,20 +13,33 @@ internal static class ActiveFaults
         FaultKinds found = FaultKinds.None;
         foreach (LinkFault fault in spec.LinkFaults)
         {
-            if (!IsRecent(fault.During)) continue;
+            if (!IsRecent(fault.During, at)) continue;
             if (Joins(fault.Senders, fault.Receivers) || Joins(fault.Receivers, fault.Senders)) found |= KindOf(fault);
         }
 
-        bool areSlow = spec.NodeFaults.Any(fault => fault.Effect.CostPerMillion > Impairment.UsualCost
-            && IsRecent(fault.During) && nodes.Any(fault.Nodes.Contains));
+        bool areSlow = spec.NodeFaults.Any(fault =>
+            Slows(fault) && IsRecent(fault.During, at) && nodes.Any(fault.Nodes.Contains));
         return areSlow ? found | FaultKinds.SlowNodes : found;
-
-        // A short fault can begin a stall, and end before the first sample.
-        bool IsRecent(Window during) => during.From <= at && at - during.Until < StallTracker.Onset;
 
         bool Joins(NodeSet own, NodeSet other) =>
             nodes.Any(own.Contains) && other.Members.ToArray().Any(node => peers.Contains(spec.Nodes[node].Role));
     }
+
+    /// <summary>Whether a fault of a kind that a sample names was active then, and has ended since.</summary>
+    public static bool HaveEnded(RunSpec spec, StallSample sample, SimTime now)
+    {
+        return spec.LinkFaults.Any(fault => HasEnded(KindOf(fault), fault.During))
+            || spec.NodeFaults.Any(fault => Slows(fault) && HasEnded(FaultKinds.SlowNodes, fault.During));
+
+        bool HasEnded(FaultKinds kind, Window during) => (sample.Obstacle.Faults & kind) is not FaultKinds.None
+            && IsRecent(during, sample.At) && !IsRecent(during, now);
+    }
+
+    /// <summary>A short fault can begin a stall, and end before the first sample.</summary>
+    private static bool IsRecent(Window during, SimTime at) =>
+        during.From <= at && at - during.Until < StallTracker.Onset;
+
+    private static bool Slows(NodeFault fault) => fault.Effect.CostPerMillion > Impairment.UsualCost;
 
     private static FaultKinds KindOf(LinkFault fault) => fault switch
     {

@@ -16,6 +16,8 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
     private readonly Involvement?[] reasons = new Involvement?[spec.Nodes.Count];
 
+    public RunSpec Spec => spec;
+
     public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)

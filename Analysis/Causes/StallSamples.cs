@@ -29,14 +29,12 @@ internal static class StallSamples
     }
 
     /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
-    /// <param name="isBack">Whether a node is no longer absent as it was.</param>
-    public static StallSample[] BehindOpenStall(List<StallSample> all, Func<InvolvedNode, bool> isBack)
+    public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
         foreach (var sinceRepair in all.Where(one => !IsOfRepair(one)).GroupBy(one => one.Repairs).Reverse())
         {
             StallSample[] lasting = Longest(sinceRepair.GroupBy(one => one.Cause)
-                .Where(same => same.Key == sinceRepair.Last().Cause || !IsOver(same.Last().Obstacle))
-                .SelectMany(same => same));
+                .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
             StallCause cause = lasting[0].Cause;
             if (cause.Has(CauseTrait.Vague) && lasting.Total() <= Aftermath) continue;
             // A cause that a repair did not remove dates from before it.
@@ -45,7 +43,11 @@ internal static class StallSamples
 
         return Longest(all);
 
-        bool IsOver(Obstacle earlier) => !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(isBack);
+        IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
+            IsOver(earlier.Last().Obstacle) ? [] : earlier.Where(one => !ActiveFaults.HaveEnded(nodes.Spec, one, end));
+
+        bool IsOver(Obstacle earlier) =>
+            !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));
     }
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>

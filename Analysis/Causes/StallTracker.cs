@@ -54,10 +54,16 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
         if (!isHalted && at - Since <= Layer.Tolerance) return;
         Sample(at);
         if (samples.Count == 0 || (!isHalted && samples.Total() <= Layer.Tolerance)) return;
-        Add(null, StallSamples.BehindOpenStall(samples, node => nodes.IsBack(node, at)));
+        Add(null, StallSamples.BehindOpenStall(samples, nodes, at));
     }
 
     private static IEnumerable<string> NamesIn(Obstacle obstacle) => obstacle.Nodes.Select(node => node.Name);
+
+    /// <summary>Whether sealing waited longer for one stall of finalization than for all obstacles of its own.
+    /// </summary>
+    private bool FollowsFinalization() => of is Progression.Sealing && found.Exists(one =>
+        one.Of is Progression.Finalization && one.During.From >= Since
+        && one.During.Until - one.During.From > SimDuration.Max(StallSamples.Aftermath, samples.Total()));
 
     /// <param name="own">The samples of the stall's cause.</param>
     private void Add(SimTime? until, StallSample[] own)
@@ -66,6 +72,7 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
         // A run's first seal needs the whole pipeline to fill.
         if (of is Progression.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
+        if (until is not null && cause.Has(CauseTrait.Residual) && FollowsFinalization()) return;
         SimDuration held = own.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
         var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle))).MaxBy(StallSamples.Total)!;

@@ -157,11 +157,15 @@ internal sealed record BoundJudge(bool IsExpectation)
             || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
-        // A wait that never ends exceeds every limit, however young it was when the run ended.
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
-            return new(value, UnknownCause.LostTransactions) { Range = BoundValue.Endless };
+            return new(value, UnknownCause.LostTransactions) { Range = MustMiss(bound) ? BoundValue.Endless : value };
         return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
     }
+
+    /// <summary>A wait that never ends exceeds every maximum, however young it was when the run ended. But a loss must
+    /// not help a run, or a median, to reach a minimum.</summary>
+    private bool MustMiss(SetLimit bound) =>
+        bound.Limit.Max is not null && (bound.Limit.Min is null || (IsExpectation && bound.Than is null));
 
     /// <summary>An expectation on single runs takes an upgrade's counts as they were observed. A statistic must allow
     /// for what a halt prevented, or a set would gain by halting.</summary>

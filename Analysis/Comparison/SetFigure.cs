@@ -280,6 +280,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
                     .Select(one => one.Run.Digest)
                     .SequenceEqual(paired.Run.Terms.Select(one => one.Run.Digest)));
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            own = EndlessQuantiles.Against(theirs, own, run, metric);
+            theirs = EndlessQuantiles.Against(own, theirs, paired.Run, metric);
             pairs.Add(new Pair(own, theirs, isSame)
             {
                 AtWorst = (AtWorst(run, metric, own), other.AtWorst(paired.Run, metric, theirs)),

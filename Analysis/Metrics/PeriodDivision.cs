@@ -22,6 +22,12 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
 
     private double Remaining => (end - lastEnd).TotalSeconds;
 
+    /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
+    /// </summary>
+    private SimTime? RepairedAt => run.Disruptions?
+        .Where(one => one.Of is Progression.Finalization)
+        .Where(one => one.WasDiagnosed || one.Obstacle.Cause is StallCause.ExecutionFork).Max(one => one.During.Until);
+
     public RunPeriods Periods()
     {
         SettledAt? settled = IsHalted || lastEnd >= end ? null : Settled();
@@ -51,6 +57,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         if (disturbances.Where(one => one.IsOfConsensus).MaxBy(one => one.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
+        else if (RepairedAt is { } repaired)
+            parts.Add(new ScheduleSettling(run.Views, repaired).FindFromViews());
         if (parts.Contains(null)) return null;
         return new SettledAt(parts.Max(one => one!.Value.Seconds), parts.TrueForAll(one => one!.Value.IsSteady))
         { Drifts = parts.Exists(one => one!.Value.Drifts) };

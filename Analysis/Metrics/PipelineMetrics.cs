@@ -97,7 +97,7 @@ public static class PipelineMetrics
     public static readonly MetricDefinition Refused = new("tx-refused", "share",
         $"Share of transactions that no collection node accepted. {Counted}",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
-    { Needs = Requirement.Transactions, IsOccasional = true, Label = "share of rejected transactions" };
+    { Needs = Requirement.Transactions, IsOccasional = true, Label = "share of refused transactions" };
 
     public static readonly MetricDefinition ExecutionForks = new("execution-forks", "nodes",
         "Consensus nodes that halted on an execution fork (two conflicting seals for one block), over the whole run.",

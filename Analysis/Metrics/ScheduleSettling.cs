@@ -66,6 +66,12 @@ internal sealed class ScheduleSettling
         };
     }
 
+    /// <summary>The same for a recovery that no meter timed. It ends with the first view on schedule.</summary>
+    public SettledAt? FindFromViews() => Find(
+        views.Skip(FirstViews).Where(row => Size(row) <= Recovery.BandSeconds)
+            .Min(row => (double?)row.PublishedSeconds),
+        unwoundAt: start);
+
     private SettledAt? OfMeanError(double? recoveredAt)
     {
         ViewRow[] lastLeg = views[crossings.LastOrDefault()..];

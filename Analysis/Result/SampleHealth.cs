@@ -23,6 +23,9 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     /// <summary>The fates in each run that has clients, and stored them.</summary>
     public IReadOnlyList<FatesResult> Transactions { get; private init; } = [];
 
+    /// <summary>Whether significantly more transactions are refused or lost than with a rival set.</summary>
+    public bool LosesMore { get; init; }
+
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
         [.. sample.Symptoms.Select(SymptomResult.Of)],
         [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],

@@ -243,7 +243,8 @@ public sealed record ScenarioResult
 
     /// <summary>The symptoms of the runs, by condition and set.</summary>
     [JsonInclude]
-    internal IReadOnlyList<SampleHealth> Health => [.. Samples.Select(SampleHealth.Of)];
+    internal IReadOnlyList<SampleHealth> Health =>
+        [.. Samples.Select(sample => SampleHealth.Of(sample) with { LosesMore = this.LosesMoreIn(sample) })];
 
     /// <summary>The time to seal by stage, by condition and set; null without transactions.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -45,23 +45,41 @@ internal static class SetSymptoms
 
         /// <summary>Whether more of a set's transactions are refused or lost than of a rival that one could choose
         /// instead. That relieves its later stages.</summary>
-        public bool LosesMore(string set) => result.SamplesOf(set)
-            .Where(own => own.Runs.Any(run => FailedShare(run) > LostMargin))
-            .Any(own => result.Samples.Any(rival => rival.Scope with { Set = set } == own.Scope
-                && ExceedsInLosses(own, rival) && IsAlternative(result, rival)));
+        public bool LosesMore(string set) => result.SamplesOf(set).Any(own => result.LosesMoreIn(own));
+
+        /// <summary>The same under one condition.</summary>
+        public bool LosesMoreIn(ScopedRuns own) => ExcessLosses(result, own).Any(excess => excess.Low > 0);
+
+        /// <summary>Whether a set's mean loss exceeds such a rival's, significantly or not.</summary>
+        public bool MayLoseMore(string set) => result.SamplesOf(set).Any(own => ExcessLosses(result, own).Any());
+    }
+
+    /// <summary>The mean excess over each alternative, if it is beyond the margin.</summary>
+    private static IEnumerable<Estimate> ExcessLosses(ScenarioResult result, ScopedRuns own)
+    {
+        if (!own.Runs.Any(run => FailedShare(run) > LostMargin)) return [];
+        return from rival in result.Samples
+               where rival.Scope with { Set = own.Scope.Set } == own.Scope
+               let excess = ExcessBySeed(own, rival)
+               where excess is not [] && excess.Average() > LostMargin && IsAlternative(result, rival)
+               select Estimate.OfMean(excess, "share")!;
     }
 
     /// <summary>In a halt, transactions stay under way, so a rival would gain by halting.</summary>
     private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
-        !rival.Symptoms.Any(one => one.Kind is SymptomKind.Halt or SymptomKind.Fork)
+        !rival.Symptoms.Any(one => one.Kind is SymptomKind.Halt or SymptomKind.Fork) && !rival.Runs.Any(EndsStuck)
         && result.Decision?.Ranking.FirstOrDefault(one => one.Set == rival.Scope.Set) is not { IsEligible: false };
 
-    private static bool ExceedsInLosses(ScopedRuns own, ScopedRuns rival)
+    /// <summary>Whether transactions still wait for a stopped stage or access node when the run ends.</summary>
+    private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
+        || (run.Disruptions ?? []).Any(one =>
+            one is { Of: Progression.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
+
+    private static double[] ExcessBySeed(ScopedRuns own, ScopedRuns rival)
     {
         IEnumerable<double?> bySeed = own.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other));
-        double[] excess = [.. bySeed.OfType<double>()];
-        return excess is not [] && excess.Average() > LostMargin && Estimate.OfMean(excess, "share")!.Low > 0;
+        return [.. bySeed.OfType<double>()];
     }
 
     private static double? FailedShare(Measurement run) =>

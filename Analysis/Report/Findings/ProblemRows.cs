@@ -26,7 +26,7 @@ internal static class ProblemRows
         (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue,
             one.Code is LossFindings.Code));
 
-    /// <summary>A finding's row, a row for each of its kinds if it has several, and its main causes.</summary>
+    /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
     public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
     {
         ProblemRow whole = Row([.. finding.Occurrences]);
@@ -59,7 +59,7 @@ internal static class ProblemRows
         return new RunCount(same.SelectMany(one => one.Affected).Distinct().Count(), total, example);
     }
 
-    /// <summary>A row for each cause that is the most frequent one of its kind in some set and condition.</summary>
+    /// <summary>A row for each cause of a finding, the most frequent first.</summary>
     private static IEnumerable<ProblemRow> Causes(ScenarioResult result, ProblemRow whole)
     {
         var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
@@ -68,10 +68,10 @@ internal static class ProblemRows
         var byName = causes.ToLookup(one => one.Name);
         return ProblemLabels.ByKind(whole.Finding.Code, whole.Finding.Occurrences)
             .SelectMany(kind => kind.GroupBy(one => one.Scope))
-            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same).Take(1))
+            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same))
             .OrderByDescending(one => one.Runs.Length)
             .DistinctBy(one => one.Name)
-            .Select(main => new ProblemRow(whole.Finding, $"cause: {main.Name}", byName[main.Name].ToDictionary(
+            .Select(cause => new ProblemRow(whole.Finding, $"cause: {cause.Name}", byName[cause.Name].ToDictionary(
                 one => one.Scope, one => new RunCount(one.Runs.Length, whole.Counts[one.Scope].OfRuns, one.Runs[0]))));
     }
 }

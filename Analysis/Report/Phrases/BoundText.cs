@@ -29,6 +29,7 @@ internal static class BoundText
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value || bound is { Than: not null, Censoring: Bound.InPart }) return null;
+        if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
         return bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound);
     }
 
@@ -117,8 +118,9 @@ internal static class BoundText
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
-        EndlessWaits? never = bound.Max is null ? null
-            : measured.Select(run => EndlessQuantiles.InRun(run, bound.Metric)).MaxBy(waits => waits?.Share);
+        EndlessWaits? never = runs
+            .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
+            .Select(one => EndlessQuantiles.InRun(one.Run!, bound.Metric)).MaxBy(waits => waits?.Share);
         string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)

@@ -32,11 +32,9 @@ internal static class LossText
     {
         if (!HasLoss(run)) yield break;
         yield return $"{Clause([run])}.";
-        foreach (Loss loss in run.Health!.Fates!.Losses.Skip(1))
-        {
-            yield return Invariant($"Of these, {loss.Count:N0} {Were(loss.Count)} {Strings.NameOf(loss.Fate)} ")
-                + $"as {Why(loss.Reason)}.";
-        }
+        string[] others = [.. run.Health!.Fates!.Losses.Skip(1).Select(loss =>
+            Invariant($"{loss.Count:N0} {Were(loss.Count)} {Strings.NameOf(loss.Fate)} as {Why(loss.Reason)}"))];
+        if (others is not []) yield return $"Of these, {Strings.Joined(others, "and")}.";
     }
 
     /// <summary>The commonest first.</summary>

@@ -185,7 +185,8 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
             IsKey = isMain && !LeadsWithDivergence,
         };
         if (one.During.Until is not { } until || !hasEnd) yield break;
-        yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, $"{ends}.")
+        string ending = $"{ends}{FinalResumption(one)}.";
+        yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, ending)
         {
             Gist = one.HasLength ? $"{ends} after {Length(one)}." : $"{ends}.",
         };
@@ -211,6 +212,14 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
     private Disruption? Sequel(Disruption one) => Array.Find(Disruptions, other => other.Of == one.Of
         && (other.During.From - one.During.Until)?.TotalSeconds is >= 0 and < 5);
+
+    /// <summary>When the last of a stall's sequels ends, as a story may omit them; empty if none does.</summary>
+    private string FinalResumption(Disruption one)
+    {
+        if (!one.IsStall || Sequel(one) is not { } last) return "";
+        while (Sequel(last) is { } next) last = next;
+        return last.During.Until is { } until ? $", and steadily from {words.Time(until)}" : "";
+    }
 
     /// <summary>How a disruption begins and ends.</summary>
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)

@@ -29,7 +29,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         return decision.Outcome switch
         {
             DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
-            DecisionOutcome.Equivalent => $"{Scope}{names.Sets(leaders)} are equivalent.",
+            DecisionOutcome.Equivalent => $"{Scope}{names.Sets(leaders)} are equivalent{ButLosses()}.",
             DecisionOutcome.Unranked when Slower() is { } slower => Sentence($"no set wins: {slower}"),
             DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
             _ => NoVerdict(Reason()),
@@ -50,11 +50,21 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (leaders.Length <= MostWinners)
         {
             string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
-            return $"{Scope}{InRankOrder()} share the lead{among}{equivalent}.";
+            return $"{Scope}{InRankOrder()} share the lead{among}{equivalent}{ButLosses()}.";
         }
 
         string standing = decision.AreEquivalent ? "equivalent" : "not ruled out";
-        return $"{Scope}{names.Set(leaders[0])} leads{among}; {Count(leaders.Length - 1, "more set")} are {standing}.";
+        string others = $"{Count(leaders.Length - 1, "more set")} are {standing}";
+        return $"{Scope}{names.Set(leaders[0])} leads{among}; {others}{ButLosses()}.";
+    }
+
+    /// <summary>Names the tied sets that lose more; empty for none.</summary>
+    private string ButLosses()
+    {
+        string[] losing = [.. leaders.Where(set => result.LosesMore(set))];
+        if (losing is []) return "";
+        if (losing.Length == leaders.Length) return ", but lose more transactions than another set";
+        return $", but {names.Sets(losing)} {(losing is [_] ? "loses" : "lose")} more transactions";
     }
 
     private string Winner(string set)

@@ -47,7 +47,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         Prose values = Values(result, gain, names);
         if (gain.IsMixed) return values + " (but rare runs reverse this on average)";
         bool areReversed = (gain.Compared.Set?.Value - gain.Compared.Reference?.Value) * gain.MeanDifference < 0;
-        return areReversed && gain.IsGain ? values + " (but better when paired by seed)" : values;
+        return areReversed && gain.IsGain && !gain.IsEndless ? values + " (but better when paired by seed)" : values;
     }
 
     /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere, as a weak
@@ -125,7 +125,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
                       let cell = cells.Of(lead.Metric, set, lead.Condition)
                       where cell is not null
-                      orderby cell.Figure?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
+                      orderby cell.Figure?.Never?.Share,
+                          cell.Figure?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
                       select (Set: set, cell.Words)).ToArray();
         if (values.Length < 2) return null;
         var (low, high) = (values[0], values[^1]);

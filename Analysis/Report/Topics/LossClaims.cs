@@ -15,14 +15,38 @@ internal static class LossClaims
         string relief = hasLoadSteps ? " They add nothing to the lag or the recovery time." : "";
         return claims with
         {
-            Qualifiers = [$"With {Named(result, sets)}, {Loss(result, sets)}.{relief}"],
+            Qualifiers = [BySet(result, sets) + relief],
             Values = IsInProblems(result, sets) ? [] : [$"Losses with {Named(result, sets)}: {Loss(result, sets)}."],
         };
     }
 
+    /// <summary>The largest loss with the sets that have it, and then that of the others. A long list is not split.
+    /// </summary>
+    private static string BySet(ScenarioResult result, string[] sets)
+    {
+        string[] worst = sets.Length > OverrideText.MostNamed ? sets
+            : [.. sets.GroupBy(MostFailed).MaxBy(same => same.Key)!];
+        string[] others = [.. sets.Except(worst)];
+        string largest = $"With {Named(result, worst)}, {Loss(result, worst)}";
+        if (others is []) return $"{largest}.";
+        return FormattableString.Invariant(
+            $"{largest}; with {Named(result, others)}, up to {others.Max(MostFailed):N0}.");
+
+        long MostFailed(string set) => result.SamplesOf(set).SelectMany(sample => sample.Runs)
+            .Where(LossText.HasLoss).Max(run => run.Health!.Fates!.Failed);
+    }
+
+    private static bool Leads(ScenarioResult result, string set) => result.Decision switch
+    {
+        null => false,
+        { Outcome: DecisionOutcome.Inconclusive } open => open.Leader == set,
+        var decision => ReadoutLeads.Leaders(result, decision).Contains(set),
+    };
+
     private static bool BearsOnAnswer(ScenarioResult result, string set)
     {
         if (!Losing(result, [set]).Any()) return false;
+        if (Leads(result, set) && result.MayLoseMore(set)) return true;
         return result.Sets.Count == 1 || result.LosesMore(set) || result.Estimates.Any(one =>
             one.Estimate?.Never is not null && one.Set == set && IsQuoted(result, one.Metric));
     }

@@ -107,6 +107,34 @@ public sealed class WaitingStageTests
         Assert.That(CauseText.Because(found), Does.Contain("had left the network"));
     }
 
+    [TestCase("consensus", "consensus", "lost-quorum")]
+    [TestCase("execution", "verification", "unavailable-verifiers")]
+    public void A_fault_that_has_ended_does_not_explain_a_halt(string from, string to, string cause)
+    {
+        Obstacle found = Longest(StalledRun.Simulate($$"""
+            network: { broadcast: direct }
+            faults:
+              - { from: { role: {{from}} }, to: { role: {{to}} }, {{Slow}}110s }
+              - { crash: { role: {{to}}, count: 3 }, during: 100s.. }
+            """, 150));
+
+        Assert.That(StallResult.NameOf(found.Cause), Is.EqualTo(cause));
+    }
+
+    [Test]
+    public void Sealing_takes_the_cause_of_a_longer_stall_of_finalization()
+    {
+        Measurement run = StalledRun.Simulate("""
+            network: { broadcast: direct }
+            faults:
+              - { from: { role: verification }, to: { role: consensus }, slow-link: { extra: 2m }, during: 20s..40s }
+              - { pause: { role: consensus, count: 2 }, during: 40s..135s }
+            """, 200);
+
+        Assert.That(RunStalls.Of(run).First(one => one.Stage is Progression.Sealing).Cause!.Cause,
+            Is.EqualTo(StallCause.LostQuorum));
+    }
+
     private static Measurement Stored(Measurement run)
     {
         using var json = JsonDocument.Parse(DisruptionJson.Of(run.Disruptions)!.ToJsonString());
