@@ -51,7 +51,7 @@ internal static class Composer
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
             LinesOf(statement),
             KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
-            new ProblemsTable(counted, [.. findings.Where(one => !LossFindings.Covers(one, findings))]).Table(),
+            new ProblemsTable(counted, findings).Table(),
             [.. assumptions], [.. NextSteps.Of(result, statement)])
         { Bounds = [.. BoundLines.Of(result)] };
     }

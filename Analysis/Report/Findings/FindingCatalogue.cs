@@ -147,7 +147,7 @@ public static class FindingCatalogue
             + "the largest share."),
         new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
             "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share. "
-            + "Problems counts them under `lost-transactions`."),
+            + "`lost-transactions` includes them."),
         new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "

@@ -4,7 +4,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.ContrastText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -115,8 +115,7 @@ public sealed class KeyTableTests
                 sets: [ { name: a }, { name: b, upgrade-study: { max-version: exact } } ]
             """);
         PageAnswer answer = Shown(tiny);
-        Assert.That(answer.AffectedBy("divergence"), Is.EqualTo(["a: 2"]));
-        Assert.That(answer.Problems!.Caption, Does.Contain("'early'"));
+        Assert.That(answer.AffectedBy("divergence"), Is.EqualTo(["a early: 2"]));
     }
 
     [Test]

@@ -73,7 +73,7 @@ public sealed class TourAnswerTests
     [TestCase(12, "With guarantee-limit=1, guarantee-limit=2,")]
     public void Only_a_set_that_loses_no_transactions_is_the_exception(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
-            $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}",
+            $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",
             "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
         Does.Contain(named).And.Not.Contain("add nothing to the lag"));
 

@@ -44,6 +44,18 @@ public sealed class RepeatedCommandTests(string commit)
         _ => [],
     };
 
+    /// <summary>The same for the runs that changed because a restarted node keeps what flow-go keeps.</summary>
+    private readonly string[] restarted = commit switch
+    {
+        "a25a2a3a" => ["compressed", "orderings", "rare", "sets"],
+        "d061462e" => ["chances", "rare", "rollout"],
+        "0ba6110b" => ["nightly", "rates", "bugs", "late"],
+        "9239569f" => ["nightly", "nightly/history/2026-12-31.json", "rates", "repair"],
+        "b8afbf61" => ["activation"],
+        "6b98e738" => ["risks"],
+        _ => [],
+    };
+
     /// <summary>Two large studies and a runbook that only the full size simulates again.
     /// <see cref="StoredStudyTests"/> always compares the reports of these studies' stored runs.</summary>
     private readonly string[] leftOut = Sizes.AreFull ? [] : commit switch
@@ -67,7 +79,6 @@ public sealed class RepeatedCommandTests(string commit)
     public void RepeatCommands()
     {
         then = new Release(commit);
-        if (commit is "9239569f") ShortenLoading(then.PathOf("studies.yaml"));
         foreach (string[] words in File.ReadLines(then.PathOf("commands.txt")).Select(line => line.Split(' ')))
         {
             if (IsLeftOut(words[2])) continue;
@@ -96,19 +107,14 @@ public sealed class RepeatedCommandTests(string commit)
     /// <remarks>Only a check that passes keeps a copy of the scenario file.</remarks>
     [Test]
     public void Every_released_file_is_written() => Assert.That(
-        Files("").Except(corrected.Select(name => $"{name}/accepted.yaml"))
+        Files("").Except(corrected.Concat(restarted).Select(name => $"{name}/accepted.yaml"))
             .Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
     [Test]
     public void Csv_cells_keep_their_positions_and_values() =>
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled)
-            .Where(change => !CountsCrashLoops(name) || !change.Contains(", symptoms"))
             .Where(change => !Kept.HasUnjudgedSchedule(name) || !Kept.IsOfSchedule(change))
-            .Where(change => !Kept.IsNarrowed(name, change))
-            // A correction: times during a stall were multiplied by the compression factor.
-            .Where(change => name is not "compressed/compressed/divergence-cases.csv"
-                || !Regex.IsMatch(change, @", (\w+-at|idle-\w+) \[s\]: '[\d.]+' instead of '[\d.]+'",
-                    RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1))));
+            .Where(change => !Kept.IsNarrowed(name, change)));
 
     [Test]
     public void Runs_keep_their_names() => AssertUnchanged("runs.csv", name =>
@@ -135,12 +141,11 @@ public sealed class RepeatedCommandTests(string commit)
                     "file", "program", "answer", "historyNotes")
                 .Where(change => !Free.Any(member => change.Contains(member)))
                 .Where(change => !Kept.IsRewording(change) && !Kept.IsNarrowed(name, change))
-                // A correction: 0.6.0 answered this study of late operators with its halts, and not with its stalls.
-                .Where(change => name is not "studies/late/result.json"
-                    || !change.Contains(".claims: "))
                 // A correction: under the condition 'crash', the latency is judged by period.
                 .Where(change => name is not "sample/pace/result.json"
                     || !change.Contains("].decision.open: "))
+                // A correction: every stall has a cause.
+                .Where(change => !change.EndsWith(" instead of \"not-identified\"", StringComparison.Ordinal))
                 // A correction: the limits of a nightly pool held for one look only.
                 .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",
                     RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
@@ -163,11 +168,6 @@ public sealed class RepeatedCommandTests(string commit)
         ];
     }
 
-    /// <summary>A correction: a rollback loads the state. If that takes only as long as reaching the ledger service,
-    /// the released values must return. The edit adds no line, as results quote line numbers.</summary>
-    private static void ShortenLoading(string file) => File.WriteAllText(file, File.ReadAllText(file)
-        .Replace("name: repair", "<<: { name: repair, processing: { load-state: 8s } }"));
-
     private void AssertUnchanged(string ending, Func<string, IEnumerable<string>> changesIn)
     {
         Assert.That(Files(ending), Is.Not.Empty);
@@ -181,11 +181,7 @@ public sealed class RepeatedCommandTests(string commit)
 
     private bool IsLeftOut(string name) => leftOut.Contains(name.Split('/', '.')[0]);
 
-    private bool IsCorrected(string name) => corrected.Contains(name);
-
-    /// <summary>A correction: in these scenarios, a diverged node keeps exiting, which is a symptom.</summary>
-    private bool CountsCrashLoops(string name) => commit is "0ba6110b"
-        && name is "nightly/rates/all-runs.csv" or "nightly/rates/runs.csv" or "studies/bugs/all-runs.csv";
+    private bool IsCorrected(string name) => corrected.Contains(name) || restarted.Contains(name);
 
     /// <summary>Removes the array elements of metrics that were added since.</summary>
     private static JsonNode? WithOnly(HashSet<string> metrics, JsonNode? node)
@@ -206,9 +202,6 @@ public sealed class RepeatedCommandTests(string commit)
 
     /// <summary>A CSV file without its corrected rows.</summary>
     private string Exact(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
-        .Where(row => commit is not "0ba6110b" || name is not "nightly.csv"
-            || !row.StartsWith("rates,", StringComparison.Ordinal)
-            || !row.Contains(",symptoms,"))
         .Where((row, line) => line == 0 || !IsUnjudgedRow(name, row))
         .Where((row, line) => line == 0 || !(IsCorrected(name) || IsCorrected(row.Split(',', '@')[0]))));
 
