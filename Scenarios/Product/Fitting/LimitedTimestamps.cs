@@ -1,5 +1,3 @@
-using FlowSim.Chain;
-
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>Restores the times of the blocks that follow a long halt.</summary>

@@ -1,5 +1,3 @@
-using FlowSim.Scenarios.Fitting;
-
 namespace FlowSim.Tests.Fitting;
 
 /// <summary>Headers whose timestamps catch up with a halt in steps of 90 s.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Tests.Timeline;
 

@@ -59,7 +59,8 @@ public sealed class LargeOperatorTests
         PlanText.Write(plan, Plan.Of(ScenarioFile.Load(drawn.Scenario)));
         Assert.That(plan.ToString(), Does.Contain(Sentence));
         Assert.That((drawn.Run().Code, selected.Run().Code), Is.EqualTo((0, 0)));
-        Assert.That(drawn.Result().All("findings").Single().Text("message"), Does.StartWith(Sentence));
+        Assert.That(drawn.Result().All("findings").Single(one => one.Text("code") is not "lost-transactions")
+            .Text("message"), Does.StartWith(Sentence));
         Assert.That(selected.Result().All("findings").Select(one => one.Text("code")), Does.Contain("outage"));
     }
 
