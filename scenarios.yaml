@@ -88,6 +88,7 @@ scenarios:
       - { metric: diverged-run, max: 0 }
       - { metric: consensus-quorum-losses, max: 0 }
       - { metric: cluster-quorum-losses, max: 0 }
+      - { metric: tx-unfinished, max: 0 }
       - { metric: symptoms, max: 0 }          # such as a halt, an incorrect seal or a stall of a minute
 
   # `--tag main` selects the next three.

@@ -50,8 +50,10 @@ internal static class SetSymptoms
         /// <summary>The same under one condition.</summary>
         public bool LosesMoreIn(ScopedRuns own) => ExcessLosses(result, own).Any(excess => excess.Low > 0);
 
-        /// <summary>Whether a set's mean loss exceeds such a rival's, significantly or not.</summary>
-        public bool MayLoseMore(string set) => result.SamplesOf(set).Any(own => ExcessLosses(result, own).Any());
+        /// <summary>Whether a set's mean loss is over twice such a rival's, significantly or not. A loss in few runs is
+        /// never significant, however large it is.</summary>
+        public bool MayLoseMore(string set) => result.SamplesOf(set)
+            .Any(own => ExcessLosses(result, own).Any(excess => 2 * excess.Value > own.Runs.Average(FailedShare)));
     }
 
     /// <summary>The mean excess over each alternative, if it is beyond the margin.</summary>

@@ -50,9 +50,10 @@ public sealed class RepeatedCommandTests(string commit)
         "a25a2a3a" => ["compressed", "orderings", "rare", "sets"],
         "d061462e" => ["chances", "rare", "rollout"],
         "0ba6110b" => ["nightly", "rates", "bugs", "late"],
-        "9239569f" => ["nightly", "nightly/history/2026-12-31.json", "rates", "repair"],
-        "b8afbf61" => ["activation"],
-        "6b98e738" => ["risks"],
+        "9239569f" =>
+            ["nightly", "nightly/history/2026-12-31.json", "rates", "nightly/rates/latency-stages.csv", "repair"],
+        "b8afbf61" => ["activation", "studies/activation/latency-stages.csv"],
+        "6b98e738" => ["risks", "studies/risks/latency-stages.csv"],
         _ => [],
     };
 

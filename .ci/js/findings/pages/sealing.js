@@ -1,5 +1,7 @@
 // The findings on the time to seal, and on overloads.
-import { common, decimals, hundredths, mean, most, outOf, percent, reach, sum, tenths, whole } from '../figures.js';
+import {
+  common, decimals, hundredths, mean, most, outOf, percent, reach, significant, sum, tenths, whole,
+} from '../figures.js';
 import { study } from '../studies.js';
 import { FINAL, SEALED, isInconclusive } from './flags.js';
 
@@ -60,7 +62,7 @@ function verifyingEarlier(s) {
     ['early', '`verify-when-certified`'], ['flag-and-early', 'Both']];
   s.table(['Change', 'Healthy', 'Offline', 'Sending 2 s late, which causes forks', 'p99, healthy'],
     () => sets.map(([set, label]) => [label,
-      ...networks.map(network => hundredths(early.estimate(SEALED, set, network))),
+      ...networks.map(network => significant(3)(early.estimate(SEALED, set, network))),
       tenths(early.estimate(TAIL, set))]));
   s.fill`about ${tenths(-early.change(SEALED, 'early').value)} s, by`;
   s.fill`in ${early.seeds} runs of ${whole(most(early.values('run-length')))} s. In two columns, 10%`;
