@@ -12,7 +12,7 @@
 # ms on mainnet). The results do not carry over to a week-long epoch.
 #
 # Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
-# Digest (checked in CI): b692fdf4fa429b0d6bade8aa1da6883f
+# Digest (checked in CI): c85c79b82839f91e391a8775b453901d
 format: 2
 scenarios:
   - name: everything

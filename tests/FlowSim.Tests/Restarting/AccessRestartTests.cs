@@ -53,7 +53,9 @@ public sealed class AccessRestartTests
     public void The_first_transactions_after_a_spork_are_sealed()
     {
         RestartedNetwork run = new(RestartedNetwork.Usual, "seeds: [1], duration: 130s", Describe("spork", 20));
-        TransactionId[] first = [.. run.Heard<Notice.Submitted>().Where(one => one.At is > 45 and < 70)
+
+        // The collection nodes are back at 50 s, and sealing resumes 15 s later.
+        TransactionId[] first = [.. run.Heard<Notice.Submitted>().Where(one => one.At is >= 50 and < 70)
             .Select(one => one.Notice.Transaction.Id)];
         Assert.That(first, Is.Not.Empty.And.SubsetOf(run.SealedOnChain(130)));
     }
