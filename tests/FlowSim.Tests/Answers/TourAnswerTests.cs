@@ -15,6 +15,7 @@ public sealed class TourAnswerTests
         // Under hcu, fewer roles then restart, which gives protocol-version the same drawback against two sets.
         string tour = Repository.Text("scenarios.yaml")
             .Replace("rate: 1.6", "rate: 0")
+            .Replace("- { metric: tx-unfinished, max: 0 }", "")
             .Replace("chunks-affected: 0.5%", "chunks-affected: 2%")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
         string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
