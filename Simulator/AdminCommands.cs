@@ -81,7 +81,7 @@ internal sealed class AdminCommands(RunSpec spec, Fleet fleet, Observation obser
 
     /// <summary>A joining node takes no admin commands while it waits for its snapshot.</summary>
     private bool IsReachable(SimTime now, int node) => now == SimTime.Zero
-        ? !Orders.IsHeldDown(node, now, spec.NodeFaults)
+        ? !ProcessScheduler.IsHeldDown(node, now, spec.NodeFaults)
         : fleet.IsUp(node) && fleet.ChainOf(node) is not null;
 
     private void Apply(SimTime now, int node, Notice.ConfigSet set)

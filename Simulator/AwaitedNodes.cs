@@ -37,7 +37,7 @@ internal sealed class AwaitedNodes(RunSpec spec, Fleet fleet, Operations? operat
 
     private SimTime? NextStart(int node, SimTime end)
     {
-        if (Orders.IsHeldDown(node, end, spec.NodeFaults)) return null;
+        if (ProcessScheduler.IsHeldDown(node, end, spec.NodeFaults)) return null;
         SimTime? underWay = startUps?.ReadyAt(node) ?? fleet.DiskOf(node).MigratedAt;
         if (underWay >= end) return underWay;
         SimTime? planned = operations is null ? EndOfOutage(node) : operations.NextStartOf(node);

@@ -47,7 +47,7 @@ internal static class SporkRoot
         List<Block> segment = [];
         for (Height height = last.Height; height <= root.Height; height = height.Next)
             segment.Add(chain.At(height)!.Block);
-        return new Snapshot(segment, SnapshotDesk.Told(beacons, knowledge));
+        return new Snapshot(segment, SnapshotServer.Told(beacons, knowledge));
     }
 
     private static View Highest(Block tip, IReadOnlyList<Disk?> disks)

@@ -14,7 +14,7 @@ namespace FlowSim;
 /// processed in order, but only when the node's state is needed, or at <see cref="Next"/>. A node that leaves the view
 /// earlier skips them. Any object that may trigger an action is queued in time.
 /// </remarks>
-internal sealed class TimeoutInboxes : IAside, IGatherer
+internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
 {
     private static readonly SimDuration Instant = new(1);
 

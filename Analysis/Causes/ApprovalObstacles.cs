@@ -13,7 +13,7 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
 {
     /// <summary>Why too few verifiers have approved a chunk; null if enough have.</summary>
     /// <param name="including">The block that assigns the chunk.</param>
-    public Obstacle? Unverified(int chunk, NodeId[] verifiers, Height including)
+    public Blocker? Unverified(int chunk, NodeId[] verifiers, Height including)
     {
         int[] owing = [.. verifiers.Select(node => node.Index).Where(node => !HasApproved(node, chunk))];
         int spare = verifiers.Length - required;
@@ -25,14 +25,14 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
         {
             return Found(StallCause.RefusedChunk, chunk,
             [
-                .. work.Named(executors, result.BlockId, Involvement.Result, result),
-                .. work.Named(refusing, result.BlockId, Involvement.RefusedChunk), .. nodes.Named(absent),
+                .. work.Named(executors, result.BlockId, NodeStallState.Result, result),
+                .. work.Named(refusing, result.BlockId, NodeStallState.RefusedChunk), .. nodes.Named(absent),
             ]);
         }
 
         // A verifier that is catching up would still lack the data when it arrives.
-        Obstacle unavailable = Found(StallCause.UnavailableVerifiers, chunk, nodes.Named(absent));
-        if (absent.Values.Count(how => how is not Involvement.CatchingUp) > spare) return unavailable;
+        Blocker unavailable = Found(StallCause.UnavailableVerifiers, chunk, nodes.Named(absent));
+        if (absent.Values.Count(how => how is not NodeStallState.CatchingUp) > spare) return unavailable;
         if (Unserved(chunk, owing) is { } unserved) return unserved;
         if (absent.Count > spare) return unavailable;
 
@@ -42,15 +42,15 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
             Faults = ActiveFaults.Around(spec, at, owing, Role.Execution, Role.Consensus),
         };
 
-        Involvement? Hindrance(int node) => workers.Absence(node, at) ?? workers.Lag(node, result.Height, including);
+        NodeStallState? Hindrance(int node) => workers.Absence(node, at) ?? workers.Lag(node, result.Height, including);
     }
 
     /// <summary>The obstacle if every leader has to request some approvals again; otherwise null.</summary>
-    public Obstacle? Lost()
+    public Blocker? Lost()
     {
         if (!leaders.All(LacksApprovals)) return null;
         var lacking = NodeConditions.Involved(workers.Roster.Of(Role.Consensus, result.State).Select(one => one.Index),
-            node => LacksApprovals(node) ? Involvement.LacksApprovals : null);
+            node => LacksApprovals(node) ? NodeStallState.LacksApprovals : null);
         return Found(StallCause.LostApprovals, 0, nodes.Named(lacking));
     }
 
@@ -73,7 +73,7 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
         && one.Notice is Notice.ChunkFault fault && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk));
 
     /// <summary>The obstacle if no executor serves the verifiers that need a chunk's data; otherwise null.</summary>
-    private Obstacle? Unserved(int chunk, int[] owing)
+    private Blocker? Unserved(int chunk, int[] owing)
     {
         NodeId[] clients = [.. owing.Where(node => StatusOf(node, chunk) <= ChunkStatus.AwaitsData)
             .Select(node => new NodeId(node))];
@@ -90,18 +90,18 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
         return Found(cause, chunk, nodes.Named(absent));
     }
 
-    private Involvement? Activity(int node, int chunk) => StatusOf(node, chunk) switch
+    private NodeStallState? Activity(int node, int chunk) => StatusOf(node, chunk) switch
     {
-        ChunkStatus.AwaitsWorker => Involvement.NoFreeWorker,
-        ChunkStatus.AwaitsData => Involvement.AwaitsChunkData,
-        ChunkStatus.Verifying => Involvement.VerifiesChunk,
-        ChunkStatus.Withheld => Involvement.WithholdsApproval,
+        ChunkStatus.AwaitsWorker => NodeStallState.NoFreeWorker,
+        ChunkStatus.AwaitsData => NodeStallState.AwaitsChunkData,
+        ChunkStatus.Verifying => NodeStallState.VerifiesChunk,
+        ChunkStatus.Withheld => NodeStallState.WithholdsApproval,
         _ => null,
     };
 
     private ChunkStatus StatusOf(int node, int chunk) =>
         workers.Verifiers[node]?.StatusOf(result.Id, chunk) ?? ChunkStatus.None;
 
-    private Obstacle Found(StallCause cause, int chunk, InvolvedNode[] involved) =>
+    private Blocker Found(StallCause cause, int chunk, InvolvedNode[] involved) =>
         new(cause, result.Height.Value, involved) { Index = chunk };
 }

@@ -3,11 +3,11 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Some work, and the seconds over which it arrived or was done.</summary>
-internal readonly record struct Flux(double Work, double Seconds)
+internal readonly record struct Throughput(double Work, double Seconds)
 {
     public double Rate => Work / Seconds;
 
-    public Flux Plus(Flux other) => new(Work + other.Work, Seconds + other.Seconds);
+    public Throughput Plus(Throughput other) => new(Work + other.Work, Seconds + other.Seconds);
 }
 
 /// <summary>A backlog that may count as an overload.</summary>
@@ -55,7 +55,8 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     /// <param name="limit">What the block waited for; null unless the stage was busy since the block before.</param>
     public void AddItem(SimTime arrived, SimTime left, int work, StallCause? limit, WorkerTime perChunk = default)
     {
-        Flux offered = new(work, (arrived - lastArrival).TotalSeconds), done = new(work, SecondsSinceDeparture(left));
+        Throughput offered = new(work, (arrived - lastArrival).TotalSeconds);
+        Throughput done = new(work, SecondsSinceDeparture(left));
         // The first block has no predecessor to measure from.
         if (lastDeparture > SimTime.Zero) Add(done.Seconds - offered.Seconds, arrived, offered, done, limit, perChunk);
         (lastArrival, lastDeparture) = (arrived, left);
@@ -81,7 +82,8 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
         return found;
     }
 
-    private void Add(double growth, SimTime at, Flux offered, Flux done, StallCause? limit, WorkerTime perChunk)
+    private void Add(double growth, SimTime at, Throughput offered, Throughput done, StallCause? limit,
+        WorkerTime perChunk)
     {
         if (now.Steps == 0)
         {
@@ -148,6 +150,6 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     private bool IsCounted => stage is not (LoadedStage.Execution or LoadedStage.Verification);
 
     /// <summary>The steps at the limit since the backlog was last empty.</summary>
-    private readonly record struct Sums(double Level, double LargestGrowth, int Steps, SimTime Until, Flux Offered,
-        Flux Done, WorkerTime PerChunk);
+    private readonly record struct Sums(double Level, double LargestGrowth, int Steps, SimTime Until,
+        Throughput Offered, Throughput Done, WorkerTime PerChunk);
 }

@@ -49,12 +49,12 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         seals = new SealingObstacles(spec, nodes, work, workers, finality);
         collections = new CollectionObstacles(spec, nodes, finality, found);
         throttle = new ThrottleStalls(finality, found);
-        finalization = new StallTracker(Progression.Finalization, FinalityObstacle, found);
+        finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         backlog = new ExecutionBacklog(finality, found);
-        sealing = new StallTracker(Progression.Sealing, SealingObstacle, found);
-        execution = new StallTracker(Progression.Execution, ExecutionObstacle, unexecuted);
+        sealing = new StallTracker(StalledStage.Sealing, SealingObstacle, found);
+        execution = new StallTracker(StalledStage.Execution, ExecutionObstacle, unexecuted);
     }
 
     public CourseRecorder Course { get; }
@@ -144,15 +144,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         static SimDuration Length(Disruption one) => (one.During.Until ?? SimTime.Never) - one.During.From;
     }
 
-    private Obstacle FinalityObstacle(SimTime at) =>
+    private Blocker FinalityObstacle(SimTime at) =>
         repairs.Attributed(finality.At(at, seals.Fork), finalization.Since);
 
     /// <summary>Null while finalization stalls, which accounts for the missing seals.</summary>
-    private Obstacle? SealingObstacle(SimTime at) => at - finalization.Since < StallTracker.Onset
+    private Blocker? SealingObstacle(SimTime at) => at - finalization.Since < StallTracker.Onset
         ? repairs.Attributed(seals.At(at, backlog!.Obstacle), sealing!.Since)
         : null;
 
-    private Obstacle? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } own
+    private Blocker? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } own
         ? repairs.Attributed(own, execution!.Since)
         : finalization.Latest;
 

@@ -45,7 +45,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
                 if (block.Qc.View > certified) certified = block.Qc.View;
                 // A member rejects blocks only for as long as it has not finalized their reference blocks.
                 if (Dissenters.Count > 0 && block.Proposer.Index != node
-                    && Dissenters.GetValueOrDefault(node) is Involvement.RejectsProposals) Dissenters.Remove(node);
+                    && Dissenters.GetValueOrDefault(node) is NodeStallState.RejectsProposals) Dissenters.Remove(node);
                 break;
             case Notice.EnteredView entered:
                 Enter(entered, at);
@@ -55,7 +55,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
                 Advance();
                 return true;
             case Notice.Rejected { Reason: RejectReason.InvalidPayload } rejected when rejected.View > certified:
-                Dissenters[node] = Involvement.RejectsProposals;
+                Dissenters[node] = NodeStallState.RejectsProposals;
                 break;
         }
 
@@ -70,7 +70,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
         {
             case Notice.Unreadable
             { Kind: MessageKind.ClusterProposal or MessageKind.ClusterVote or MessageKind.ClusterTimeout }:
-                Dissenters[node] = Involvement.CannotDecode;
+                Dissenters[node] = NodeStallState.CannotDecode;
                 break;
             case Notice.Started started:
                 Started(node, started.IsRestart, at);
@@ -81,15 +81,15 @@ internal sealed class ClusterObstacles : ConsensusObstacles
         }
     }
 
-    public Obstacle At(SimTime at) => OfProposals(committee, at) ?? OfViews(committee, at);
+    public Blocker At(SimTime at) => OfProposals(committee, at) ?? OfViews(committee, at);
 
-    public override Involvement? Absence(int node, SimTime at) => main.Absence(node, at);
+    public override NodeStallState? Absence(int node, SimTime at) => main.Absence(node, at);
 
     /// <summary>A member that has dropped a block may not fetch it for minutes, so its lag has no time limit.</summary>
-    protected override Involvement? Lag(int node, SimTime at)
+    protected override NodeStallState? Lag(int node, SimTime at)
     {
-        if (!main.HasFinalized(node, begin)) return Involvement.CatchingUp;
-        return newest[node] < certified ? Involvement.BehindCluster : null;
+        if (!main.HasFinalized(node, begin)) return NodeStallState.CatchingUp;
+        return newest[node] < certified ? NodeStallState.BehindCluster : null;
     }
 
     protected override NodeId? LeaderOf(View view) => chain.Leader(view);
@@ -97,6 +97,6 @@ internal sealed class ClusterObstacles : ConsensusObstacles
     protected override bool HasGrown(SimDuration length) => committee.Members.ToArray()
         .All(member => length > Nodes.SwitchesOf(member.Index).Clusters.Pacemaker.MinTimeout);
 
-    protected override Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
+    protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, main.Final.Height.Next.Value, Nodes.Named(involved)) { Index = place };
 }

@@ -79,7 +79,7 @@ internal sealed class ClusterStalls
     {
         ClusterObstacles obstacles = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
         return (id, obstacles,
-            new StallTracker(Progression.Collection, at => absences.HoldsUp(place) ? null : obstacles.At(at), Found));
+            new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : obstacles.At(at), Found));
     }
 
     private void Dissolve(SimTime at)

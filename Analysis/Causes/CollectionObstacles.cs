@@ -57,7 +57,7 @@ internal sealed class CollectionObstacles(
         }
 
         lastRefusal = at;
-        refusals ??= Begun(Progression.Collection, at, Of(refusal, []));
+        refusals ??= Begun(StalledStage.Collection, at, Of(refusal, []));
     }
 
     public void Finalized(Block block, SimTime at)
@@ -73,15 +73,15 @@ internal sealed class CollectionObstacles(
         foreach ((int index, IReadOnlyList<NodeId> members) in
             (chain.Final.State?.Clusters ?? Plan.Table[Plan.EpochOf(chain.Final)].Clusters).Index())
         {
-            Obstacle? obstacle = OfCluster(members, at);
+            Blocker? obstacle = OfCluster(members, at);
             if (obstacle is null) reachable.AddRange(members);
-            Set(index, Progression.Collection, at, obstacle is null ? null : obstacle with { Index = index });
+            Set(index, StalledStage.Collection, at, obstacle is null ? null : obstacle with { Index = index });
         }
 
         var absent = Absent(Calling.Any(during => during.Contains(at)) ? Called : [], reachable, at);
-        Obstacle? access = absent.Count > 0 ? Of(StallCause.UnavailableAccessNodes, absent) : null;
-        Set(AllClients, Progression.Collection, at, absent.Count == Called.Length ? access : null);
-        Set(SomeClients, Progression.Clients, at, absent.Count < Called.Length ? access : null);
+        Blocker? access = absent.Count > 0 ? Of(StallCause.UnavailableAccessNodes, absent) : null;
+        Set(AllClients, StalledStage.Collection, at, absent.Count == Called.Length ? access : null);
+        Set(SomeClients, StalledStage.Clients, at, absent.Count < Called.Length ? access : null);
         Due = spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
             .Concat(Calling).Select(during => during.From > at ? during.From : during.Until).Where(edge => edge > at)
             .Append(SimTime.Never).Min();
@@ -123,7 +123,7 @@ internal sealed class CollectionObstacles(
     private IEnumerable<NodeId> Founders(Role role) => spec.Nodes.Index()
         .Where(node => node.Item.Role == role && node.Item.FirstEpoch == 0).Select(node => new NodeId(node.Index));
 
-    private Obstacle? OfCluster(IReadOnlyList<NodeId> members, SimTime at)
+    private Blocker? OfCluster(IReadOnlyList<NodeId> members, SimTime at)
     {
         var cluster = Committee.OfCluster(spec.Nodes, members);
         var missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at));
@@ -132,17 +132,18 @@ internal sealed class CollectionObstacles(
         return missing.Count == members.Count ? Of(StallCause.UnreachableCluster, missing) : null;
     }
 
-    private SortedDictionary<int, Involvement> Absent(IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
+    private SortedDictionary<int, NodeStallState> Absent(
+        IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
         => NodeConditions.Involved(some.Select(node => node.Index), node => nodes.Absence(node, at, peers));
 
-    private Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
+    private Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
 
-    private Disruption Begun(Progression of, SimTime at, Obstacle obstacle) =>
+    private Disruption Begun(StalledStage of, SimTime at, Blocker obstacle) =>
         new(of, new Outage(at, null), chain.View.Value, obstacle, default);
 
     /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
-    private void Set(int key, Progression of, SimTime at, Obstacle? obstacle)
+    private void Set(int key, StalledStage of, SimTime at, Blocker? obstacle)
     {
         if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != obstacle?.Cause
             || (key is SomeClients && !obstacle.Nodes.Intersect(before.Obstacle.Nodes).Any())))

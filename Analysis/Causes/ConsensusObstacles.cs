@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Causes;
 internal abstract class ConsensusObstacles(
     RunSpec spec, NodeConditions nodes, ShortTimeouts shortTimeouts, View first, SimDuration timeout)
 {
-    private readonly SortedDictionary<int, Involvement> failedLeaders = [];
+    private readonly SortedDictionary<int, NodeStallState> failedLeaders = [];
     private SimTime enteredAt;
     private SimDuration grownTimeout;
 
@@ -25,7 +25,7 @@ internal abstract class ConsensusObstacles(
     protected NodeConditions Nodes => nodes;
 
     /// <summary>The nodes that have dropped or rejected consensus messages since the last finalization.</summary>
-    protected Dictionary<int, Involvement> Dissenters { get; } = [];
+    protected Dictionary<int, NodeStallState> Dissenters { get; } = [];
 
     /// <summary>Whether a proposal since the last finalization was too large to publish.</summary>
     protected bool IsOversized { get; set; }
@@ -46,17 +46,17 @@ internal abstract class ConsensusObstacles(
     }
 
     /// <summary>Why a node takes no part; null if it does.</summary>
-    public abstract Involvement? Absence(int node, SimTime at);
+    public abstract NodeStallState? Absence(int node, SimTime at);
 
     /// <summary>Why a running member lacks the blocks to propose and vote; null if it has them.</summary>
-    protected abstract Involvement? Lag(int node, SimTime at);
+    protected abstract NodeStallState? Lag(int node, SimTime at);
 
     protected abstract NodeId? LeaderOf(View view);
 
     /// <summary>Whether a timeout exceeds every minimum that a member may have.</summary>
     protected abstract bool HasGrown(SimDuration length);
 
-    protected abstract Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved);
+    protected abstract Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved);
 
     /// <summary>Forgets the evidence, as a block was finalized.</summary>
     protected void Advance()
@@ -74,7 +74,7 @@ internal abstract class ConsensusObstacles(
     }
 
     /// <summary>Why no quorum receives and accepts proposals; null if one does.</summary>
-    protected Obstacle? OfProposals(Committee committee, SimTime at)
+    protected Blocker? OfProposals(Committee committee, SimTime at)
     {
         var missing = nodes.Missing(committee, at, node => Absence(node, at));
         if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(LostQuorum, missing);
@@ -84,7 +84,7 @@ internal abstract class ConsensusObstacles(
     }
 
     /// <summary>Why views fail although a quorum receives and accepts proposals.</summary>
-    protected Obstacle OfViews(Committee committee, SimTime at)
+    protected Blocker OfViews(Committee committee, SimTime at)
     {
         var unready = nodes.Missing(committee, at, node => Unreadiness(node, at));
         if (!NodeConditions.HasQuorum(committee, unready.Keys)) return Of(LostQuorum, unready);
@@ -93,7 +93,7 @@ internal abstract class ConsensusObstacles(
     }
 
     /// <summary>What the views show if no node is to blame, with the faults that disturb the members.</summary>
-    private Obstacle FailingViews(Committee committee, SimTime at)
+    private Blocker FailingViews(Committee committee, SimTime at)
     {
         int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
         FaultKinds faults = ActiveFaults.Around(spec, at, members, spec.Nodes[members[0]].Role, Role.Consensus);
@@ -103,21 +103,21 @@ internal abstract class ConsensusObstacles(
         return Of(cause, []) with { Faults = faults };
     }
 
-    private Involvement? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);
+    private NodeStallState? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);
 
     private NodeId? ReadyLeaderOf(View view, SimTime at) =>
         LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
 
-    private Involvement? Dissent(int node) => Dissenters.TryGetValue(node, out Involvement how) ? how
-        : spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node)) ? Involvement.WithholdsVotes
+    private NodeStallState? Dissent(int node) => Dissenters.TryGetValue(node, out NodeStallState how) ? how
+        : spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node)) ? NodeStallState.WithholdsVotes
         : null;
 
     /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
-    private Obstacle? OfLeaders(SimTime at, SortedDictionary<int, Involvement> missing)
+    private Blocker? OfLeaders(SimTime at, SortedDictionary<int, NodeStallState> missing)
     {
         foreach (View view in (View[])[View, View.Next])
         {
-            if (LeaderOf(view) is { } leader && missing.TryGetValue(leader.Index, out Involvement why))
+            if (LeaderOf(view) is { } leader && missing.TryGetValue(leader.Index, out NodeStallState why))
                 (failedLeaders[leader.Index], leaderless) = (why, View);
         }
 

@@ -7,14 +7,14 @@ using Kind = FlowSim.Analysis.Measures.LandmarkKind;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records a run's <see cref="RunCourse"/>.</summary>
+/// <summary>Records a run's <see cref="RecordedTimeline"/>.</summary>
 /// <remarks><see cref="CauseObserver"/> feeds it, so that frequent notices are dispatched only once for both.</remarks>
 internal sealed class CourseRecorder
 {
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
     public const long Far = (long)StartRecorder.Near, Close = Far / 2;
 
-    private readonly RunCourse course = new();
+    private readonly RecordedTimeline course = new();
     private readonly NodeDirectory directory;
     private readonly RunSpec spec;
     private readonly Progress[] nodes;
@@ -40,7 +40,7 @@ internal sealed class CourseRecorder
         course.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
     }
 
-    /// <inheritdoc cref="RunCourse.Executed"/>
+    /// <inheritdoc cref="RecordedTimeline.Executed"/>
     public long ExecutedHeight => course.Executed.Last;
 
     public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
@@ -129,7 +129,7 @@ internal sealed class CourseRecorder
                 if (!course.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
                 return;
             case Notice.PausePlanned pause:
-                Add(at, Kind.PausePlanned, node, RunCourse.ValueOf(pause), new Height((ulong)pause.Rollout));
+                Add(at, Kind.PausePlanned, node, RecordedTimeline.ValueOf(pause), new Height((ulong)pause.Rollout));
                 return;
             case Notice.Runs runs:
                 Reached(node, runs.Head, at);
@@ -171,7 +171,7 @@ internal sealed class CourseRecorder
         Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
         Notice.Skipped skipped => (Kind.Skipped, (long)skipped.Reason, default),
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
-        Notice.ConfigSet set => (Kind.ConfigSet, RunCourse.ValueOf(set), new Height((ulong)set.Change)),
+        Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.ValueOf(set), new Height((ulong)set.Change)),
         Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
         Notice.ProcedureReached one => (Kind.ProcedureReached, (long)one.Stage, new Height((ulong)one.Rollout)),
         _ => null,
@@ -180,7 +180,7 @@ internal sealed class CourseRecorder
     private int LeaderOf(View view) => directory.LeaderOf(view)?.Index ?? -1;
 
     private void Add(SimTime at, Kind kind, int node = 0, long value = 0, Height block = default) =>
-        course.Events.Add(new Landmark(at, kind, node, value, block.Value));
+        course.Events.Add(new TimelineEvent(at, kind, node, value, block.Value));
 
     private void AddText(SimTime at, Kind kind, string text, Height block)
     {

@@ -34,7 +34,7 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     {
         if (block.State is not KeyValueSnapshot after) return;
         if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
-            fallback = new(Progression.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
+            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
         else if (!after.Epochs.IsFallback) Close(at, at);
         if (state?.Epochs.Phase is EpochPhase.Setup && after.Epochs is { Next: { Commit: { } commit } next } epochs
             && commit.GroupKey == epochs.Current.Commit!.GroupKey)
@@ -65,11 +65,11 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
         fallback = null;
     }
 
-    private Obstacle Of(Block block, KeyValueSnapshot before, SimTime at)
+    private Blocker Of(Block block, KeyValueSnapshot before, SimTime at)
     {
         bool isLate = before.Epochs.Phase is not EpochPhase.Committed
             && block.View.Value + before.FinalizationSafetyThreshold >= before.Epochs.Current.FinalView.Value;
-        return new Obstacle(isLate ? StallCause.EpochFallback : StallCause.InvalidEpochEvent, block.Height.Value,
+        return new Blocker(isLate ? StallCause.EpochFallback : StallCause.InvalidEpochEvent, block.Height.Value,
             isLate && before.Epochs.Next is { } next
                 ? [.. Keyless(next), .. Voteless(next, at), .. Blocking(before, at)]
                 : [])
@@ -85,7 +85,7 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
         NodeId[] keyless = [.. all.Where(node => !shares.ContainsKey((node.Index, next.Counter)))];
         long needed = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
         return lastDkg < next.Counter || (all.Count - keyless.Length) * 1_000_000L > needed * all.Count ? []
-            : keyless.Select(node => nodes.Named(node.Index, Involvement.NoBeaconKey));
+            : keyless.Select(node => nodes.Named(node.Index, NodeStallState.NoBeaconKey));
     }
 
     /// <summary>The access nodes that block contract calls: all if none is available, otherwise the paused ones.
@@ -93,10 +93,10 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     private IEnumerable<InvolvedNode> Blocking(KeyValueSnapshot before, SimTime at)
     {
         IReadOnlyList<NodeId> callers = before.Active(Role.Consensus);
-        (int Node, Involvement? Why)[] all =
+        (int Node, NodeStallState? Why)[] all =
             [.. before.Active(Role.Access).Select(node => (node.Index, nodes.Absence(node.Index, at, callers)))];
         bool isAnyLeft = all.Any(one => one.Why is null);
-        return all.Where(one => !isAnyLeft || one.Why is Involvement.Paused)
+        return all.Where(one => !isAnyLeft || one.Why is NodeStallState.Paused)
             .Select(one => nodes.Named(one.Node, one.Why!.Value));
     }
 

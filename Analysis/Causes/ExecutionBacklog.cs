@@ -15,7 +15,7 @@ internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption>
     private int checks;
 
     /// <summary>The obstacle while the backlog grows; otherwise null.</summary>
-    public Obstacle? Obstacle => checks >= Checks ? growing!.Obstacle : null;
+    public Blocker? Obstacle => checks >= Checks ? growing!.Obstacle : null;
 
     /// <summary>Handles the first finalization of a height.</summary>
     /// <param name="executed">The greatest height that enough nodes for a seal have executed.</param>
@@ -26,8 +26,8 @@ internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption>
         if (executed > last.Executed && backlog > Math.Max(last.Backlog, CourseRecorder.Close))
         {
             checks++;
-            growing ??= new Disruption(Progression.Execution, new Outage(last.At, null), chain.View.Value,
-                new Obstacle(StallCause.SlowExecution, (ulong)last.Executed + 1, []), default);
+            growing ??= new Disruption(StalledStage.Execution, new Outage(last.At, null), chain.View.Value,
+                new Blocker(StallCause.SlowExecution, (ulong)last.Executed + 1, []), default);
         }
         // Once the backlog is known to grow, a pause does not end the period.
         else if (checks < Checks || backlog < last.Backlog) End(last.At, last.At);
@@ -39,7 +39,7 @@ internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption>
         if (checks >= Checks && growing is { During.From: var from })
         {
             // The gaps between the seals of slow blocks are no stalls of their own.
-            found.RemoveAll(one => one is { Of: Progression.Sealing, During.Until: { } end } && end > from
+            found.RemoveAll(one => one is { Of: StalledStage.Sealing, During.Until: { } end } && end > from
                 && (one.Obstacle.Cause is StallCause.SlowExecution || one.Obstacle.Cause.Has(CauseTrait.Residual))
                 && end - one.During.From < EndedOutages.Shortest);
             found.Add(growing with { During = new Outage(from, until), Held = at - from });

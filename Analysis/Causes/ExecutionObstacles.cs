@@ -9,68 +9,68 @@ internal sealed class ExecutionObstacles(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityObstacles chain)
 {
     /// <param name="agreeing">The executors of the result that has the most.</param>
-    public Obstacle At(SimTime at, Block block, int[] agreeing)
+    public Blocker At(SimTime at, Block block, int[] agreeing)
     {
         int[] all = [.. workers.Roster.Of(Role.Execution, block.State).Select(node => node.Index)];
         int spare = all.Length - spec.Pipeline!.Sealing.RequiredExecutors;
         var lacking = NodeConditions.Involved(all.Except(agreeing), node => Hindrance(node, block, at));
-        Obstacle tooFew = new(StallCause.TooFewExecutionNodes, block.Height.Value,
-            [.. work.Named(agreeing, block.Id, Involvement.Result), .. nodes.Named(lacking)]);
+        Blocker tooFew = new(StallCause.TooFewExecutionNodes, block.Height.Value,
+            [.. work.Named(agreeing, block.Id, NodeStallState.Result), .. nodes.Named(lacking)]);
         if (lacking.Count > spare && Unmatched(block, all, tooFew) is { } unmatched) return unmatched;
 
         // A node that is on its way would still lack the collection when it arrives.
         int[] unable = [.. lacking.Keys
-            .Where(node => lacking[node] is not (Involvement.CatchingUp or Involvement.LoadingState))];
+            .Where(node => lacking[node] is not (NodeStallState.CatchingUp or NodeStallState.LoadingState))];
         if (unable.Length > spare) return tooFew;
         int[] awaited = [.. all.Except(agreeing).Except(unable)];
-        Obstacle[] unserved = [.. awaited.Select(node => MissingCollection(node, at)).OfType<Obstacle>()];
+        Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at)).OfType<Blocker>()];
         if (unable.Length + unserved.Length > spare) return unserved.MaxBy(one => one.Height)!;
         if (lacking.Count > spare) return tooFew;
 
-        return new Obstacle(StallCause.NotExecuted, block.Height.Value,
+        return new Blocker(StallCause.NotExecuted, block.Height.Value,
             nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))))
         {
             Faults = ActiveFaults.Around(spec, at, awaited, Role.Collection, Role.Consensus),
         };
     }
 
-    private Involvement? Hindrance(int node, Block block, SimTime at) => workers.Absence(node, at)
-        ?? (workers.ResultOf(node, block.Id) is null ? workers.Lag(node, block.Height) : Involvement.OtherResult);
+    private NodeStallState? Hindrance(int node, Block block, SimTime at) => workers.Absence(node, at)
+        ?? (workers.ResultOf(node, block.Id) is null ? workers.Lag(node, block.Height) : NodeStallState.OtherResult);
 
-    private Involvement? Activity(int node)
+    private NodeStallState? Activity(int node)
     {
-        if (workers.Executors[node]?.NextBlock is null) return Involvement.CatchingUp;
-        return Unfetched(node).Any() ? Involvement.AwaitsCollection : null;
+        if (workers.Executors[node]?.NextBlock is null) return NodeStallState.CatchingUp;
+        return Unfetched(node).Any() ? NodeStallState.AwaitsCollection : null;
     }
 
     /// <summary>The obstacle if every result has one executor; null if only two differ and others are missing, as one
     /// of those may match.</summary>
-    private Obstacle? Unmatched(Block block, int[] all, Obstacle tooFew)
+    private Blocker? Unmatched(Block block, int[] all, Blocker tooFew)
     {
         int[] done = Array.FindAll(all, node => workers.ResultOf(node, block.Id) is not null);
         int results = done.DistinctBy(node => workers.ResultOf(node, block.Id)!.Id).Count();
         if (done.Length < 2 || results < done.Length) return null;
-        InvolvedNode[] own = [.. work.Named(done, block.Id, Involvement.OwnResult)];
+        InvolvedNode[] own = [.. work.Named(done, block.Id, NodeStallState.OwnResult)];
         InvolvedNode[] others = [.. tooFew.Nodes.ExceptBy(own.Select(node => node.Name), node => node.Name)];
         return own.Length > 2 || others is []
-            ? new Obstacle(StallCause.NoMatchingResults, tooFew.Height, [.. own, .. others])
+            ? new Blocker(StallCause.NoMatchingResults, tooFew.Height, [.. own, .. others])
             : null;
     }
 
     /// <summary>The obstacle if no guarantor serves a node what its next block needs. That block may long be sealed.
     /// </summary>
-    private Obstacle? MissingCollection(int node, SimTime at) => (
+    private Blocker? MissingCollection(int node, SimTime at) => (
         from guarantee in Unfetched(node)
         let absent = NodeConditions.Involved(guarantee.Guarantors.Select(one => one.Index),
             guarantor => GuarantorAbsence(guarantor, node, at))
         where absent.Count == guarantee.Guarantors.Count
         let height = workers.Executors[node]!.NextBlock!.Height
-        select new Obstacle(StallCause.MissingCollection, height.Value, nodes.Named(absent))).FirstOrDefault();
+        select new Blocker(StallCause.MissingCollection, height.Value, nodes.Named(absent))).FirstOrDefault();
 
-    private Involvement? GuarantorAbsence(int guarantor, int executor, SimTime at) =>
+    private NodeStallState? GuarantorAbsence(int guarantor, int executor, SimTime at) =>
         Roster.IsListed(new NodeId(guarantor), chain.Final.State)
             ? nodes.Absence(guarantor, at, [new NodeId(executor)])
-            : Involvement.Departed;
+            : NodeStallState.Departed;
 
     private IEnumerable<Guarantee> Unfetched(int node) =>
         workers.Executors[node] is { NextBlock.Payload: Payload.Main payload } running

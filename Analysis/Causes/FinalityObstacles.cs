@@ -30,11 +30,11 @@ internal sealed class FinalityObstacles(
         switch (notice)
         {
             case Notice.Unreadable { Kind: MessageKind.Proposal or MessageKind.Vote or MessageKind.Timeout }:
-                Dissenters[node] = Involvement.CannotDecode;
+                Dissenters[node] = NodeStallState.CannotDecode;
                 break;
             case Notice.StateMismatch:
             case Notice.Rejected { Reason: RejectReason.WrongLeader or RejectReason.InvalidPayload }:
-                Dissenters[node] = Involvement.RejectsProposals;
+                Dissenters[node] = NodeStallState.RejectsProposals;
                 break;
             case Notice.Started started:
                 if (started.IsRestart) restarts[node] = Final.Height;
@@ -48,23 +48,23 @@ internal sealed class FinalityObstacles(
 
     /// <summary>The obstacle at a time.</summary>
     /// <param name="fork">The unresolved execution fork; null for none.</param>
-    public Obstacle At(SimTime at, Obstacle? fork)
+    public Blocker At(SimTime at, Blocker? fork)
     {
         if (directory.CommitteeAt(View) is not { } committee) return Of(StallCause.NoCommittedEpoch, []);
         if (fork is not null && IsStoppedByFork(committee, at)) return fork;
         return OfProposals(committee, at) ?? OfBeacon(committee, at) ?? OfViews(committee, at);
     }
 
-    public override Involvement? Absence(int node, SimTime at) =>
+    public override NodeStallState? Absence(int node, SimTime at) =>
         Final.State is KeyValueSnapshot state && state.Epochs.Current.HasEjected(new NodeId(node))
-            ? Involvement.Ejected
+            ? NodeStallState.Ejected
             : Nodes.Absence(node, at);
 
     public bool HasFinalized(int node, Height height) => course.HasFinalized(node, height);
 
     /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
-    protected override Involvement? Lag(int node, SimTime at) =>
-        restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? Involvement.CatchingUp : null;
+    protected override NodeStallState? Lag(int node, SimTime at) =>
+        restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? NodeStallState.CatchingUp : null;
 
     protected override NodeId? LeaderOf(View view) => directory.LeaderOf(view);
 
@@ -72,7 +72,7 @@ internal sealed class FinalityObstacles(
         .Concat(directory.Spec.AgreedParameters).Append(directory.Spec.Parameters)
         .All(one => length > one.Pacemaker.MinTimeout);
 
-    protected override Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
+    protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, Final.Height.Next.Value, Nodes.Named(involved));
 
     /// <summary>A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.
@@ -80,16 +80,16 @@ internal sealed class FinalityObstacles(
     private bool IsStoppedByFork(Committee committee, SimTime at)
     {
         var missing = Nodes.Missing(committee, at, node => Absence(node, at));
-        return missing.ContainsValue(Involvement.SawFork) && NodeConditions.HasQuorum(committee,
-            missing.Where(one => one.Value is not Involvement.SawFork).Select(one => one.Key));
+        return missing.ContainsValue(NodeStallState.SawFork) && NodeConditions.HasQuorum(committee,
+            missing.Where(one => one.Value is not NodeStallState.SawFork).Select(one => one.Key));
     }
 
-    private Obstacle? OfBeacon(Committee committee, SimTime at)
+    private Blocker? OfBeacon(Committee committee, SimTime at)
     {
         var keyless = Nodes.Missing(committee, at, node => Absence(node, at)
             ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && epochs.HasKey(node, View, at)
                 ? null
-                : Involvement.NoBeaconKey));
+                : NodeStallState.NoBeaconKey));
         return committee.Size - keyless.Count < committee.BeaconSharesNeeded
             ? Of(StallCause.MissingBeaconKeys, keyless)
             : null;

@@ -14,7 +14,7 @@ internal sealed class NodeConditions(RunSpec spec)
     private readonly string?[] images = new string?[spec.Nodes.Count];
 
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
-    private readonly Involvement?[] reasons = new Involvement?[spec.Nodes.Count];
+    private readonly NodeStallState?[] reasons = new NodeStallState?[spec.Nodes.Count];
 
     public RunSpec Spec => spec;
 
@@ -38,25 +38,25 @@ internal sealed class NodeConditions(RunSpec spec)
     }
 
     /// <summary>Why a node's process does no work; null if it runs.</summary>
-    public Involvement? Absence(int node, SimTime at)
+    public NodeStallState? Absence(int node, SimTime at)
     {
-        if (!isUp[node]) return reasons[node] ?? Involvement.Offline;
+        if (!isUp[node]) return reasons[node] ?? NodeStallState.Offline;
         foreach (NodeFault pause in pauses)
-            if (pause.During.Contains(at) && pause.Nodes.Contains(node)) return Involvement.Paused;
+            if (pause.During.Contains(at) && pause.Nodes.Contains(node)) return NodeStallState.Paused;
         return null;
     }
 
     /// <summary>Why a node is absent, or cannot exchange messages with most of its peers; null if neither.</summary>
-    public Involvement? Absence(int node, SimTime at, IReadOnlyList<NodeId> peers) => Absence(node, at)
+    public NodeStallState? Absence(int node, SimTime at, IReadOnlyList<NodeId> peers) => Absence(node, at)
         ?? (CutsAt(at) is [_, ..] cuts && 2 * peers.Count(peer => AreCut(cuts, node, peer.Index)) > peers.Count
-            ? Involvement.CutOff
+            ? NodeStallState.CutOff
             : null);
 
     /// <summary>The members outside a committee's heaviest connected group, with the reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
-    public SortedDictionary<int, Involvement> Missing(Committee of, SimTime at, Func<int, Involvement?> absence)
+    public SortedDictionary<int, NodeStallState> Missing(Committee of, SimTime at, Func<int, NodeStallState?> absence)
     {
-        SortedDictionary<int, Involvement> missing = [];
+        SortedDictionary<int, NodeStallState> missing = [];
         List<int> present = [];
         foreach (NodeId member in of.Members)
         {
@@ -66,14 +66,16 @@ internal sealed class NodeConditions(RunSpec spec)
 
         if (present.Count == 0 || CutsAt(at) is not [_, ..] cuts) return missing;
         int centre = present.MinBy(one => WeightOf(of, present.Where(other => AreCut(cuts, one, other))));
-        foreach (int node in present.Where(other => AreCut(cuts, centre, other))) missing.Add(node, Involvement.CutOff);
+        foreach (int node in present.Where(other => AreCut(cuts, centre, other)))
+            missing.Add(node, NodeStallState.CutOff);
         return missing;
     }
 
     /// <summary>Those of some nodes that have a part in an obstacle.</summary>
-    public static SortedDictionary<int, Involvement> Involved(IEnumerable<int> some, Func<int, Involvement?> partOf)
+    public static SortedDictionary<int, NodeStallState> Involved(
+        IEnumerable<int> some, Func<int, NodeStallState?> partOf)
     {
-        SortedDictionary<int, Involvement> involved = [];
+        SortedDictionary<int, NodeStallState> involved = [];
         foreach (int node in some)
         {
             if (partOf(node) is { } how) involved[node] = how;
@@ -93,9 +95,9 @@ internal sealed class NodeConditions(RunSpec spec)
         int node = spec.Nodes.Index().First(one => one.Item.Name == named.Name).Index;
         return named.How switch
         {
-            Involvement.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
-            Involvement.Outdated => images[node] != named.Image,
-            Involvement.Offline or Involvement.Paused => Absence(node, at) is null,
+            NodeStallState.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
+            NodeStallState.Outdated => images[node] != named.Image,
+            NodeStallState.Offline or NodeStallState.Paused => Absence(node, at) is null,
             _ => named.IsRestarting && Absence(node, at) is null,
         };
     }
@@ -103,7 +105,7 @@ internal sealed class NodeConditions(RunSpec spec)
     public static bool HasQuorum(Committee of, IEnumerable<int> without) =>
         of.TotalWeight - WeightOf(of, without) >= of.WeightToCertify;
 
-    public InvolvedNode Named(int node, Involvement how) => new(spec.Nodes[node].Name, how, images[node]);
+    public InvolvedNode Named(int node, NodeStallState how) => new(spec.Nodes[node].Name, how, images[node]);
 
     /// <summary>The name of the image that a node last ran; null without an upgrade.</summary>
     public string? ImageOf(int node) => images[node];
@@ -111,18 +113,18 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>The pipeline settings of a node's latest process.</summary>
     public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.Of(node, images[node]);
 
-    public InvolvedNode[] Named(SortedDictionary<int, Involvement> some) =>
+    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> some) =>
         [.. some.Select(one => Named(one.Key, one.Value))];
 
-    private static Involvement? ReasonIn(Notice notice) => notice switch
+    private static NodeStallState? ReasonIn(Notice notice) => notice switch
     {
-        Notice.ExecutionFork => Involvement.SawFork,
-        Notice.SealPoolOverflow => Involvement.SealPoolFull,
-        Notice.BeaconKeyMissing => Involvement.NoBeaconKey,
-        Notice.ChunkCrashed => Involvement.CrashedOnChunk,
-        Notice.Diverged => Involvement.Diverged,
-        Notice.UnsupportedVersion or Notice.Ending { Cause: StopCause.Outdated } => Involvement.Outdated,
-        Notice.Ending { Cause: StopCause.Plan } => Involvement.StoppedByOperator,
+        Notice.ExecutionFork => NodeStallState.SawFork,
+        Notice.SealPoolOverflow => NodeStallState.SealPoolFull,
+        Notice.BeaconKeyMissing => NodeStallState.NoBeaconKey,
+        Notice.ChunkCrashed => NodeStallState.CrashedOnChunk,
+        Notice.Diverged => NodeStallState.Diverged,
+        Notice.UnsupportedVersion or Notice.Ending { Cause: StopCause.Outdated } => NodeStallState.Outdated,
+        Notice.Ending { Cause: StopCause.Plan } => NodeStallState.StoppedByOperator,
         _ => null,
     };
 

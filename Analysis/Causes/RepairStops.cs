@@ -16,7 +16,7 @@ internal sealed class RepairStops
 
     /// <summary>The obstacle, with the repair as its cause if that brought it about.</summary>
     /// <param name="since">When the stage last advanced.</param>
-    public Obstacle Attributed(Obstacle obstacle, SimTime since)
+    public Blocker Attributed(Blocker obstacle, SimTime since)
     {
         bool lacksNodes = obstacle.Cause is StallCause.TooFewExecutionNodes or StallCause.UnavailableVerifiers
             or StallCause.MissingChunkData or StallCause.LostQuorum or StallCause.MissingBeaconKeys;

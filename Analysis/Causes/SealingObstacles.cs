@@ -13,15 +13,15 @@ internal sealed class SealingObstacles(
     private readonly HashSet<int> witnesses = [];
 
     /// <summary>The verifiers for whose restart a drain waits.</summary>
-    private readonly SortedDictionary<int, Involvement> awaited = [];
+    private readonly SortedDictionary<int, NodeStallState> awaited = [];
 
     private readonly ExecutionObstacles execution = new(spec, nodes, work, workers, chain);
     private readonly ApprovalNeeds needs = new(spec);
     private SimTime windowEnd;
-    private Obstacle? fork;
+    private Blocker? fork;
 
     /// <summary>The execution fork of which a consensus node holds evidence; null for none.</summary>
-    public Obstacle? Fork => witnesses.Count > 0 ? fork : null;
+    public Blocker? Fork => witnesses.Count > 0 ? fork : null;
 
     private int RequiredExecutors => spec.Pipeline!.Sealing.RequiredExecutors;
 
@@ -73,32 +73,32 @@ internal sealed class SealingObstacles(
     }
 
     /// <param name="backlog">The obstacle of execution, if it is too slow.</param>
-    public Obstacle At(SimTime at, Obstacle? backlog)
+    public Blocker At(SimTime at, Blocker? backlog)
     {
         if (Fork is { } known) return known;
         if (work.Lowest is not { } block) return Waiting(StallCause.NotExecuted, []);
         if (OverdueDrain(block, at) is { } overdue) return overdue;
 
-        Obstacle found = AtFurthestStage(block, at);
+        Blocker found = AtFurthestStage(block, at);
         if (!found.Cause.Has(CauseTrait.Residual)) return found;
         if (UnreadableFormat(block, at) is { } unreadable) return unreadable;
         return found.Cause is StallCause.NotExecuted && backlog is not null ? Waiting(backlog.Cause, []) : found;
     }
 
     /// <summary>Why no node executes the block after a height; null if none is finalized.</summary>
-    public Obstacle? OfExecution(SimTime at, Height executed) =>
+    public Blocker? OfExecution(SimTime at, Height executed) =>
         work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.At(at, block, []) : null;
 
-    private Obstacle? OverdueDrain(Block block, SimTime at) =>
+    private Blocker? OverdueDrain(Block block, SimTime at) =>
         awaited.Count > 0 && at > windowEnd && block.Height >= workers.DrainsAt
-            ? new Obstacle(StallCause.LateVerifiers, block.Height.Value, nodes.Named(awaited))
+            ? new Blocker(StallCause.LateVerifiers, block.Height.Value, nodes.Named(awaited))
             : null;
 
-    private Obstacle AtFurthestStage(Block block, SimTime at)
+    private Blocker AtFurthestStage(Block block, SimTime at)
     {
         (ExecutionResult Result, int[] By)[] results =
             [.. Candidates(block, at).OrderByDescending(one => one.By.Length)];
-        Obstacle[] executed = [.. results.Where(one => one.By.Length >= RequiredExecutors)
+        Blocker[] executed = [.. results.Where(one => one.By.Length >= RequiredExecutors)
             .Select(one => AfterExecution(one.Result, one.By, at))];
         if (executed is []) return execution.At(at, block, results is [var best, ..] ? best.By : []);
         // One result suffices, so the block waits for one that nothing blocks.
@@ -118,18 +118,18 @@ internal sealed class SealingObstacles(
         let included = work.Executors(result).Where(node => work.Including(result, node) is not null)
         select (result, available.Union(included).ToArray());
 
-    private Obstacle AfterExecution(ExecutionResult result, int[] executors, SimTime at)
+    private Blocker AfterExecution(ExecutionResult result, int[] executors, SimTime at)
     {
-        Obstacle? receipts = MissingReceipts(result, executors, at);
+        Blocker? receipts = MissingReceipts(result, executors, at);
         if (work.Including(result) is not { } including) return receipts!;
         if (!Assignments.ArePossible(result)) return Waiting(StallCause.NotVerified, []);
 
         int[] idle = work.IdleLeaders(), leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
         ApprovalObstacles approvals =
             new(spec, nodes, work, workers, result, executors, leaders, needs.Fewest(idle, including), at);
-        Obstacle? unverified = Assignments.Verifiers(including.Id, result)
+        Blocker? unverified = Assignments.Verifiers(including.Id, result)
             .Select((verifiers, chunk) => approvals.Unverified(chunk, verifiers, including.Height))
-            .OfType<Obstacle>().MinBy(found => found.Cause);
+            .OfType<Blocker>().MinBy(found => found.Cause);
         if (unverified is { Cause: not StallCause.NotVerified }) return unverified;
         return DroppedApprovals(including, idle) ?? receipts ?? unverified ?? approvals.Lost()
             ?? Waiting(StallCause.SealNotIncluded, []) with
@@ -138,7 +138,7 @@ internal sealed class SealingObstacles(
             };
     }
 
-    private Obstacle? MissingReceipts(ExecutionResult result, int[] executors, SimTime at)
+    private Blocker? MissingReceipts(ExecutionResult result, int[] executors, SimTime at)
     {
         int[] unheard = Array.FindAll(executors, node => work.Including(result, node) is null);
         int spare = executors.Length - RequiredExecutors;
@@ -151,21 +151,21 @@ internal sealed class SealingObstacles(
         };
     }
 
-    private Obstacle? DroppedApprovals(Block including, int[] leaders)
+    private Blocker? DroppedApprovals(Block including, int[] leaders)
     {
         if (spec.LiveChanges.Count == 0 || leaders is []) return null;
         var dropping = NodeConditions.Involved(workers.Roster.Of(Role.Consensus).Select(node => node.Index),
-            node => needs.HasDropped(node, including) ? Involvement.DropsApprovals : null);
+            node => needs.HasDropped(node, including) ? NodeStallState.DropsApprovals : null);
         return leaders.All(dropping.ContainsKey) ? Waiting(StallCause.DroppedApprovals, nodes.Named(dropping)) : null;
     }
 
-    private Obstacle? UnreadableFormat(Block block, SimTime at)
+    private Blocker? UnreadableFormat(Block block, SimTime at)
     {
         int[] sealers = [.. workers.Roster.Of(Role.Consensus, block.State).Select(node => node.Index)
             .Where(node => workers.Absence(node, at) is null)];
         if (sealers is [] || !sealers.All(workers.CannotDecode)) return null;
         return Waiting(StallCause.MessageFormat,
-            [.. sealers.Select(one => nodes.Named(one, Involvement.CannotDecode))]);
+            [.. sealers.Select(one => nodes.Named(one, NodeStallState.CannotDecode))]);
     }
 
     private void AwaitVerifiers(Upgrades.UpgradeSpec upgrade, SimTime at)
@@ -176,16 +176,16 @@ internal sealed class SealingObstacles(
         foreach (NodeId node in workers.Roster.Of(Role.Verification))
         {
             if (old.Contains(nodes.ImageOf(node.Index)))
-                awaited[node.Index] = Involvement.Outdated;
+                awaited[node.Index] = NodeStallState.Outdated;
         }
     }
 
-    private Obstacle ForkBetween(ExecutionResult one, ExecutionResult other) =>
+    private Blocker ForkBetween(ExecutionResult one, ExecutionResult other) =>
         new(StallCause.ExecutionFork, one.Height.Value,
         [
-            .. work.Named(work.Executors(one), one.BlockId, Involvement.Result, one),
-            .. work.Named(work.Executors(other), other.BlockId, Involvement.OtherResult, other),
+            .. work.Named(work.Executors(one), one.BlockId, NodeStallState.Result, one),
+            .. work.Named(work.Executors(other), other.BlockId, NodeStallState.OtherResult, other),
         ]);
 
-    private Obstacle Waiting(StallCause cause, InvolvedNode[] involved) => new(cause, work.Sealed.Next.Value, involved);
+    private Blocker Waiting(StallCause cause, InvolvedNode[] involved) => new(cause, work.Sealed.Next.Value, involved);
 }

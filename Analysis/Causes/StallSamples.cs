@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>The obstacle of a stall at one time.</summary>
 /// <param name="For">The time since the sample before.</param>
 /// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
-internal readonly record struct StallSample(Obstacle Obstacle, SimTime At, SimDuration For, int Repairs)
+internal readonly record struct StallSample(Blocker Obstacle, SimTime At, SimDuration For, int Repairs)
 {
     public StallCause Cause => Obstacle.Cause;
 }
@@ -46,7 +46,7 @@ internal static class StallSamples
         IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
             IsOver(earlier.Last().Obstacle) ? [] : earlier.Where(one => !ActiveFaults.HaveEnded(nodes.Spec, one, end));
 
-        bool IsOver(Obstacle earlier) =>
+        bool IsOver(Blocker earlier) =>
             !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));
     }
 

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Samples the obstacle while a stage stalls, and attributes each stall to one.</summary>
 /// <param name="examine">Finds the obstacle at a time; null while another stall accounts for this one.</param>
-internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> examine, List<Disruption> found)
+internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> examine, List<Disruption> found)
 {
     /// <summary>The interval between samples is the stall's age divided by this, and at least a second.</summary>
     private const int Resolution = 20;
@@ -25,7 +25,7 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
     public SimTime Due { get; private set; } = SimTime.Zero + Onset;
 
     /// <summary>The obstacle at the last sample; null unless the stage stalls.</summary>
-    public Obstacle? Latest => samples is [.., var last] ? last.Obstacle : null;
+    public Blocker? Latest => samples is [.., var last] ? last.Obstacle : null;
 
     /// <inheritdoc cref="Disruption.WasDiagnosed"/>
     public bool WasDiagnosed { get; set; }
@@ -57,12 +57,12 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
         Add(null, StallSamples.BehindOpenStall(samples, nodes, at));
     }
 
-    private static IEnumerable<string> NamesIn(Obstacle obstacle) => obstacle.Nodes.Select(node => node.Name);
+    private static IEnumerable<string> NamesIn(Blocker obstacle) => obstacle.Nodes.Select(node => node.Name);
 
     /// <summary>Whether sealing waited longer for one stall of finalization than for all obstacles of its own.
     /// </summary>
-    private bool FollowsFinalization() => of is Progression.Sealing && found.Exists(one =>
-        one.Of is Progression.Finalization && one.During.From >= Since
+    private bool FollowsFinalization() => of is StalledStage.Sealing && found.Exists(one =>
+        one.Of is StalledStage.Finalization && one.During.From >= Since
         && one.During.Until - one.During.From > SimDuration.Max(StallSamples.Aftermath, samples.Total()));
 
     /// <param name="own">The samples of the stall's cause.</param>
@@ -70,7 +70,7 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
     {
         StallCause cause = own[0].Cause;
         // A run's first seal needs the whole pipeline to fill.
-        if (of is Progression.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
+        if (of is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
         if (until is not null && cause.Has(CauseTrait.Residual) && FollowsFinalization()) return;
         SimDuration held = own.Total();
@@ -80,8 +80,8 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
             && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle)).Any())
             own = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
-        Obstacle obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
-            : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is Involvement.RefusedChunk)).Obstacle;
+        Blocker obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
+            : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
         // A fault may have begun the stall, or have come later and sustained it.
         FaultKinds faults = obstacle.Faults | own.GroupBy(one => one.Obstacle.Faults).MaxBy(StallSamples.Total)!.Key;
         if (obstacle.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;

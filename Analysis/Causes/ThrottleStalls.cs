@@ -21,8 +21,8 @@ internal sealed class ThrottleStalls(FinalityObstacles chain, List<Disruption> f
         bool isEmpty = payload.Collection.Transactions.Count == 0;
         if (isEmpty && payload.Limit is CollectionLimit.Throttle)
         {
-            open ??= new Disruption(Progression.Collection, new Outage(at, null), chain.View.Value,
-                new Obstacle(StallCause.Throttle, chain.Final.Height.Next.Value, []), default);
+            open ??= new Disruption(StalledStage.Collection, new Outage(at, null), chain.View.Value,
+                new Blocker(StallCause.Throttle, chain.Final.Height.Next.Value, []), default);
             lastThrottled = at;
             empty.Add(block.Id);
         }

@@ -89,7 +89,7 @@ internal sealed class UnsealedWork(NodeConditions nodes)
     /// <summary>Names nodes with the image that each ran when it last worked on a block.</summary>
     /// <param name="result">If given, only the work that had this result counts.</param>
     public IEnumerable<InvolvedNode> Named(
-        IEnumerable<int> some, BlockId block, Involvement how, ExecutionResult? result = null) =>
+        IEnumerable<int> some, BlockId block, NodeStallState how, ExecutionResult? result = null) =>
         from node in some.Order()
         let last = DoneOn(block).FindLast(one => one.Node == node && (result is null || one.Result?.Id == result.Id))
         select nodes.Named(node, how) with { Image = last.Image ?? nodes.ImageOf(node) };

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, CourseRecorder course)
 {
     /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
-    private readonly Involvement?[] interruptions = new Involvement?[spec.Nodes.Count];
+    private readonly NodeStallState?[] interruptions = new NodeStallState?[spec.Nodes.Count];
 
     /// <summary>The image with which each node last stopped at a version boundary.</summary>
     private readonly Dictionary<int, string?> outdated = [];
@@ -40,7 +40,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
         switch (notice)
         {
             case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
-                interruptions[node] ??= Involvement.CatchingUp;
+                interruptions[node] ??= NodeStallState.CatchingUp;
                 unreading.Remove(node);
                 drained.Remove(node);
                 break;
@@ -50,10 +50,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
             // A node in a crash loop is often running when it is sampled.
             case Notice.ChunkCrashed crash:
                 crashes.Add((node, crash.Height));
-                interruptions[node] = Involvement.CrashedOnChunk;
+                interruptions[node] = NodeStallState.CrashedOnChunk;
                 break;
             case Notice.Installed:
-                if (interruptions[node] is not null) interruptions[node] = Involvement.CatchingUp;
+                if (interruptions[node] is not null) interruptions[node] = NodeStallState.CatchingUp;
                 crashes.RemoveWhere(one => one.Node == node);
                 break;
             case Notice.Draining { Step: DrainStep.Moved or DrainStep.Cancelled } change:
@@ -75,26 +75,27 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     public bool CannotDecode(int node) => unreading.Contains(node);
 
     /// <summary>Why a node does not run, or does not reach the consensus nodes; null if it does both.</summary>
-    public Involvement? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
+    public NodeStallState? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
 
     /// <summary>Why a running node answers no request; null if it does.</summary>
-    public Involvement? Silence(int node)
+    public NodeStallState? Silence(int node)
     {
-        if (interruptions[node] is Involvement.CrashedOnChunk) return Involvement.CrashedOnChunk;
-        return Executors[node] is { IsLoading: true } ? Involvement.LoadingState : null;
+        if (interruptions[node] is NodeStallState.CrashedOnChunk) return NodeStallState.CrashedOnChunk;
+        return Executors[node] is { IsLoading: true } ? NodeStallState.LoadingState : null;
     }
 
     /// <summary>Why a running node does not process a block; null if no reason is known.</summary>
     /// <param name="assigning">For a verifier, the later block that gives it this work.</param>
-    public Involvement? Lag(int node, Height block, Height? assigning = null)
+    public NodeStallState? Lag(int node, Height block, Height? assigning = null)
     {
-        if (CannotDecode(node)) return Involvement.CannotDecode;
-        if (crashes.Contains((node, block))) return Involvement.CrashedOnChunk;
+        if (CannotDecode(node)) return NodeStallState.CannotDecode;
+        if (crashes.Contains((node, block))) return NodeStallState.CrashedOnChunk;
         if (drained.TryGetValue(node, out Height stop) && block >= stop)
-            return stop == DrainsAt ? Involvement.Outdated : Involvement.StoppedByOperator;
+            return stop == DrainsAt ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;
         if (interruptions[node] is null) return null;
-        if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node)) return Involvement.Outdated;
-        return Silence(node) ?? (IsBelow(node, assigning ?? block) ? Involvement.CatchingUp : null);
+        if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node))
+            return NodeStallState.Outdated;
+        return Silence(node) ?? (IsBelow(node, assigning ?? block) ? NodeStallState.CatchingUp : null);
     }
 
     /// <summary>The result in a node's database; null for none. A stopped node is judged by its past work.</summary>

@@ -308,7 +308,8 @@ public sealed record DivergenceArm
                 .GroupBy(layer => layer.Name)
                 .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
             RunsStoppedByGate = runs.Count(run => run[Metrics.SkippedActions.Count.Name] > 0
-                && RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true),
+                && RecordedTimeline.Of(run.Course)?.Events
+                    .Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true),
             SkippedActions = (int)runs.Sum(run => run[Metrics.SkippedActions.Count.Name] ?? 0),
             RunsWithSkippedAction =
                 [.. runs.Where(run => run[Metrics.SkippedActions.Count.Name] > 0).Select(run => run.Key)],

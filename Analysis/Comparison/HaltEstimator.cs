@@ -49,9 +49,9 @@ internal static class HaltEstimator
     /// <summary>A seed's basis over the conditions that have a chance; null unless each was counted, with a recovery
     /// and for the same release.</summary>
     public static RiskBasis.Weighted? WeightedOf(Measurement run) =>
-        run is { Terms.Count: > 0, Risk: RiskBasis.Counted own } && run.Terms.All(term => term.Run is
+        run is { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted own } && run.WeightedRuns.All(term => term.Run is
         { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } one } && one.Share == own.Share)
-            ? new([.. run.Terms.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
+            ? new([.. run.WeightedRuns.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
             : null;
 
     /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
@@ -62,7 +62,7 @@ internal static class HaltEstimator
            select run with
            {
                Risk = basis,
-               Terms = [],
+               WeightedRuns = [],
                Values =
                [
                    .. from metric in (MetricDefinition[])[WindowMetrics.HaltRisk, WindowMetrics.Downtime]

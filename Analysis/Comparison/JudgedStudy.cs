@@ -155,7 +155,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
             Runs = runs,
-            IsOfUpgrade = runs.Any(run => run.RuledOut is not null),
+            IsOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null),
             Groups = sets,
             Criteria = criteria,
             IsRecoveryNew = isRecoveryNew,

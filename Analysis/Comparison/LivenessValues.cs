@@ -15,7 +15,7 @@ internal static class LivenessValues
         if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
         Bounded longest = RunStalls.Of(run)
-            .Where(stall => stall is { Stage: Progression.Finalization, IsInHealth: true })
+            .Where(stall => stall is { Stage: StalledStage.Finalization, IsInHealth: true })
             .Select(stall => stall.OwnLength.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
             .DefaultIfEmpty((Bounded)0).MaxBy(length => length.Value);
@@ -37,7 +37,7 @@ internal static class LivenessValues
     }
 
     public static bool AwaitsLateQuorum(Measurement run) => run.Health!.Waits.Any(wait =>
-        wait is { Of: Progression.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
+        wait is { Of: StalledStage.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
 
     /// <summary>Whether consensus nodes were late or in an outage beside a quorum, for less than their real time.
     /// </summary>

@@ -43,7 +43,7 @@ internal static class RatioOfSums
     public static bool HasCase(Measurement run, string metric) => run.Counts?.GetValueOrDefault(metric).Total > 0;
 
     /// <summary>Whether a run's rate is zero by construction.</summary>
-    public static bool IsZero(Measurement run, string metric) => run.RuledOut?.Contains(metric) is true;
+    public static bool IsZero(Measurement run, string metric) => run.ZeroByConstruction?.Contains(metric) is true;
 
     private static Estimate? Of(Frequency rate, int censored, bool isZero)
     {

@@ -48,7 +48,7 @@ internal static class RealLengths
     {
         double seconds = stall.Length.TotalSeconds;
         // Fallback mode ends with a later epoch, and compression shortens epochs.
-        if (stall.Of is Progression.Epochs) return (seconds, true);
+        if (stall.Of is StalledStage.Epochs) return (seconds, true);
         if (run.Health is not { IsPartial: false } health || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);

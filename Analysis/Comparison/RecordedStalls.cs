@@ -26,7 +26,7 @@ internal static class RecordedStalls
     }
 
     /// <summary>The entry for a period of a stage that is not in the list.</summary>
-    public static RunStall Entry(Measurement run, Progression stage, Outage during) =>
+    public static RunStall Entry(Measurement run, StalledStage stage, Outage during) =>
         Entry(run, Period(run, stage, during), repaired: []);
 
     private static RunStall Entry(Measurement run, Stall stall, Stall[] repaired)
@@ -41,14 +41,14 @@ internal static class RecordedStalls
         if (stall.From is null) return one.Of == stall.Of && (!one.IsStall || one.During.Until is null == stall.IsOpen);
         // An obstacle to execution shows as one to sealing.
         return stall.Overlaps(one.During)
-            && (one.Of == stall.Of || stall.Of.Follows(one.Of) || (stall.Of is Progression.Execution && one.IsStall));
+            && (one.Of == stall.Of || stall.Of.Follows(one.Of) || (stall.Of is StalledStage.Execution && one.IsStall));
     }
 
     /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
     private static StallEnding EndingOf(Stall stall, Disruption? cause, Stall[] repaired)
     {
         if (stall.IsOpen) return StallEnding.Open;
-        if (stall.Of is Progression.Collection) return StallEnding.Resumed;
+        if (stall.Of is StalledStage.Collection) return StallEnding.Resumed;
         bool wasDiagnosed = cause?.Of == stall.Of && cause.WasDiagnosed;
         bool wasRepaired = repaired.Any(one => wasDiagnosed ? stall.Overlaps(one.During) : CoversMostOf(stall, one));
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
@@ -58,10 +58,10 @@ internal static class RecordedStalls
     private static IEnumerable<Stall> Repaired(Measurement run, List<Stall> all)
     {
         if (run.Health is { Repairs: [_, ..] repairs })
-            return repairs.Select(during => Period(run, Progression.Sealing, during));
+            return repairs.Select(during => Period(run, StalledStage.Sealing, during));
 
         // Releases before 0.7.0 stored only their number and, with the runbook, their total length.
-        IEnumerable<Stall> sealing = all.Where(stall => stall is { Of: Progression.Sealing, From: not null });
+        IEnumerable<Stall> sealing = all.Where(stall => stall is { Of: StalledStage.Sealing, From: not null });
         int scripted = (int)(run[ScriptedRecoveries.Count.Name] ?? 0);
         if (run[RecoveryMetrics.Outages.Name] is not (> 0 and { } outages))
             return sealing.OrderByDescending(stall => stall.Length).Take(scripted);
@@ -73,7 +73,7 @@ internal static class RecordedStalls
     private static Stall Dated(Measurement run, Stall stall, List<Stall> dated)
     {
         if (stall.From is not null) return stall;
-        if (stall.Of is Progression.Collection) return stall with { From = FirstCollectionOutage(run) };
+        if (stall.Of is StalledStage.Collection) return stall with { From = FirstCollectionOutage(run) };
         Stall? same = dated.Find(other => (other.Of, other.IsOpen) == (stall.Of, stall.IsOpen)
             && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement);
         return stall with { From = same?.From };
@@ -88,21 +88,21 @@ internal static class RecordedStalls
         from layer in run.Upgrade?.Layers ?? []
         where layer.Name is "finality" or "sealing"
         from during in layer.Standstills
-        select Period(run, layer.Name is "sealing" ? Progression.Sealing : Progression.Finalization, during);
+        select Period(run, layer.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
 
     private static IEnumerable<Stall> Disrupted(Measurement run) =>
         (run.Disruptions ?? []).Where(one => one.HasLength).Select(one => Period(run, one));
 
     private static IEnumerable<Stall> AtEnd(Measurement run)
     {
-        if (run.Halted is { } halt) yield return Period(run, Progression.Finalization, new Outage(halt.Since, null));
-        if (run.UnsealedSince is { } since) yield return Period(run, Progression.Sealing, new Outage(since, null));
+        if (run.Halted is { } halt) yield return Period(run, StalledStage.Finalization, new Outage(halt.Since, null));
+        if (run.UnsealedSince is { } since) yield return Period(run, StalledStage.Sealing, new Outage(since, null));
     }
 
     private static Stall Period(Measurement run, Disruption one) => Period(run, one.Of, one.During, one.Held);
 
     /// <param name="known">The length of an open period, if the record lacks the run's end.</param>
-    private static Stall Period(Measurement run, Progression stage, Outage during, SimDuration known = default)
+    private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)
     {
         SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + known;
         return new Stall(stage, during.From, until - during.From, IsOpen: during.Until is null);
@@ -118,7 +118,7 @@ internal static class RecordedStalls
     {
         if (one.Of != other.Of) return false;
         if (one.IsOpen && other.IsOpen) return one.From is not null && other.From is not null;
-        if (one.IsOpen != other.IsOpen && one.Of is not Progression.Collection) return false;
+        if (one.IsOpen != other.IsOpen && one.Of is not StalledStage.Collection) return false;
         return CoversMostOf(one, other) || CoversMostOf(other, one);
     }
 

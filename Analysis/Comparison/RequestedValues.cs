@@ -25,7 +25,8 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
             Values = [.. run.Values, .. metrics.SelectMany(metric => own.ValueOf(metric, counts[metric.Name]))],
             Counts = counts,
             HasMistimedRejoins = TimedRejoins.AreMistimed(plan),
-            RuledOut = [.. run.RuledOut!, .. metrics.Select(metric => metric.Name).Where(own.IsRuledOut)],
+            ZeroByConstruction =
+                [.. run.ZeroByConstruction!, .. metrics.Select(metric => metric.Name).Where(own.IsRuledOut)],
         };
     }
 

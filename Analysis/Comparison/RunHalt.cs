@@ -93,7 +93,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     internal static HaltKind KindOf(RunStall halt)
     {
         if (!halt.IsOpen) return HaltKind.Resumed;
-        if (halt.Stage is Progression.Sealing) return HaltKind.Sealing;
+        if (halt.Stage is StalledStage.Sealing) return HaltKind.Sealing;
         return halt.Run.Halted is { Timeout: null } ? HaltKind.Finalization : HaltKind.FinalizationMayResume;
     }
 
@@ -108,7 +108,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// <summary>In a run with an upgrade, two causes of a halt of finalization are kinds of their own.</summary>
     private static HaltKind KindAtEnd(RunStall halt)
     {
-        if (halt.Stage is not Progression.Finalization) return KindOf(halt);
+        if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
         double earliest = halt.Simulated.From!.Value.TotalSeconds - Layer.Tolerance.TotalSeconds;
         bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
             .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliest);
@@ -117,7 +117,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     }
 
     private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.Of(run).Any(one =>
-        one is { Stage: Progression.Sealing, Ending: not StallEnding.Resumed }
+        one is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
         && one.Simulated.From <= window.ObservedUntil);
 
     /// <summary>The stall that was ongoing when the window closed, or that left its last block unsealed.</summary>
@@ -138,7 +138,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             .OrderBy(one => one.Stage)];
         if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
         if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
-        return ongoing.FirstOrDefault() ?? RecordedStalls.Entry(run, Progression.Execution, unexecuted);
+        return ongoing.FirstOrDefault() ?? RecordedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }
 
     private static Outage[] Standstills(UpgradeCourse course, string layer, SimTime at) =>

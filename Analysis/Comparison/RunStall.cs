@@ -23,7 +23,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The real seconds from which a stall is an outage.</summary>
     public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
 
-    public Progression Stage => Simulated.Of;
+    public StalledStage Stage => Simulated.Of;
 
     /// <summary>When it began; null if an older record has only its length.</summary>
     public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
@@ -41,10 +41,10 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public Disruption? Disruption { get; init; }
 
     /// <summary>Null if nothing was identified or stored.</summary>
-    public Obstacle? Cause => (OfExecution ?? Disruption)?.Obstacle;
+    public Blocker? Cause => (OfExecution ?? Disruption)?.Obstacle;
 
     /// <summary>Execution may stop for a reason of its own while sealing waits for an earlier block.</summary>
-    private Disruption? OfExecution => Stage is Progression.Execution
+    private Disruption? OfExecution => Stage is StalledStage.Execution
         ? Disruption?.OfExecution?.FirstOrDefault(one => one.During.From <= Middle && !(one.During.Until < Middle))
         : null;
 
@@ -64,7 +64,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public bool IsOpen => Ending is StallEnding.Open;
 
     /// <summary>Whether its stage is one of the two that can halt.</summary>
-    public bool CanHalt => Stage is Progression.Finalization or Progression.Sealing;
+    public bool CanHalt => Stage is StalledStage.Finalization or StalledStage.Sealing;
 
     /// <summary>Whether it lasts a real minute beyond its plan.</summary>
     public bool IsOutage => IsInHealth && OwnLength.Seconds.Value - RealLengths.PlannedOf(Run, Simulated) >= Minute;
@@ -79,9 +79,9 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The symptom that an outage of its stage is.</summary>
     public SymptomKind Kind => Stage switch
     {
-        Progression.Finalization => SymptomKind.FinalizationStall,
-        Progression.Execution => SymptomKind.ExecutionStall,
-        Progression.Sealing => SymptomKind.SealingStall,
+        StalledStage.Finalization => SymptomKind.FinalizationStall,
+        StalledStage.Execution => SymptomKind.ExecutionStall,
+        StalledStage.Sealing => SymptomKind.SealingStall,
         _ => SymptomKind.CollectionStall,
     };
 

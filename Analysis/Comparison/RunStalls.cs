@@ -23,7 +23,7 @@ internal static class RunStalls
     public static IEnumerable<RunStall> Outages(Measurement run) => Of(run).Where(one => one.IsSymptom);
 
     public static IEnumerable<RunStall> CollectionOutages(Measurement run) =>
-        Outages(run).Where(one => one.Stage is Progression.Collection);
+        Outages(run).Where(one => one.Stage is StalledStage.Collection);
 
     /// <summary>The halt that reports tell: the one that ended the run, or else the longest. Null for none.</summary>
     public static RunStall? HaltOf(Measurement run) => Of(run).Where(one => one.IsHalt).MaxBy(one =>
@@ -40,14 +40,14 @@ internal static class RunStalls
     /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
     /// only the time before.</summary>
     public static bool CensorsMetrics(RunStall stall) => stall is { IsOpen: true, Simulated.From: not null }
-        && stall is { Stage: Progression.Finalization, Run.Halted: not null }
-            or { Stage: Progression.Sealing, Run.UnsealedSince: not null };
+        && stall is { Stage: StalledStage.Finalization, Run.Halted: not null }
+            or { Stage: StalledStage.Sealing, Run.UnsealedSince: not null };
 
     /// <summary>Whether a stall is a halt at the end of the run, whatever its divergence window.</summary>
     /// <remarks>The observers alone would miss a late stall during a rollout, as they give the network time to resume
     /// after each planned restart.</remarks>
     public static bool EndsRun(RunStall stall) => CensorsMetrics(stall)
-        || (stall is { IsOpen: true, Stage: Progression.Finalization, Run.Upgrade: not null }
+        || (stall is { IsOpen: true, Stage: StalledStage.Finalization, Run.Upgrade: not null }
             && stall.Simulated.From is not null && stall.Simulated.Length > ShortestHalt);
 
     private static RunStall[] Judged(Measurement run)
@@ -72,15 +72,16 @@ internal static class RunStalls
     {
         if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;
         if (EndsRun(stall)) return true;
-        if (stall.Stage is Progression.Finalization) return stall.Ending is StallEnding.Repaired;
+        if (stall.Stage is StalledStage.Finalization) return stall.Ending is StallEnding.Repaired;
         if (stall.IsOpen) return !all.Any(EndsRun) && (IsUnsealedAfterHalt(stall.Run) || IsUnderRepair(stall, all));
         return stall.OwnDisruption is { WasDiagnosed: true } || !all.Any(other =>
-            other is { Stage: Progression.Finalization, Ending: StallEnding.Repaired } && other.Overlaps(stall));
+            other is { Stage: StalledStage.Finalization, Ending: StallEnding.Repaired } && other.Overlaps(stall));
     }
 
     /// <summary>Whether the run ended during the only repair that its operators made.</summary>
     private static bool IsUnderRepair(RunStall open, RunStall[] all) =>
-        CountsRepairs(open.Run) && !all.Any(one => one is { Stage: Progression.Sealing, Ending: StallEnding.Repaired });
+        CountsRepairs(open.Run)
+            && !all.Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
 
     private static bool CountsRepairs(Measurement run) =>
         run[RecoveryMetrics.Outages.Name] > 0 || run[ScriptedRecoveries.Count.Name] > 0;
@@ -91,7 +92,7 @@ internal static class RunStalls
 
     private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
     {
-        if (stall.IsHalt || stall.Stage is Progression.Collection) return null;
+        if (stall.IsHalt || stall.Stage is StalledStage.Collection) return null;
         // A halt explains a stall that lasts as long, or that lies within a halt that ended.
         if (grave.Any(one => one.IsHalt && one.Overlaps(stall) && (stall.IsOpen || !one.IsOpen)))
             return SymptomKind.Halt;

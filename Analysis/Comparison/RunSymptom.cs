@@ -49,13 +49,13 @@ internal enum SymptomKind : byte
 internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
 {
     /// <summary>What halted; null for other kinds.</summary>
-    public Progression? Halted { get; init; }
+    public StalledStage? Halted { get; init; }
 
     /// <summary>The seconds by which a run without a drift is off schedule, positive if late; otherwise null.</summary>
     public double? ErrorSeconds { get; init; }
 
     /// <summary>What held the network up; null if nothing was identified or stored.</summary>
-    public Obstacle? Cause { get; init; }
+    public Blocker? Cause { get; init; }
 
     /// <summary>The nodes that crash, or are stuck or behind.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];

@@ -19,7 +19,7 @@ internal static class ScheduleSymptom
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
             ErrorSeconds = health.ScheduleErrorSeconds ?? error * health.End?.TotalSeconds ?? 0,
-            IsConsequence = graver.Exists(one => one.Halted is Progression.Finalization || one.Kind is SymptomKind.Fork
+            IsConsequence = graver.Exists(one => one.Halted is StalledStage.Finalization || one.Kind is SymptomKind.Fork
                 || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
         };
     }

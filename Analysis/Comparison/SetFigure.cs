@@ -227,7 +227,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         : Values(metric.Name).Select(one => one.Value).Append(LeastCeiling(metric)).Max();
 
     /// <summary>Whether a metric is zero by construction in every run.</summary>
-    internal bool RulesOut(MetricDefinition metric) => Runs.All(run => run.RuledOut?.Contains(metric.Name) == true);
+    internal bool RulesOut(MetricDefinition metric) =>
+        Runs.All(run => run.ZeroByConstruction?.Contains(metric.Name) == true);
 
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
@@ -276,9 +277,9 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, Bounded Value) paired)) continue;
             bool isSame = run.Digest is { } digest
                 && digest == paired.Run.Digest
-                && (metric != WindowMetrics.Downtime.Name || run.Terms
+                && (metric != WindowMetrics.Downtime.Name || run.WeightedRuns
                     .Select(one => one.Run.Digest)
-                    .SequenceEqual(paired.Run.Terms.Select(one => one.Run.Digest)));
+                    .SequenceEqual(paired.Run.WeightedRuns.Select(one => one.Run.Digest)));
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             own = EndlessQuantiles.Against(theirs, own, run, metric);
             theirs = EndlessQuantiles.Against(own, theirs, paired.Run, metric);

@@ -18,7 +18,7 @@ public sealed record Study(
     public static Study Of(IReadOnlyList<Measurement> runs)
     {
         SetOfRuns[] sets = SetOfRuns.Group(runs);
-        bool isOfUpgrade = runs.Any(run => run.RuledOut is not null);
+        bool isOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null);
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
             runs.Select(run => run.Key.Seed).Distinct().Count(),
             [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)

@@ -134,7 +134,7 @@ internal static class Symptoms
         {
             found.Add(new RunSymptom(SymptomKind.EpochFallback, run,
                 run.Clock is null ? seconds : seconds with { Bound = Bound.AtLeast })
-            { Cause = CauseIn(run, Progression.Epochs) });
+            { Cause = CauseIn(run, StalledStage.Epochs) });
         }
 
         if (health.UnverifiedSeals > 0)
@@ -174,7 +174,7 @@ internal static class Symptoms
     private static bool IsStall(RunSymptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall
         or SymptomKind.ExecutionStall or SymptomKind.SealingStall or SymptomKind.CollectionStall;
 
-    private static Obstacle? CauseIn(Measurement run, params Progression[] of) =>
+    private static Blocker? CauseIn(Measurement run, params StalledStage[] of) =>
         run.Disruptions?.Where(one => of.Contains(one.Of)).MaxBy(one => one.Held)?.Obstacle;
 
     /// <summary>Full pools are the cause if their drops alone would be a symptom, or are half of the share.</summary>
@@ -192,7 +192,7 @@ internal static class Symptoms
         return new RunSymptom(SymptomKind.UnsealedTransactions, run, share)
         {
             Cause = isExplained ? stall!.Cause : run.Disruptions?.Where(one => one.Held >= EndedOutages.Shortest
-                && one.Of is Progression.Collection or Progression.Clients or Progression.Execution)
+                && one.Of is StalledStage.Collection or StalledStage.Clients or StalledStage.Execution)
                 .MaxBy(one => one.Held)?.Obstacle ?? health.Overloads.Select(one => one.Obstacle).FirstOrDefault()
                 ?? CommonestLoss(health, share),
             IsConsequence = isExplained || run.ForkedSince is not null,
@@ -200,7 +200,7 @@ internal static class Symptoms
     }
 
     /// <summary>Null unless losses are half of the unsealed share.</summary>
-    private static Obstacle? CommonestLoss(Health health, double share)
+    private static Blocker? CommonestLoss(Health health, double share)
     {
         if (health.Fates is not { Losses: [var commonest, ..] } fates || fates.FailedShare < share / 2) return null;
         StallCause? cause = commonest.Reason switch
@@ -211,7 +211,7 @@ internal static class Symptoms
             LossReason.ConsensusNodesStopped or LossReason.GuaranteeNotReceived => StallCause.LostGuarantees,
             _ => null,
         };
-        return cause is { } known ? new Obstacle(known, 0, []) : null;
+        return cause is { } known ? new Blocker(known, 0, []) : null;
     }
 
     /// <summary>A lag is a consequence if execution as a whole is late, or if the node is behind a stall.</summary>
@@ -227,7 +227,7 @@ internal static class Symptoms
         return new RunSymptom(SymptomKind.NodesBehind, run, nodes.Max(node => node.Blocks))
         {
             Nodes = [.. nodes.OrderByDescending(node => node.Blocks).Select(node => node.Name)],
-            Cause = nodes.All(node => node.IsWithRole) ? CauseIn(run, Progression.Execution) : null,
+            Cause = nodes.All(node => node.IsWithRole) ? CauseIn(run, StalledStage.Execution) : null,
             IsConsequence = own.Length == 0,
         };
     }

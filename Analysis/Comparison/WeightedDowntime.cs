@@ -28,7 +28,7 @@ public static class WeightedDowntime
         MetricValue sum = new(WindowMetrics.Downtime.Name,
             terms.Sum(term => term.Chance * term.Downtime()!.Value.Value),
             Bounded.OfSum([.. terms.Where(term => term.Chance > 0).Select(term => term.Downtime()!.Value)]));
-        return run with { Values = [.. run.Values, sum], Terms = terms };
+        return run with { Values = [.. run.Values, sum], WeightedRuns = terms };
     }
 
     public static Measurement WithoutDowntime(Measurement run) =>
@@ -38,11 +38,12 @@ public static class WeightedDowntime
     /// The weighted runs behind a run's expected downtime; the run alone if no condition has a probability.
     /// </summary>
     internal static IReadOnlyList<WeightedRun> TermsOf(Measurement run) =>
-        run.Terms.Count > 0 ? run.Terms : [new WeightedRun(JudgedThere.Calm, 1, run)];
+        run.WeightedRuns.Count > 0 ? run.WeightedRuns : [new WeightedRun(JudgedThere.Calm, 1, run)];
 
     /// <summary>Whether a set's values of a metric come from runs that escaped their condition or variant.</summary>
     internal static bool Escapes(this SetOfRuns set, MetricDefinition metric) => set.Runs.Any(run =>
-        run.EscapesVariant || (metric == WindowMetrics.Downtime && run.Terms.Any(term => term.Run.EscapesVariant)));
+        run.EscapesVariant
+            || (metric == WindowMetrics.Downtime && run.WeightedRuns.Any(term => term.Run.EscapesVariant)));
 
     private static bool IsDowntime(MetricValue value) => value.Name == WindowMetrics.Downtime.Name;
 }

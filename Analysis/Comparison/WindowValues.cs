@@ -14,7 +14,7 @@ public static class WindowValues
     /// <param name="compression">Null if the run was not compressed.</param>
     public static Measurement Of(Measurement run, RunSpec plan, DivergenceWindow window, TimeCompression? compression)
     {
-        if (run is { Divergence: null } or { ForkedSince: not null }) return run with { RuledOut = [] };
+        if (run is { Divergence: null } or { ForkedSince: not null }) return run with { ZeroByConstruction = [] };
         window = window.For(plan);
         var counted = CountedRun.Of(run, plan, window);
         IReadOnlyList<WindowedCase> cases = counted.Cases;
@@ -54,7 +54,7 @@ public static class WindowValues
         return run with
         {
             Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
-            RuledOut = ruledOut,
+            ZeroByConstruction = ruledOut,
             Unobserved = UnobservedParts(counted, plan),
             Risk = risk,
             ExposableNodes = ExposableNodes.Of(run, plan),

@@ -20,7 +20,7 @@ public sealed partial record Trades
         return metrics.Length < 2 ? null : new Trades(
             [.. metrics.Select(metric => $"{metric.Metric.Called} ({metric.Metric.Unit})")],
             [.. metrics.Select(metric => metric.Margin)],
-            [.. judged.Worlds.Select(world => Digits.Heading(world.Condition))],
+            [.. judged.Worlds.Select(world => MetricFormatter.Heading(world.Condition))],
             [
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
                     set == taken && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],

@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>What a <see cref="Disruption"/> held up. Run records store the name.</summary>
-internal enum Progression : byte
+internal enum StalledStage : byte
 {
     Finalization,
     Sealing,
@@ -175,7 +175,7 @@ internal enum FaultKinds : byte
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>
-internal enum Involvement : byte
+internal enum NodeStallState : byte
 {
     Offline,
     StoppedByOperator,
@@ -222,16 +222,16 @@ internal enum Involvement : byte
 
 /// <summary>A node's part in a disruption.</summary>
 /// <param name="Image">The image that it ran; null in a run without an upgrade.</param>
-internal readonly record struct InvolvedNode(string Name, Involvement How, string? Image)
+internal readonly record struct InvolvedNode(string Name, NodeStallState How, string? Image)
 {
     /// <summary>Whether it is between an operator's stop and its return to work.</summary>
     public bool IsRestarting =>
-        How is Involvement.StoppedByOperator or Involvement.LoadingState or Involvement.CatchingUp;
+        How is NodeStallState.StoppedByOperator or NodeStallState.LoadingState or NodeStallState.CatchingUp;
 }
 
 /// <summary>A condition that prevents progress, as the trace shows it.</summary>
 /// <param name="Height">The block concerned.</param>
-internal sealed record Obstacle(StallCause Cause, ulong Height, IReadOnlyList<InvolvedNode> Nodes)
+internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<InvolvedNode> Nodes)
 {
     /// <summary>The chunk, the cluster or the epoch, if the cause concerns one.</summary>
     public int Index { get; init; }
@@ -246,12 +246,12 @@ internal sealed record Obstacle(StallCause Cause, ulong Height, IReadOnlyList<In
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
 /// <param name="View">The newest view when it began.</param>
 /// <param name="Held">How long the obstacle existed. Others may have preceded or followed it.</param>
-internal sealed record Disruption(Progression Of, Outage During, ulong View, Obstacle Obstacle, SimDuration Held)
+internal sealed record Disruption(StalledStage Of, Outage During, ulong View, Blocker Obstacle, SimDuration Held)
 {
-    public bool IsStall => Of is Progression.Finalization or Progression.Sealing;
+    public bool IsStall => Of is StalledStage.Finalization or StalledStage.Sealing;
 
     /// <summary>Whether a whole stage stops, so that its length is a time that clients wait.</summary>
-    public bool HasLength => IsStall || Of is Progression.Collection;
+    public bool HasLength => IsStall || Of is StalledStage.Collection;
 
     /// <summary>When the obstacle was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;

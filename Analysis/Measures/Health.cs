@@ -99,14 +99,14 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
     public double Share => Count / (double)Submitted;
 
     /// <summary>The pools that lost the most.</summary>
-    public Obstacle Cause => new(
+    public Blocker Cause => new(
         ByTransactionPools >= ByGuaranteePools ? StallCause.FullTransactionPool : StallCause.FullGuaranteePool, 0, []);
 }
 
 /// <summary>A period in which a stage made no progress.</summary>
 /// <param name="From">When it began; null if the record has only its length.</param>
 /// <param name="IsOpen">Whether it lasted to the end of the run.</param>
-internal sealed record Stall(Progression Of, SimTime? From, SimDuration Length, bool IsOpen)
+internal sealed record Stall(StalledStage Of, SimTime? From, SimDuration Length, bool IsOpen)
 {
     /// <summary>The pause that the plan has at this time; null for none.</summary>
     public PauseBudget? Planned { get; init; }
@@ -144,14 +144,14 @@ internal enum WaitEffect : byte
 /// <param name="Of">The first stage that it holds up.</param>
 /// <param name="Until">Its end, or that of the run.</param>
 internal readonly record struct OperatorWait(
-    Progression Of, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
+    StalledStage Of, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
 {
     public Outage During => new(From, Until);
 
     /// <summary>Whether it bears on a stall. Stages are held up by the waits of those that they follow.</summary>
     /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins
     /// another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
-    public bool BearsOn(Progression stage, Outage stall)
+    public bool BearsOn(StalledStage stage, Outage stall)
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
         SimTime late = From + (Until - From).Times(9, 10);
@@ -196,7 +196,7 @@ internal sealed record RealClock(int Factor, Bounded Downtime, Bounded SwapDelay
 internal static class Stages
 {
     /// <summary>Whether a stage stalls whenever another one does.</summary>
-    public static bool Follows(this Progression stage, Progression other) => (stage, other)
-        is (Progression.Execution or Progression.Sealing, Progression.Finalization)
-        or (Progression.Sealing, Progression.Execution);
+    public static bool Follows(this StalledStage stage, StalledStage other) => (stage, other)
+        is (StalledStage.Execution or StalledStage.Sealing, StalledStage.Finalization)
+        or (StalledStage.Sealing, StalledStage.Execution);
 }

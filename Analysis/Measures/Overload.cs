@@ -24,7 +24,7 @@ internal sealed record Overload(
     /// <summary>The offered load as a multiple of the capacity.</summary>
     public double Load => Offered / Capacity;
 
-    public Obstacle Obstacle => new(Cause, 0, []);
+    public Blocker Obstacle => new(Cause, 0, []);
 }
 
 /// <summary>The seconds that a verifier's worker waits for the request tick, waits for chunk data, and verifies.

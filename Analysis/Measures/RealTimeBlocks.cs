@@ -11,7 +11,7 @@ internal sealed record RealTimeBlocks(SimTime From, SimTime Activation, SimTime 
     public static RealTimeBlocks? Of(Measurement run, RunSpec spec)
     {
         if (spec.Upgrade?.RealTime is not { Boundary.Value: var height } around) return null;
-        if (RunCourse.Of(run.Course) is not { } course) return null;
+        if (RecordedTimeline.Of(run.Course) is not { } course) return null;
         return new(Reached(height - Math.Min(height, around.Before)), Reached(height), Reached(height + around.After));
 
         SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)

@@ -47,20 +47,20 @@ internal static class StallCauses
     ];
 
     private static readonly CauseRow[] Table =
-        [.. Enum.GetValues<StallCause>().Select(cause => new Obstacle(cause, 0, []).Row())];
+        [.. Enum.GetValues<StallCause>().Select(cause => new Blocker(cause, 0, []).Row())];
 
     public static CauseRow Row(this StallCause cause) => Table[(int)cause];
 
     public static bool Has(this StallCause cause, CauseTrait trait) => cause.Row().Traits.HasFlag(trait);
 
     /// <summary>The row of an obstacle's cause, with its block, chunk or epoch in the reason.</summary>
-    public static CauseRow Row(this Obstacle found)
+    public static CauseRow Row(this Blocker found)
     {
         CauseRow row = RowOfCause(found);
         if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, found.Faults);
         // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
         bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
-            && found.Nodes.Any(node => node.How is Involvement.CrashedOnChunk);
+            && found.Nodes.Any(node => node.How is NodeStallState.CrashedOnChunk);
         if (!isFromCrashes) return row;
         return row with { Name = $"{row.Name} after crashes", Reason = $"a bug crashed nodes and {row.Reason}" };
     }
@@ -72,7 +72,7 @@ internal static class StallCauses
         return row with { Name = $"{row.Name} with {names}", Reason = $"{row.Reason} in a network with {names}" };
     }
 
-    private static CauseRow RowOfCause(Obstacle found)
+    private static CauseRow RowOfCause(Blocker found)
     {
         string block = Invariant($"block {found.Height}");
         string chunk = Invariant($"chunk {found.Index} of {block}"), cluster = Invariant($"cluster {found.Index}");
@@ -157,7 +157,7 @@ internal static class StallCauses
         };
 
         static bool HaveAllLeft(IReadOnlyList<InvolvedNode> nodes) =>
-            nodes.Count > 0 && nodes.All(node => node.How is Involvement.Departed);
+            nodes.Count > 0 && nodes.All(node => node.How is NodeStallState.Departed);
 
         static CauseRow Waits(string name, string reason) => new(name, reason, CauseTrait.Residual);
 

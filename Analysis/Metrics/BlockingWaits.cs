@@ -19,11 +19,11 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     {
         List<OperatorWait> waits =
         [
-            .. TooFew(Progression.Finalization, Role.Consensus, node => node.Weight, total => 2 * total / 3 + 1),
-            .. TooFew(Progression.Execution, Role.Execution, _ => 1, _ => 1),
+            .. TooFew(StalledStage.Finalization, Role.Consensus, node => node.Weight, total => 2 * total / 3 + 1),
+            .. TooFew(StalledStage.Execution, Role.Execution, _ => 1, _ => 1),
             // A seal needs two receipts.
-            .. TooFew(Progression.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
-            .. TooFew(Progression.Collection, Role.Access, _ => 1, _ => 1),
+            .. TooFew(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
+            .. TooFew(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
         ];
         OperatorWait[] named = [.. disruptions.Where(one => !IsCounted(one)).Select(Named).OfType<OperatorWait>()];
         waits.AddRange(named);
@@ -31,8 +31,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
             let wait = Named(lost)
             where wait is { } own && stalls.Any(stall => Spans(stall, own))
-                && !waits.Exists(other => other.Of is Progression.Execution && other.During.Overlaps(own.During))
-            select wait!.Value with { Of = Progression.Execution }]);
+                && !waits.Exists(other => other.Of is StalledStage.Execution && other.During.Overlaps(own.During))
+            select wait!.Value with { Of = StalledStage.Execution }]);
         return [.. waits, .. BackOffs(waits)];
 
         bool IsCounted(Disruption one) => one.Obstacle.Cause.Has(CauseTrait.LacksNodes)
@@ -42,12 +42,12 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Whether execution stalled just as long as a cluster was down, so that it lacked a collection. Another
     /// obstacle can hide that in the stall of sealing.</summary>
     private static bool Spans(Stall stall, OperatorWait wait) =>
-        stall is { Of: Progression.Execution, During: { } during }
+        stall is { Of: StalledStage.Execution, During: { } during }
         && during.From <= wait.From + Following && wait.Until <= during.Until && during.Until <= wait.Until + Following;
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
     private IEnumerable<OperatorWait> TooFew(
-        Progression of, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
+        StalledStage of, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
     {
         bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
@@ -82,13 +82,14 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>The wait of the named node whose return removed an obstacle.</summary>
     private OperatorWait? Named(Disruption stall)
     {
-        if (stall.Of is Progression.Epochs or Progression.Execution
+        if (stall.Of is StalledStage.Epochs or StalledStage.Execution
             || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)
             || stall.Obstacle.Cause.Has(CauseTrait.Residual)) return null;
         // A lagging member might have caught up during the longer, real wait for another.
-        if (stall.Obstacle.Nodes.Any(node => node.How is Involvement.BehindCluster)) return null;
+        if (stall.Obstacle.Nodes.Any(node => node.How is NodeStallState.BehindCluster)) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
-            is Involvement.Offline or Involvement.StoppedByOperator or Involvement.Outdated).Select(node => node.Name)];
+            is NodeStallState.Offline or NodeStallState.StoppedByOperator or NodeStallState.Outdated)
+                .Select(node => node.Name)];
         OfflinePeriod[] periods = [.. offline.All.Where(one => names.Contains(spec.Nodes[one.Node].Name)
             && new Outage(one.From, one.Until).Overlaps(stall.During))];
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
@@ -97,8 +98,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         if ((back.FirstOrDefault(one => !(one.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
         SimTime since = periods.Select(one => one.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
-        bool isOfExecution = stall.Of is Progression.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
-        return WaitOf(isOfExecution ? Progression.Execution : stall.Of, last, since);
+        bool isOfExecution = stall.Of is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
+        return WaitOf(isOfExecution ? StalledStage.Execution : stall.Of, last, since);
     }
 
     /// <summary>The periods in which consensus nodes waited although the others had a quorum.</summary>
@@ -106,17 +107,17 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
         let during = new Outage(period.From, EndOf(period))
-        where !blocking.Exists(wait => wait is { Of: Progression.Finalization, Effect: WaitEffect.Blocks }
+        where !blocking.Exists(wait => wait is { Of: StalledStage.Finalization, Effect: WaitEffect.Blocks }
             && wait.From <= during.From + Together && during.From <= wait.From + Together)
         group during by OfflineNodes.KindOf(period) into kind
         from merged in Outage.Union(kind)
         select new OperatorWait(
-            Progression.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
+            StalledStage.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
 
     private SimTime EndOf(OfflinePeriod period) => period.Until ?? end;
 
     /// <summary>The part of a node's wait from when a stage depended on it; null if a fault held it down.</summary>
-    private OperatorWait? WaitOf(Progression of, OfflinePeriod period, SimTime since)
+    private OperatorWait? WaitOf(StalledStage of, OfflinePeriod period, SimTime since)
     {
         (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));
         if (period.Cause is StopCause.Fault || until <= from) return null;

@@ -58,7 +58,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
 
     /// <summary>The latency around the steps; null if the run reached none.</summary>
     /// <param name="parameters">When the parameters of consensus nodes changed.</param>
-    public ChangeCourse? Course(Measurement run, IReadOnlyList<SimTime> parameters, SimTime end)
+    public LatencyAroundChange? Course(Measurement run, IReadOnlyList<SimTime> parameters, SimTime end)
     {
         IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(one => one.PassedAt).OfType<SimTime>();
         Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];

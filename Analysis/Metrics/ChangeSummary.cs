@@ -21,7 +21,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
 
     private int PointSeconds => Width * Math.Max(2, (last / Width + MostPoints - 1) / MostPoints);
 
-    public ChangeCourse Of(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
+    public LatencyAroundChange Of(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
     {
         RunPeriod[] joined = Joined(steps);
         ChangePhases phases = Phases(joined[0].From, joined[^1].Until);
@@ -31,7 +31,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
             : PeriodSums.Sliding(bins, (int)during.From / Width, (int)(phases.After?.From ?? last) / Width);
         List<MeasureCurve> curves = [.. Curves(measures)];
         if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
-        return new ChangeCourse(joined, phases, [.. measures.Select(one => Values(one, phases, sliding))],
+        return new LatencyAroundChange(joined, phases, [.. measures.Select(one => Values(one, phases, sliding))],
             PointSeconds, curves)
         { ParametersChangedAt = parametersChangedAt?.TotalSeconds };
     }

@@ -102,7 +102,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
         if (waiting[cluster] is ({ } since, var later) && since + Patience <= until
             && (until < since + EndedOutages.Shortest || later + Patience <= until))
-            stalls.Add(new Stall(Progression.Collection, since, until - since, IsOpen: bound is not Bound.None));
+            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: bound is not Bound.None));
         waiting[cluster] = default;
     }
 }

@@ -38,9 +38,9 @@ internal sealed class HealthObserver : IMeter
         this.spec = spec;
         // Only an operator's wait can stretch a short stall to a minute.
         SimDuration shortest = spec.Upgrade is null ? EndedOutages.Shortest : StallTracker.Onset;
-        finalization = new Progress(Progression.Finalization, shortest, stalls);
-        execution = new Progress(Progression.Execution, shortest, stalls);
-        sealing = new Progress(Progression.Sealing, shortest, stalls);
+        finalization = new Progress(StalledStage.Finalization, shortest, stalls);
+        execution = new Progress(StalledStage.Execution, shortest, stalls);
+        sealing = new Progress(StalledStage.Sealing, shortest, stalls);
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
         lags = new LagWatch(spec, offline);
@@ -159,7 +159,7 @@ internal sealed class HealthObserver : IMeter
     private static IEnumerable<OperatorWait> Relevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
         waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
-                || disruptions.Any(one => one.Of is not Progression.Epochs && wait.BearsOn(one.Of, one.During)))
+                || disruptions.Any(one => one.Of is not StalledStage.Epochs && wait.BearsOn(one.Of, one.During)))
             .GroupBy(wait => (wait.Of, wait.Effect))
             .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MostKept))
             .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
@@ -167,8 +167,8 @@ internal sealed class HealthObserver : IMeter
 
     private SimDuration LongestOwnSealingStall(Stall[] all) => (
         from stall in all
-        where stall is { Of: Progression.Sealing, IsOpen: false }
-        let unfinalized = all.Where(other => other.Of is Progression.Finalization
+        where stall is { Of: StalledStage.Sealing, IsOpen: false }
+        let unfinalized = all.Where(other => other.Of is StalledStage.Finalization
             && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(one => one.Length.Nanoseconds)
         let isKeptUp = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
         let drained = isKeptUp ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
@@ -196,7 +196,7 @@ internal sealed class HealthObserver : IMeter
     }
 
     /// <summary>The highest height that any node has reached in one stage.</summary>
-    private sealed class Progress(Progression of, SimDuration shortest, List<Stall> stalls)
+    private sealed class Progress(StalledStage of, SimDuration shortest, List<Stall> stalls)
     {
         public Height Height { get; set; }
 

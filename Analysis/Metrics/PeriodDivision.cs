@@ -25,7 +25,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
     /// </summary>
     private SimTime? RepairedAt => run.Disruptions?
-        .Where(one => one.Of is Progression.Finalization)
+        .Where(one => one.Of is StalledStage.Finalization)
         .Where(one => one.WasDiagnosed || one.Obstacle.Cause is StallCause.ExecutionFork).Max(one => one.During.Until);
 
     public RunPeriods Periods()

@@ -67,7 +67,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 
     private PauseBudget BudgetOf(Pause pause)
     {
-        const ulong Usual = Reactions.NineInTen;
+        const ulong Usual = OperatorDelays.NineInTen;
         if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, SimDuration.Zero, pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
         OfflinePeriod[] stops = [.. offline.All.Where(one => one.From >= pause.At && one.Cause is StopCause.Outdated
@@ -93,13 +93,13 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         public bool IsDeclared { get; init; }
 
         /// <summary>The first stage that pauses.</summary>
-        public Progression Stage => (Boundary, Role) switch
+        public StalledStage Stage => (Boundary, Role) switch
         {
-            (null, _) when !IsDeclared => Progression.Finalization,
-            (_, Role.Consensus) => Progression.Finalization,
-            (_, Role.Collection) => Progression.Collection,
-            (_, Role.Execution) => Progression.Execution,
-            _ => Progression.Sealing,
+            (null, _) when !IsDeclared => StalledStage.Finalization,
+            (_, Role.Consensus) => StalledStage.Finalization,
+            (_, Role.Collection) => StalledStage.Collection,
+            (_, Role.Execution) => StalledStage.Execution,
+            _ => StalledStage.Sealing,
         };
     }
 }

@@ -70,7 +70,7 @@ internal static class RecordedHealth
     {
         if (run.Disruptions is null)
             return run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } time ? time : null;
-        Disruption[] periods = [.. run.Disruptions.Where(one => one.Of is Progression.Epochs)];
+        Disruption[] periods = [.. run.Disruptions.Where(one => one.Of is StalledStage.Epochs)];
         return periods.Length == 0 ? null : new Bounded(periods.Sum(one => one.Held.TotalSeconds),
             periods.Any(one => one.During.Until is null) ? Bound.AtLeast : Bound.None);
     }
@@ -78,7 +78,7 @@ internal static class RecordedHealth
     private static IEnumerable<Stall> OlderStalls(Measurement run)
     {
         if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
-            yield return Lasting(Progression.Collection, uncollected.Value, uncollected.Bound is not Bound.None);
+            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Bound is not Bound.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
         (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
@@ -87,12 +87,12 @@ internal static class RecordedHealth
             (null, null) => Before040(run),
             _ => (0, 0),
         };
-        yield return Lasting(Progression.Finalization, finalization, isOpen: false);
-        yield return Lasting(Progression.Sealing, sealing, isOpen: false);
+        yield return Lasting(StalledStage.Finalization, finalization, isOpen: false);
+        yield return Lasting(StalledStage.Sealing, sealing, isOpen: false);
         if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.AtLeast } gap
-            && gap.Value > finalization + 1) yield return Lasting(Progression.Finalization, gap.Value, isOpen: true);
+            && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
 
-        static Stall Lasting(Progression of, double seconds, bool isOpen) =>
+        static Stall Lasting(StalledStage of, double seconds, bool isOpen) =>
             new(of, null, new SimDuration((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond)), isOpen);
     }
 

@@ -25,10 +25,11 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
     internal static DowntimeResult? Of(ScenarioResult result, JudgedStudy judged)
     {
         SetOfRuns[] sets = [.. judged.Groups.Select(set =>
-            new SetOfRuns(set.Name, [.. set.Runs.Where(run => run.Terms.Count > 0)])).Where(set => set.Runs.Count > 0)];
+            new SetOfRuns(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
+                .Where(set => set.Runs.Count > 0)];
         if (sets.Length == 0) return null;
         ConditionChance[] chances =
-            [.. sets[0].Runs[0].Terms.Select(one => new ConditionChance(one.Condition, one.Chance))];
+            [.. sets[0].Runs[0].WeightedRuns.Select(one => new ConditionChance(one.Condition, one.Chance))];
         DowntimeResult terms = new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(judged.Runs), []);
         terms = terms with { Contests = [.. terms.ContestsOf(result)] };
         return terms with
@@ -77,18 +78,19 @@ public sealed record ConditionChance(string Condition, double Chance);
 public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, Bound Censoring)
 {
     internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
-        [.. set.Runs[0].Terms.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
-        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime()!.Value)]))
+        [.. set.Runs[0].WeightedRuns.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
+        Bounded.OfSum([.. set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value)]))
     {
-        Bounds = [.. set.Runs[0].Terms.Select((_, i) =>
-            Bounded.OfSum([.. set.Runs.Select(run => run.Terms[i].Downtime()!.Value)]))],
+        Bounds = [.. set.Runs[0].WeightedRuns.Select((_, i) =>
+            Bounded.OfSum([.. set.Runs.Select(run => run.WeightedRuns[i].Downtime()!.Value)]))],
     };
 
     private Bound[]? Bounds { get; init; }
 
     internal Bound CensoringOf(int condition) => Bounds?[condition] ?? Censoring;
 
-    internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime()!.Value.Value;
+    internal static double SecondsOf(Measurement run, int condition) =>
+        run.WeightedRuns[condition].Downtime()!.Value.Value;
 }
 
 /// <summary>A condition's probability at which two arms have the same expected downtime, with the other probabilities

@@ -50,7 +50,7 @@ internal sealed record FatesResult(
     ulong Seed, long Sealed, long Refused, long Lost, long UnderWay, IReadOnlyList<Loss> Losses);
 
 /// <summary>An entry of a run's list of stalls. Times are real.</summary>
-internal sealed record StallResult(ulong Seed, Progression Stage, double? StartSeconds, double Seconds, Bound Bound,
+internal sealed record StallResult(ulong Seed, StalledStage Stage, double? StartSeconds, double Seconds, Bound Bound,
     string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
 {
     public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,

@@ -321,7 +321,7 @@ public sealed record ScenarioResult
     internal IReadOnlyList<IdleKey> IdleKeys { get; init; } = [];
 
     /// <summary>The sets that a condition or model variant does not reach.</summary>
-    internal IReadOnlyList<CancelledOverride> Cancelled { get; init; } = [];
+    internal IReadOnlyList<CancelledOverride> OverriddenConditions { get; init; } = [];
 
     /// <summary>The metrics in which a set differs significantly from the baseline, the largest effect first.</summary>
     internal string[] DifferingMetrics() => [.. Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
@@ -352,11 +352,11 @@ public sealed record ScenarioResult
 
     /// <summary>Whether a condition that counts for the ranking does not reach some set, so that none can win.
     /// </summary>
-    internal bool HasUntestedSet => Decision is not null && Cancelled.Any(one => one.IsRanked);
+    internal bool HasUntestedSet => Decision is not null && OverriddenConditions.Any(one => one.IsRanked);
 
     /// <summary>Whether a set overrides a condition, so that its runs do not test it.</summary>
     internal bool IsCancelled(string set, string condition) =>
-        Cancelled.Any(one => (one.Set, one.Variant) == (set, condition));
+        OverriddenConditions.Any(one => (one.Set, one.Variant) == (set, condition));
 
     /// <summary>Looks up an estimate; null if the result lacks it.</summary>
     /// <param name="condition">The condition; null for the base case.</param>

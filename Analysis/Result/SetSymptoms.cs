@@ -75,7 +75,7 @@ internal static class SetSymptoms
     /// <summary>Whether transactions still wait for a stopped stage or access node when the run ends.</summary>
     private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(one =>
-            one is { Of: Progression.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
+            one is { Of: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
 
     private static double[] ExcessBySeed(ScopedRuns own, ScopedRuns rival)
     {

@@ -76,13 +76,13 @@ internal sealed record SweepCurve(string Axis, IReadOnlyList<CurveLevel> Levels)
             where same.Skip(1).Any()
             let among = Among(judged, [.. same]).WithDefaultMetric()
             let compared = SetEvaluation.Of(among, metrics)
-            let cancelled = result.Cancelled.Where(one => same.Contains(one.Set))
+            let cancelled = result.OverriddenConditions.Where(one => same.Contains(one.Set))
             where compared.Decision is not null
             select new CurveLevel([.. Given(result.LevelsOf(same.First()))])
             {
                 BestInFlowGo = SetEvaluation.BestAmong([.. same.Where(result.IsInFlowGo)], compared.Decision, among),
                 Judged = among,
-                Result = compared with { Cancelled = [.. cancelled] },
+                Result = compared with { OverriddenConditions = [.. cancelled] },
             };
         return new SweepCurve(axis, [.. levels]);
     }

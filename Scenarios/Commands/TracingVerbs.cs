@@ -43,9 +43,9 @@ internal static class ExplainVerb
     private static int Tell(RunOptions options, TextWriter output, TextWriter error, CancellationToken cancel)
     {
         (PlannedRun run, string choice) = WorstRun.Of(options, error, cancel);
-        RunStory story = ToldRun.Story(new OneRun(run, options.Out), error, cancel);
+        RunStory story = RunExplainer.Story(new OneRun(run, options.Out), error, cancel);
         string replay = CommandHint.OnRun("replay", options, run.Key);
-        foreach (string line in ToldRun.Lines(story, run.Name + choice, replay, ProseWriter.ColumnsOf(output)))
+        foreach (string line in RunExplainer.Lines(story, run.Name + choice, replay, ProseWriter.ColumnsOf(output)))
             output.Write($"{line}\n");
         return ExitCode.Ok;
     }

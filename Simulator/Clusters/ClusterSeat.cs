@@ -16,7 +16,7 @@ public sealed class ClusterSeat
     private readonly Audience members;
     private readonly TimerKind viewTimer;
     private readonly TimerKind syncTimer;
-    private readonly ClusterWords words;
+    private readonly ClusterNoticeCache words;
     private readonly Effects meant;
 
     /// <param name="self">The node's signing identity.</param>

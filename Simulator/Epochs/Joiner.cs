@@ -115,7 +115,7 @@ public sealed record JoinSpec
 
 /// <summary>Serves snapshots of the last finalized block to nodes that want to join (access/rpc, GetLatestSnapshot).
 /// </summary>
-internal sealed class SnapshotDesk(Ledger ledger, SealedBeacons beacons, BeaconKnowledge knowledge)
+internal sealed class SnapshotServer(Ledger ledger, SealedBeacons beacons, BeaconKnowledge knowledge)
 {
     /// <summary>Sends the latest snapshot; sends nothing if the node lacks part of the sealing segment.</summary>
     public void Answer(NodeId to, Message.Pipeline.SnapshotRequest request, Effects into)

@@ -25,7 +25,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     private readonly NodeId self;
     private readonly DkgPart? dkg;
     private readonly EpochCommittees committees;
-    private readonly SnapshotDesk? desk;
+    private readonly SnapshotServer? desk;
     private readonly Disk found;
     private readonly BlockStates states;
     private readonly SealedBeacons beacons;
@@ -52,7 +52,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
         beacons = start.Beacons ?? new SealedBeacons();
         if (start.Roster.RoleOf(start.Self) == Role.Access)
-            desk = new SnapshotDesk(start.Ledger, beacons, spec.Knowledge);
+            desk = new SnapshotServer(start.Ledger, beacons, spec.Knowledge);
     }
 
     public object? Saved

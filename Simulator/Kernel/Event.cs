@@ -112,7 +112,7 @@ public interface IEventQueue
 }
 
 /// <summary>Holds events that can bypass the event queue.</summary>
-internal interface IAside
+internal interface IQueueBypass
 {
     /// <summary>Takes an event; false if it must go through the queue.</summary>
     bool TryTake(in Event entry);
@@ -133,7 +133,7 @@ public sealed class Agenda(IEventQueue queue)
     public long Pushed { get; private set; }
 
     /// <summary>Where <c>Offer</c> may put events instead of the queue; null if all events are queued.</summary>
-    internal IAside? Aside { get; set; }
+    internal IQueueBypass? Aside { get; set; }
 
     /// <summary>Adds an event to the queue.</summary>
     /// <param name="node">The target node.</param>

@@ -15,7 +15,7 @@ internal sealed class Incidents
     private readonly Watch[] watches;
     private readonly Installations installations;
     private readonly ChainView chain;
-    private readonly Reactions reactions;
+    private readonly OperatorDelays reactions;
 
     /// <summary>The logs that scripted recoveries read. The runbook has its own.</summary>
     private readonly NodeLogs logs;

@@ -8,7 +8,7 @@ internal sealed class Restarts
     /// advances.</summary>
     private const int MostAtOnce = 10;
 
-    private readonly Reactions reactions;
+    private readonly OperatorDelays reactions;
     private readonly Func<int, SimTime, bool> canStart;
     private readonly Action<SimTime, int, Order> give;
     private readonly int[] planned;
@@ -27,7 +27,8 @@ internal sealed class Restarts
     /// <summary>Creates the restart tracker of a run's nodes.</summary>
     /// <param name="canStart">Whether a node can start at a given time.</param>
     /// <param name="give">Schedules an order for a node.</param>
-    public Restarts(int nodes, Reactions reactions, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)
+    public Restarts(
+        int nodes, OperatorDelays reactions, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)
     {
         (this.reactions, this.canStart, this.give) = (reactions, canStart, give);
         (planned, isUp, lastStart, due) = (new int[nodes], new bool[nodes], new SimTime[nodes], new SimTime[nodes]);
@@ -164,8 +165,9 @@ internal sealed class Announcements(Installations installations, int nodes)
 /// <param name="Give">Schedules an order for a node.</param>
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
-    UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain, Reactions Reactions,
-    Restarts Restarts, Action<SimTime, int, Order> Give, Action<SimTime, int, Notice> Report)
+    UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
+    OperatorDelays Reactions, Restarts Restarts, Action<SimTime, int, Order> Give,
+    Action<SimTime, int, Notice> Report)
 {
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
 

@@ -56,7 +56,7 @@ internal sealed class ArmLabels
         })],
         Bounds = [.. result.Bounds.Select(one => one.Labelled(Of))],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
-        Cancelled = [.. result.Cancelled.Select(one => one with { Set = Of(one.Set) })],
+        OverriddenConditions = [.. result.OverriddenConditions.Select(one => one with { Set = Of(one.Set) })],
         Unchanged = result.Unchanged with
         {
             Inputs = [.. result.Unchanged.Inputs.Select(one => one.Kind is not VariedKind.Set ? one

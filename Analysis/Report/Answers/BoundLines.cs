@@ -22,7 +22,7 @@ internal static class BoundLines
     private static string Line(ScenarioResult result, BoundResult[] alike)
     {
         BoundResult worst = Worst(alike);
-        string evidence = BoundText.Evidence(worst), under = Digits.Under(worst.Condition, result);
+        string evidence = BoundText.Evidence(worst), under = MetricFormatter.Under(worst.Condition, result);
         string name = BoundText.Name(worst) + PeriodText.OverWholeRun(result, worst.Metric, worst.Condition)
             + Sets(result, alike);
         bool areSame = alike.All(one => (BoundText.Evidence(one), one.Condition) == (evidence, worst.Condition));

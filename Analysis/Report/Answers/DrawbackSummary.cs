@@ -107,7 +107,8 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         Prose values = LeaderGains.Values(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({PairedChange.Verdict(loss)})";
         if (drawback.IsOffSchedule)
-            return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}{Digits.Under(loss, result)}";
+            return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}"
+                + $"{MetricFormatter.Under(loss, result)}";
         return IsPooled(loss) ? values + ", over the whole run" : values;
     }
 

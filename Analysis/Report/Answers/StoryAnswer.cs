@@ -46,7 +46,7 @@ internal static class StoryAnswer
             yield return $"Nodes dropped messages {HaltFindings.FormatChange}.";
         if (arm is { RunsActivated: 1, Halts: [] } && story.Upgrade?.SharedImage is null
             && DivergenceText.OutdatedNodes(arm) is { } stopped)
-            yield return $"{Digits.Capitalized(stopped)}.";
+            yield return $"{MetricFormatter.Capitalized(stopped)}.";
         yield return RollbackText.Warning(arm, isNamed: false);
         if (LivenessRow.Of(statement.Source!) is not [var row]) yield break;
         if (row.Finalization is Finalization.NoStallSeen) yield return "A compressed run can miss a stall.";
@@ -67,8 +67,8 @@ internal static class StoryAnswer
     {
         if (result.Subject is AnswerSubject.Rollout && SingleSetText.MainOf(result) is { Estimate: { } value } main)
         {
-            Digits amounts = new(main.Metric, [value.Value]);
-            yield return $"{Digits.Capitalized(amounts.Called)}: {amounts.Text(value)}"
+            MetricFormatter amounts = new(main.Metric, [value.Value]);
+            yield return $"{MetricFormatter.Capitalized(amounts.Called)}: {amounts.Text(value)}"
                 + Say($"{PeriodText.OverWholeRun(result, main.Metric, main.Condition)}.");
         }
 

@@ -23,7 +23,7 @@ internal static class SweepLabels
             string.Join(", ", [.. series, .. levels.Select(level => level.Text)]),
             string.Join(", ", [.. series.Select(_ => "series"), .. levels.Select(NameOf)]));
 
-        static string NameOf(FactorLevel level) => Digits.InLowerCase(level.Label);
+        static string NameOf(FactorLevel level) => MetricFormatter.InLowerCase(level.Label);
     }
 
     /// <summary>A set's name with all its factors, as in <c>backup-age=6m</c>. The set itself is called <c>6m</c>,
@@ -68,7 +68,7 @@ internal static class SweepLabels
     public static string Brief(FactorLevel level) => level.Shown.Nodes?.Text() ?? level.Shown.Text;
 
     /// <summary>A level's factor inside a sentence.</summary>
-    public static string Axis(FactorLevel level) => Digits.InLowerCase(level.Shown.Label).Replace(":", "");
+    public static string Axis(FactorLevel level) => MetricFormatter.InLowerCase(level.Shown.Label).Replace(":", "");
 
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
     public static string Listed(FactorLevel[] levels) =>

@@ -65,7 +65,7 @@ internal sealed class BlockChoice(ScenarioResult result)
 
     private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics
-        from condition in Digits.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
+        from condition in MetricFormatter.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
         from name in inPeriods(metric, condition)
         select new BlockSubject(name, condition);
 

@@ -64,7 +64,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     private string? SkewedMean(EstimateKey key)
     {
         if (cells.Find(key.Metric, key.Set, key.Condition) is not { SkewedMean: { } mean } one) return null;
-        return new Digits(key.Metric, [mean]).Marked(mean, one.MeanCensoring).Text;
+        return new MetricFormatter(key.Metric, [mean]).Marked(mean, one.MeanCensoring).Text;
     }
 
     private string? RunsWithAny(EstimateKey key)

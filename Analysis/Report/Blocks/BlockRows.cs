@@ -79,7 +79,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
         if (one.VersusBaseCase is not { Censoring: not Bound.InPart } change) return row;
         if (ShownMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
-        Figure figure = new Digits(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
+        Figure figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
         return With(row, figure) with { Verdict = ContrastText.NotTested };
     }
 

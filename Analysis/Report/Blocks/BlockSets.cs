@@ -90,7 +90,7 @@ internal sealed class BlockSets(ScenarioResult result)
         {
             null or { IsEligible: true } => "",
             { Place: >= SetPlace.BreaksLimit } => "ruled out",
-            _ when result.Cancelled.Any(one => one.IsRanked && one.Set == set) => "not ranked",
+            _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => "not ranked",
             _ => ResultTables.PlaceText(result, set),
         };
     }

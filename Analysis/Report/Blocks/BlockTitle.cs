@@ -24,7 +24,7 @@ internal static class BlockTitle
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
         bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
         if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
-        Digits names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
+        MetricFormatter names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
         return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
     }
 
@@ -34,7 +34,7 @@ internal static class BlockTitle
         if (ShownMetrics.IsOfNodes(metric) && ExposureFigures.CommonNodes(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
         if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
-        Digits names = new(metric, []);
+        MetricFormatter names = new(metric, []);
         return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.Called.Length..];
     }
 
@@ -52,8 +52,8 @@ internal static class BlockTitle
 
     private static string Where(ScenarioResult result, string metric, string condition)
     {
-        if (Digits.IsWeighted(result, metric)) return " over all conditions";
+        if (MetricFormatter.IsWeighted(result, metric)) return " over all conditions";
         if (result.Conditions.Count > 1) return $" ({BugTable.Heading(result, condition)})";
-        return metric == WindowMetrics.Downtime.Name ? Digits.Under(condition, result, metric) : "";
+        return metric == WindowMetrics.Downtime.Name ? MetricFormatter.Under(condition, result, metric) : "";
     }
 }

@@ -33,7 +33,7 @@ internal static class PairedChange
     public static Figure Absolute(Contrast change)
     {
         if (change.IsOfWindow) return ArmTable.FigureOf(change);
-        return new Digits(change).Of(change.Difference!, isSigned: true) with { IsMeanPerRun = false };
+        return new MetricFormatter(change).Of(change.Difference!, isSigned: true) with { IsMeanPerRun = false };
     }
 
     /// <summary>Whether the change would look like an error beside the two values.</summary>

@@ -101,7 +101,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private ResultBlock Block(string metric, string title, BlockRow[] own, Func<BlockRow, string> nameOf)
     {
         bool isMedian = MetricCatalogue.Named(metric) is { IsOfWindow: false, CountsCases: false };
-        return new ResultBlock(Digits.Capitalized(title), StatisticOf(metric, isMedian),
+        return new ResultBlock(MetricFormatter.Capitalized(title), StatisticOf(metric, isMedian),
             isMedian ? MedianLevel : MeanLevel, own, new BlockNotes(result, own, nameOf).All(isDetailed));
     }
 

@@ -21,7 +21,7 @@ internal static class ShownMetrics
     /// <summary>Those that answer the scenario's question.</summary>
     public static string[] Asked(ScenarioResult result) => result.Subject switch
     {
-        AnswerSubject.Price => PriceText.Metrics(result),
+        AnswerSubject.Price => UpgradeImpactText.Metrics(result),
         AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
         var subject when subject.IsOfUpgrade() => OfUpgrade(result),
         _ => OfSets(result),

@@ -124,7 +124,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
         MetricDefinition known = MetricCatalogue.Named(metric);
         if (!known.IsOfWindow)
         {
-            Notation usual = new Digits(metric, [value]).Notation;
+            Notation usual = new MetricFormatter(metric, [value]).Notation;
             return usual with { Unit = usual.UnitInWords };
         }
 

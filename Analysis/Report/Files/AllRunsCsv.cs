@@ -276,5 +276,6 @@ internal static class AllRunsCsv
     /// <summary>A run's own values. Its downtime is not weighted over the conditions, which have their own rows. Its
     /// rates are left out, as their mean is not the set's rate.</summary>
     private static IEnumerable<MetricValue> ValuesOf(Measurement run) =>
-        CensoredValues.ValuesOf(run.Terms is [var own, ..] ? own.Run : run).Where(one => !RateMetrics.Has(one.Name));
+        CensoredValues.ValuesOf(run.WeightedRuns is [var own, ..] ? own.Run : run)
+            .Where(one => !RateMetrics.Has(one.Name));
 }

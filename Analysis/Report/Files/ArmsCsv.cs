@@ -43,7 +43,8 @@ public static class ArmsCsv
             row => TermOf(row.Study, row.Of) is { } term ? row.Study.Downtime!.Chances[term].Chance : (double?)null)
         { IsAfter040 = true },
         new("condition-downtime [s]", "In the rows of a weighted `expected-downtime`, the mean under this condition "
-            + "alone.", row => Digits.IsWeighted(row.Study, row.Of.Metric) && TermOf(row.Study, row.Of) is { } term
+            + "alone.", row =>
+                MetricFormatter.IsWeighted(row.Study, row.Of.Metric) && TermOf(row.Study, row.Of) is { } term
                 && row.Study.Downtime!.Arms.FirstOrDefault(arm => arm.Set == row.Of.Set)
                     is { } own ? new Bounded(own.MeanSeconds[term], own.CensoringOf(term)) : (Bounded?)null)
         { IsAfter040 = true },

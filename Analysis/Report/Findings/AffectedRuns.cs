@@ -32,8 +32,8 @@ internal static class AffectedRuns
     }
 
     /// <summary>Data files keep the released value for a loading node. Only the text tells the two apart.</summary>
-    private static string StateName(Involvement how) =>
-        NameOf(how is Involvement.LoadingState ? Involvement.CatchingUp : how);
+    private static string StateName(NodeStallState how) =>
+        NameOf(how is NodeStallState.LoadingState ? NodeStallState.CatchingUp : how);
 
     /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
     /// within one set and condition.</summary>
@@ -102,16 +102,16 @@ internal static class AffectedRuns
         _ => Harm.All.FirstOrDefault(harm => Is(code, harm))?.IsIn,
     };
 
-    private static IEnumerable<(RunKey Run, Obstacle Obstacle)> Obstacles(string code, Occurrence one)
+    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Obstacles(string code, Occurrence one)
     {
-        Func<Measurement, Obstacle?>? causeIn = one.CauseIn;
+        Func<Measurement, Blocker?>? causeIn = one.CauseIn;
         if (Is(code, Harm.Halt)) causeIn ??= run => RunStalls.HaltOf(run)?.Cause;
         if (code is Fallback)
             causeIn = run => Symptoms.Of(run).FirstOrDefault(found => found.Kind is SymptomKind.EpochFallback)?.Cause;
         return
             from run in causeIn is null ? [] : one.Runs
             where run.Disruptions is not null
-            select (run.Key, causeIn!(run) ?? new Obstacle(StallCause.NotIdentified, 0, []));
+            select (run.Key, causeIn!(run) ?? new Blocker(StallCause.NotIdentified, 0, []));
     }
 
     private static IEnumerable<FindingCause> Divergences(Measurement run) =>
@@ -119,5 +119,5 @@ internal static class AffectedRuns
         where one.Divergence is not null
         group one by one.Kind into same
         select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(one => one.Divergence!.Height),
-            [.. same.Select(one => new CauseNode(one.Node, NameOf(Involvement.Diverged), one.Image)).Distinct()]);
+            [.. same.Select(one => new CauseNode(one.Node, NameOf(NodeStallState.Diverged), one.Image)).Distinct()]);
 }

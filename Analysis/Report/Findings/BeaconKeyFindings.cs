@@ -23,7 +23,7 @@ internal static class BeaconKeyFindings
         string upTo = affected.DistinctBy(ShareOf).Count() > 1 ? "up to " : "";
         Prose nodes = worst.Health?.Keyless is { } keyless
             ? Invariant($"{keyless.Nodes} of {keyless.Participants} nodes")
-            : Prose.Say($"{Digits.Percent(ShareOf(worst))} of the nodes");
+            : Prose.Say($"{MetricFormatter.Percent(ShareOf(worst))} of the nodes");
         return new Occurrence(sample.Scope, new(affected.Length, sample.Runs.Count) { Value = ShareOf(worst) })
         {
             IsIn = IsIn,

@@ -16,7 +16,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public Func<Measurement, bool>? IsIn { get; init; }
 
     /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
-    public Func<Measurement, Obstacle?>? CauseIn { get; init; }
+    public Func<Measurement, Blocker?>? CauseIn { get; init; }
 
     /// <summary>Whether it is a symptom that only follows from halts, or follows from another finding.</summary>
     public bool IsConsequence { get; init; }

@@ -18,7 +18,7 @@ internal static class DropFindings
         {
             IsIn = run => run.Health?.Drops is not null,
             CauseIn = run => run.Health?.Drops?.Cause,
-            Detail = (shares.Length > 1 ? "up to " : "") + Digits.Percent(shares.Max()),
+            Detail = (shares.Length > 1 ? "up to " : "") + MetricFormatter.Percent(shares.Max()),
         };
 
     public static Prose Say(FindingText text) => SymptomFindings.SayShare(text, Predicate);

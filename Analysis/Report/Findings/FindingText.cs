@@ -50,7 +50,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     /// <summary>The phrase that names a finding's condition and stratum.</summary>
     public static string Where(ScenarioResult result, FindingScope scope) =>
-        Digits.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result) + result.RareCause switch
+        MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)
+            + result.RareCause switch
         {
             null => "",
             var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",

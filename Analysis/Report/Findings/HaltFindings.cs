@@ -93,7 +93,7 @@ internal static class HaltFindings
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         from same in sample.Runs.SelectMany(RunStalls.Outages)
-            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stage: not Progression.Collection })
+            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
             .GroupBy(one => (one.IsOpen, one.Stage)).OrderBy(same => same.Key)
         select OfStalls(sample, same, NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : ""));
 
@@ -111,7 +111,7 @@ internal static class HaltFindings
         };
     }
 
-    public static Prose SayOutages(FindingText text) => Digits.Capitalized(Prose.Join("; ",
+    public static Prose SayOutages(FindingText text) => MetricFormatter.Capitalized(Prose.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause)
         let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text).Count() > 1
         let longest = Figure.Largest(layer.Select(one => one.Size!))

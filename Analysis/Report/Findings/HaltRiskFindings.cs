@@ -20,7 +20,7 @@ internal static class HaltRiskFindings
             Detail = "The halt risk of " + Joined(result.HaltRisk!.Arms.Where(other =>
                     (other.Condition, other.DirectBecause) == (arm.Condition, arm.DirectBecause))
                     .Select(other => other.Set), "and")
-                + $"{Digits.Under(arm.Condition, result)} is from direct runs: critical chunks do not cover "
+                + $"{MetricFormatter.Under(arm.Condition, result)} is from direct runs: critical chunks do not cover "
                 + $"{arm.DirectBecause}.",
         };
 
@@ -36,7 +36,7 @@ internal static class HaltRiskFindings
         select new Occurrence(ScopeOf(result, arm),
             new FindingEvidence(halts.Events, halts.Total) { Value = risk.Value })
         {
-            Detail = $"The estimated halt risk of {arm.Set}{Digits.Under(arm.Condition, result)} is "
+            Detail = $"The estimated halt risk of {arm.Set}{MetricFormatter.Under(arm.Condition, result)} is "
                 + Say($"{Notation.Risk.Text(risk.Value)}, but {halts.Events} of {Count(halts.Total, "run")} ")
                 + "halted; remove 'halt-risk' to decide by the runs.",
         };

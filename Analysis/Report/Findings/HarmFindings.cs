@@ -56,7 +56,7 @@ internal static class HarmFindings
             {
                 ({ } error, _) => Say($"the run ends {error} {side}, {reason}"),
                 (_, false) => $"epochs may end {side}; longer runs would tell",
-                _ => Say($"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
+                _ => Say($"at this rate, epochs end {MetricFormatter.Percent(Math.Abs(mean))} {side}: "
                     + $"{Figure.Duration(Math.Abs(mean) * WeekSeconds)} in a week"),
             },
         };

@@ -21,7 +21,7 @@ internal static class LateFindings
     }
 
     /// <summary>Says that something happened only after the counted period.</summary>
-    public static string Label(string what) => $"After the counted period, {Digits.InLowerCase(what)}";
+    public static string Label(string what) => $"After the counted period, {MetricFormatter.InLowerCase(what)}";
 
     /// <summary>The metric that counts a finding within the window; null if the answer counts whole runs.</summary>
     private static string? MetricOf(ScenarioResult result, string code)

@@ -17,7 +17,7 @@ internal static class LossFindings
     }
 
     public static Prose Say(FindingText text) =>
-        text.InRuns($"{Digits.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
+        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
 
     /// <summary>Whether the count of losses includes a finding. Only older records have their drops alone.</summary>
     public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>

@@ -32,7 +32,7 @@ internal static class OperatorFindings
         (int runs, int ofRuns) = sets.Max(set => (set.Runs, set.OfRuns));
         string seen = (sets.Any(set => set.Runs < runs) ? "up to " : "")
             + Invariant($"{runs} of {Count(ofRuns, "run")}");
-        string draw = chances is [] or [0] or [1] ? $"{Digits.Capitalized(who)} is late in {seen}"
+        string draw = chances is [] or [0] or [1] ? $"{MetricFormatter.Capitalized(who)} is late in {seen}"
             : $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}";
         return (all.Length == 1 ? $"Operator {names} alone" : $"Each of the operators {names} alone")
             + $" can cost the quorum. {draw}"

@@ -34,7 +34,7 @@ internal static class OverloadFindings
         [
             .. from stage in text.All.Where(one => !one.IsTrendOnly)
                    .GroupBy(one => OverloadText.Clause([one.Overload!]))
-               select text.Of(stage).InRuns(Digits.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
+               select text.Of(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null),
         ];

@@ -79,7 +79,7 @@ internal static class ProblemFindings
         select one with
         {
             Detail = problem.Metric is null
-                ? Say($"{Digits.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}")
+                ? Say($"{MetricFormatter.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")
                 : $"The {MetricCatalogue.Named(problem.Metric).Called} exceeds capacity {FindingText.Runs(result, one)}"
                     + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")

@@ -9,7 +9,7 @@ internal static class ProblemLabels
 {
     public static Prose Of(ScenarioResult result, Diagnostic finding, Occurrence[] some)
     {
-        if (Sized(finding.Code, some) is { } sized) return Digits.Capitalized(sized);
+        if (Sized(finding.Code, some) is { } sized) return MetricFormatter.Capitalized(sized);
         string label = ByKind(finding.Code, some) is [{ Key: { } only }] ? only : finding.Rule.Label!;
         if (finding.Code is "crash-loop") label += CrashText.OnlyReason(some.SelectMany(one => one.Runs));
 
@@ -26,7 +26,7 @@ internal static class ProblemLabels
         Prose label = Of(result, finding, some);
         IEnumerable<string> listed = ProblemRows.Of(result, finding).SelectMany(row => NumbersIn(row.Label));
         if (!NumbersIn(label.Text).Except(listed).Any()) return label;
-        return Digits.Capitalized(finding.Code switch
+        return MetricFormatter.Capitalized(finding.Code switch
         {
             "outage" => $"{StalledStages(some)} stalled",
             "unsealed-transactions" => $"transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}",
@@ -80,7 +80,7 @@ internal static class ProblemLabels
     {
         if (all.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
         if (all.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
-            yield return $"{Digits.Capitalized(shared)}.";
+            yield return $"{MetricFormatter.Capitalized(shared)}.";
     }
 
     private static IEnumerable<string> Remedies(IGrouping<string?, Occurrence> same) =>
@@ -140,5 +140,5 @@ internal static class ProblemLabels
     /// <summary>The largest share. That of one run, or the pooled drift of one set, is exact.</summary>
     private static Prose Largest(Occurrence[] some) =>
         (some is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
-        + Digits.Percent(some.Max(one => Math.Abs(one.Evidence.Value!.Value)));
+        + MetricFormatter.Percent(some.Max(one => Math.Abs(one.Evidence.Value!.Value)));
 }

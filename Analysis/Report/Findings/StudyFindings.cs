@@ -125,11 +125,11 @@ internal static class StudyFindings
         EndlessWaits? never = KeyMetricText.RunsOf(result, limit.Set, limit.Condition)
             .Select(run => Comparison.EndlessQuantiles.InRun(run, limit.Metric)).MaxBy(waits => waits?.Share);
         Prose worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
-            : "worst: " + new Digits(limit.Quantity, [limit.Worst]).Text(
+            : "worst: " + new MetricFormatter(limit.Quantity, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1)
                 { Censoring = limit.WorstCensoring, Never = never });
         return $"{limit.Set} breaks {limit.InPercent} in {runs}"
-            + $"{Digits.Under(limit.Condition, result)} ({worst}), "
+            + $"{MetricFormatter.Under(limit.Condition, result)} ({worst}), "
             + $"although its {(MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median")} meets it.";
     }
 }

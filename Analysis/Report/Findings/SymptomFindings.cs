@@ -27,10 +27,11 @@ internal static class SymptomFindings
     public static Prose SayShare(FindingText text, string predicate) =>
         text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
             ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
-            + Say($"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions {predicate}"));
+            + Say($"{MetricFormatter.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
+            + $"{predicate}"));
 
     public static Prose SayCrashLoops(FindingText text) =>
-        text.InRuns(Digits.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
+        text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
         from sample in result.Samples
@@ -40,7 +41,7 @@ internal static class SymptomFindings
 
     public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
     {
-        ILookup<RunKey, Obstacle?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
+        ILookup<RunKey, Blocker?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
         bool hasCause = !symptom.IsConsequence && symptom.Each.Any(one => one.Cause is not null);
         Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
         {
@@ -57,7 +58,7 @@ internal static class SymptomFindings
             : upTo + Count(symptom.Each.Max(one => one.Nodes.Count), "node");
         return symptom.Kind switch
         {
-            SymptomKind.UnsealedTransactions => With(null, largest, upTo + Digits.Percent(largest)),
+            SymptomKind.UnsealedTransactions => With(null, largest, upTo + MetricFormatter.Percent(largest)),
             SymptomKind.CrashLoop =>
                 With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
             SymptomKind.StuckNodes => With(nodes, null, who),

@@ -61,7 +61,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
             IEnumerable<ChartRow> rows =
                 own.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
-            return new Intervals(values.Called, $"{Digits.Capitalized(values.Called)}: {values.Summary}",
+            return new Intervals(values.Called, $"{MetricFormatter.Capitalized(values.Called)}: {values.Summary}",
                 [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
                 [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
         }
@@ -141,5 +141,5 @@ internal sealed class ArmOverview(ScenarioResult result)
     private Intervals? Differences() => DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices));
 
     private Intervals? Price() => DifferenceChart.Of(result, "Price",
-        result.Subject is AnswerSubject.Price ? [.. Prices, .. PriceText.Latencies] : Prices);
+        result.Subject is AnswerSubject.Price ? [.. Prices, .. UpgradeImpactText.Latencies] : Prices);
 }

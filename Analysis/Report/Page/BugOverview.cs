@@ -27,7 +27,7 @@ internal sealed class BugOverview(ScenarioResult result)
             arm.RunsWithWrongSeal.Events > 0 ? Invariant($"{arm.RunsWithWrongSeal.Events} incorrect") : null,
         ]).OfType<string>());
         return new HeatCell((double)(runs - harmed) / runs, Invariant($"{harmed} of {runs}"), harms,
-            Invariant($"{Name(set)}, {Digits.Heading(condition)}: {arm.RunsHalted.Events} of ")
+            Invariant($"{Name(set)}, {MetricFormatter.Heading(condition)}: {arm.RunsHalted.Events} of ")
             + $"{Strings.Count(runs, "run")} halted, and "
                 + Invariant($"{arm.RunsWithWrongSeal.Events} sealed an incorrect result."));
     }

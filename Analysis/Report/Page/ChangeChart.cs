@@ -25,7 +25,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
                where steps.Length > 0
                let facets = FacetsOf(result, sets)
                where facets.Length > 0
-               select new ChangeCondition(Digits.Heading(sets.Key), steps, facets),
+               select new ChangeCondition(MetricFormatter.Heading(sets.Key), steps, facets),
         ];
         string axis = result.TimeCompression is null ? "simulated time (s)" : "simulated time (s), compressed";
         return conditions is [] ? null : new ChangeChart(conditions) { Axis = axis };

@@ -75,7 +75,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         {
             Contrast = contrast,
             Change = contrast.Verdict is Claim.Identical ? "="
-                : new Digits(contrast).Cell(contrast.Difference, isSigned: true).Text,
+                : new MetricFormatter(contrast).Cell(contrast.Difference, isSigned: true).Text,
             Tone = ContrastText.ToneOf(contrast.Verdict),
         };
     }
@@ -97,7 +97,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
 
     private static string Text(MetricEstimate one) => DigitsOf(one).Cell(one.Estimate).Text;
 
-    private static Digits DigitsOf(MetricEstimate one) => new(one.Metric, [one.Estimate?.Value]);
+    private static MetricFormatter DigitsOf(MetricEstimate one) => new(one.Metric, [one.Estimate?.Value]);
 
     private string? Where(MetricEstimate one) =>
         result.Conditions.Count == 1 ? null

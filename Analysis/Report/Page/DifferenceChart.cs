@@ -24,7 +24,7 @@ internal static class DifferenceChart
             .Select(one => result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, one) : one)];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
             yield break;
-        Digits names = new(result.Labelled(all[0].Metric), []);
+        MetricFormatter names = new(result.Labelled(all[0].Metric), []);
         MetricMarks values = new(result, null, metric);
         string axis = names.DifferenceAxis + PeriodText.Over(result, metric)
             + (sample.Statistic is Statistic.Median ? ": median" : ": mean")
@@ -54,11 +54,13 @@ internal static class DifferenceChart
     }
 
     /// <param name="own">The row of the set's own value.</param>
-    private static ChartRow RowOf(ScenarioResult result, ChartRow own, Contrast change, Digits names)
+    private static ChartRow RowOf(ScenarioResult result, ChartRow own, Contrast change, MetricFormatter names)
     {
-        Figure figure = names.IsOfWindow ? ArmTable.FigureOf(change) : new Digits(change).Of(change.Difference!, true);
+        Figure figure =
+            names.IsOfWindow ? ArmTable.FigureOf(change) : new MetricFormatter(change).Of(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
-        string story = $"{own.Label} minus {Series.LabelOf(result, change.Reference)}{Digits.Under(change, result)}, "
+        string story =
+            $"{own.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
             + $"{names.Label}: {figure.Wide.Text}; {verdict}.";
         Mark mark = Mark.Of(own.Marks[0].Series, change.Difference!, names.Scale, story) with
         {

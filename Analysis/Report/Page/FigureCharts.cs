@@ -37,7 +37,7 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The metrics of an upgrade study's Answer.</summary>
     private IEnumerable<string> OfStudy => result.Subject switch
     {
-        AnswerSubject.Price => PriceText.Metrics(result),
+        AnswerSubject.Price => UpgradeImpactText.Metrics(result),
         AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
             .Except([WindowMetrics.Diverged.Name]),
         _ => result.Decides,

@@ -34,14 +34,15 @@ internal static class HaltRiskOverview
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
-        (string called, Digits amounts) = (isRisk ? "halt risk" : "downtime", new Digits(points[0].Metric.Name, []));
+        (string called, MetricFormatter amounts) =
+            (isRisk ? "halt risk" : "downtime", new MetricFormatter(points[0].Metric.Name, []));
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
-        return new Curves($"{Digits.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
+        return new Curves($"{MetricFormatter.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
                 .. points.GroupBy(point => point.Arm.Condition).Select(there =>
-                    new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,
+                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(there.Key) : "", amounts.Axis,
                         [.. there.GroupBy(point => point.Share)
                             .Select(level =>
                                 new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),

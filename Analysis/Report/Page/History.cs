@@ -16,7 +16,7 @@ public sealed record MetricHistory(
 {
     public static MetricHistory Of(
         string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryNight> nights) =>
-        new($"{scenario}: {metric.Called}", new Digits(metric.Name, []).Axis, CentreOf(metric), sets, nights);
+        new($"{scenario}: {metric.Called}", new MetricFormatter(metric.Name, []).Axis, CentreOf(metric), sets, nights);
 
     /// <summary>The statistic to plot. Failure counts use the mean, since their median is usually 0.</summary>
     internal static string CentreOf(MetricDefinition metric) =>
@@ -50,13 +50,13 @@ public sealed record HistoryMark(
             ? runs.Count == 1 ? "1 new seed"
                 : FormattableString.Invariant($"{runs.Count} new seeds, range {Text(least)} to {Text(most)}")
             : "the file's seeds");
-        double scale = new Digits(metric.Name, []).Scale;
+        double scale = new MetricFormatter(metric.Name, []).Scale;
         return new HistoryMark(set, centre.Value * scale,
             ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)], centre.Bound is not Bound.None,
             findings.Length > 0, findings.Length > 0 ? $"{story}; {findings}" : story);
 
         string Text(Bounded value) =>
-            Bounded.Sign(value.Bound) + new Digits(metric.Name, [value.Value]).Text(value.Value).Text;
+            Bounded.Sign(value.Bound) + new MetricFormatter(metric.Name, [value.Value]).Text(value.Value).Text;
     }
 }
 

@@ -15,7 +15,8 @@ internal sealed record LagChart(IReadOnlyList<LagCondition> Conditions) : Panel
             .. from runs in result.Samples.Where(sample => sample.Runs.Any(HasLags))
                    .Where(sample => !result.IsCancelled(sample.Scope.Set!, sample.Scope.Condition ?? ""))
                    .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun)
-               select new LagCondition(Digits.Heading(runs.Key), [.. StepsOf(runs)], [.. runs.Select(LagCurve.Of)]),
+               select new LagCondition(MetricFormatter.Heading(runs.Key), [.. StepsOf(runs)],
+                   [.. runs.Select(LagCurve.Of)]),
         ];
         return conditions is [] ? null : new LagChart(conditions);
     }

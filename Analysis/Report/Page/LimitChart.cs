@@ -25,7 +25,7 @@ internal static class LimitChart
         {
             (string Set, LimitedValue[] Values)[] rows =
                 [.. sets.Select(set => (set, ValuesOf(result, judged, limit, set)))];
-            Digits amounts = new(limit.Quantity,
+            MetricFormatter amounts = new(limit.Quantity,
                 rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
             return new Facet("", Named(limit, amounts.Axis),
             [
@@ -41,7 +41,7 @@ internal static class LimitChart
             };
 
             Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.World, one.Estimate, amounts.Scale,
-                $"{set}{Digits.Under(one.Condition, result)}, {Named(limit, amounts.Label)}: "
+                $"{set}{MetricFormatter.Under(one.Condition, result)}, {Named(limit, amounts.Label)}: "
                 + $"{SetOverview.WithInterval(amounts, one.Estimate, isSigned: false)}.") with
             {
                 Set = set,
@@ -63,11 +63,11 @@ internal static class LimitChart
         if (worst is null) return null;
         RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set == set)
             .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
-        Digits amounts = new(limit.Quantity, [worst.Estimate.Value]);
+        MetricFormatter amounts = new(limit.Quantity, [worst.Estimate.Value]);
         return new KeyNumber(
             Named(limit, amounts.Label), result.Sets.Count > 1 ? set : null,
             amounts.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
-                + (result.Conditions.Count > 1 ? $"; worst: {Digits.Heading(worst.Condition)}" : ""))
+                + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
         {
             Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
                 : rare is null ? "within limit"

@@ -35,9 +35,9 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
     public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(Occurs);
 
-    public bool IsWeighted => Digits.IsWeighted(result, metric);
+    public bool IsWeighted => MetricFormatter.IsWeighted(result, metric);
 
-    private Digits Names => field ??= new(result.Labelled(metric), []);
+    private MetricFormatter Names => field ??= new(result.Labelled(metric), []);
 
     private bool IsAbsolute => Names.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
 
@@ -116,7 +116,8 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         Figure figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
         if (figure.Never is not null) return row with { Text = figure.Cell.Text };
         string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
-        string story = $"{SweepLabels.Of(result, set)?.Whole ?? label}{Digits.Under(condition, result)}, {Called}: "
+        string story =
+            $"{SweepLabels.Of(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Called}: "
             + text + (figure.Interval() is { } interval ? $" ({interval.Text})." : ".");
         Mark mark = Mark.Of(series, estimate with { Low = figure.Low, High = figure.High }, Scale, story) with
         {
@@ -140,7 +141,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     /// <summary>The axis of a panel of one condition. If that is undisturbed, it names no period.</summary>
     public string AxisUnder(string condition) => PeriodMetrics.Find(metric) is { } part && !IsDisturbed(condition)
-        ? new Digits(part.Latency.Name, []).Axis
+        ? new MetricFormatter(part.Latency.Name, []).Axis
         : Axis;
 
     /// <summary>An undisturbed condition has no recovery, and only one latency, which "after" stands for.</summary>
@@ -160,7 +161,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
     private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? Figure.Of(metric, estimate)
-        : new Digits(metric, [estimate.Value], step).Of(estimate);
+        : new MetricFormatter(metric, [estimate.Value], step).Of(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {

@@ -11,7 +11,7 @@ public sealed record KeyNumber(string Label, string Value, string Note)
 {
     /// <summary>A number whose label has two parts, such as a metric and a set.</summary>
     internal KeyNumber(string first, string? second, string value, string note, bool startsWithName = false)
-        : this((startsWithName ? first : Digits.Capitalized(first)) + (second is null ? "" : $": {second}"),
+        : this((startsWithName ? first : MetricFormatter.Capitalized(first)) + (second is null ? "" : $": {second}"),
             value, note) =>
         Parts = second is null ? [first] : [first, second];
 

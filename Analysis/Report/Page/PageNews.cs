@@ -67,17 +67,18 @@ public sealed record PageNews(string Answer, bool IsBad)
 
     /// <summary>A metric's previous and current value, in one line.</summary>
     public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
-        $"{NameOf(metric)}: {Digits.Alone(before, metric)} before, {Digits.Alone(tonight, metric)} now";
+        $"{NameOf(metric)}: {MetricFormatter.Alone(before, metric)} before, "
+        + $"{MetricFormatter.Alone(tonight, metric)} now";
 
     /// <summary>A metric's change, such as <c>5.21 to 6.71 s</c>.</summary>
     public static string Change(MetricDefinition metric, Estimate before, Estimate now)
     {
-        Digits amounts = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
+        MetricFormatter amounts = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
         return $"{amounts.Marked(before.Value, before.Bound, hasUnit: false)} to "
             + $"{amounts.Marked(now.Value, now.Bound)}";
     }
 
-    public static string NameOf(MetricDefinition metric) => new Digits(metric.Name, []).LabelInText;
+    public static string NameOf(MetricDefinition metric) => new MetricFormatter(metric.Name, []).LabelInText;
 
     private static string Plain(string text) => WebUtility.HtmlEncode(text);
 }
@@ -96,7 +97,7 @@ public sealed record TwoNights(
 
     internal string Centre => MetricHistory.CentreOf(Metric);
 
-    private Digits Amounts => new(Metric.Name, [.. Before, .. Tonight]);
+    private MetricFormatter Amounts => new(Metric.Name, [.. Before, .. Tonight]);
 
     private ChartRow Row(string label, int series, IReadOnlyList<double> runs, Bound bound)
     {

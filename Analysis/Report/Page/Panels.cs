@@ -99,7 +99,7 @@ public sealed record MapPlace(string Set, double? Share, string Met, string Rang
         return new MapPlace(set, cell.Probability?.Value, FormattableString.Invariant($"{cell.Met} of {cell.Runs}"),
             cell.Probability is { } share ? MapTable.RangeText(share) : "",
             cell.Median is { } median
-                ? Digits.Alone(median, metric)
+                ? MetricFormatter.Alone(median, metric)
                 : "not measured")
         { Halted = cell.Stopped };
     }
@@ -142,7 +142,7 @@ public sealed record MarginRow(
     public static MarginRow Of(JudgedMetric metric)
     {
         MetricDefinition of = metric.Metric;
-        Digits amounts = new(of.Name,
+        MetricFormatter amounts = new(of.Name,
             [Shown(metric.Baseline)?.Value, .. metric.Others.Select(other => Shown(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
         return new MarginRow(of.Name, metric.Others.Count == 0 ? amounts.Label : amounts.ComparedLabel,
@@ -285,8 +285,8 @@ public sealed record CostPlace(string Text, double? Value, string Cost, double S
     public IReadOnlyList<double>? Range { get; init; }
 
     internal static CostPlace Of(SetFigure? there, Estimate? cost, MetricDefinition metric, double most) => new(
-        Digits.Alone(there?.Estimate, metric), there?.Estimate?.Value,
-        cost is null ? "" : Digits.Alone(cost, metric, isSigned: true),
+        MetricFormatter.Alone(there?.Estimate, metric), there?.Estimate?.Value,
+        cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
         cost is null || most == 0 ? 0 : Math.Abs(cost.Value) / most, CostTable.MayBeChance(cost));
 }
 

@@ -20,7 +20,7 @@ internal sealed record Series(string Name, int Colour)
     public static Series OfBaseCase(string name) => new(name, -1);
 
     public static Series OfCondition(ScenarioResult result, string condition) =>
-        new(Digits.Heading(condition), -1 - SetOverview.IndexIn(result.Conditions, condition));
+        new(MetricFormatter.Heading(condition), -1 - SetOverview.IndexIn(result.Conditions, condition));
 
     /// <summary>Something that is neither a set nor a condition, such as a curve through several sets.</summary>
     public static Series OfOther(ScenarioResult result, string name, int index) =>

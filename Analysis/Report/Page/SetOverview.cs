@@ -115,9 +115,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
             if (result.Find(metric, set) is not { Estimate: not null } own) continue;
             Contrast? contrast = own.VersusBaseline;
-            Digits amounts = contrast is null ? new Digits(metric, [own.Estimate.Value]) : new Digits(contrast);
+            MetricFormatter amounts =
+                contrast is null ? new MetricFormatter(metric, [own.Estimate.Value]) : new MetricFormatter(contrast);
             string label = (contrast is null ? amounts.Label : amounts.ComparedLabel)
-                + PeriodText.Over(result, metric, BaseCase) + Digits.Under(BaseCase, result);
+                + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Of(result, set)?.Whole);
             yield return contrast is null
                 ? new KeyNumber(label, name, amounts.Cell(own.Estimate).Text, Uncertainty(own, amounts)) { Set = set }
@@ -136,7 +137,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
     /// it differs from the difference of the two values.
     /// </summary>
-    private static string Versus(Contrast contrast, Digits amounts) =>
+    private static string Versus(Contrast contrast, MetricFormatter amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
@@ -168,7 +169,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             "Finality latency"
             + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
-            + (result.Sets.Count > 1 ? Digits.Under(condition, result) : "")
+            + (result.Sets.Count > 1 ? MetricFormatter.Under(condition, result) : "")
             + (only is null && curves.Length < result.Sets.Count ? Invariant($" of {curves.Length} of the sets") : "")
             + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
 
@@ -242,7 +243,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         ? there.Groups[at]
         : null;
 
-    private static string Uncertainty(MetricEstimate one, Digits amounts) =>
+    private static string Uncertainty(MetricEstimate one, MetricFormatter amounts) =>
         one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
         : one.Estimate!.Never is not null ? BoundText.Endless
         : one.Estimate.Censoring is not Bound.None ? "censored: runs halted or ended first"
@@ -250,7 +251,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             + (amounts.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (one.SkewedMean is { } mean ? $" · mean {amounts.Text(mean)}" : "");
 
-    internal static string WithInterval(Digits amounts, IntervalEstimate estimate, bool isSigned) =>
+    internal static string WithInterval(MetricFormatter amounts, IntervalEstimate estimate, bool isSigned) =>
         amounts.Cell(estimate, isSigned).Text
             + (amounts.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 

@@ -59,7 +59,7 @@ public sealed record Sliders : Panel
 
         Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
             : Overview.From(sets.LatencyOf(own[0])).WithCards(result,
-                sets.Cards(own[0]).Select(one => one with { Label = Digits.Capitalized(one.Parts![0]) }));
+                sets.Cards(own[0]).Select(one => one with { Label = MetricFormatter.Capitalized(one.Parts![0]) }));
     }
 }
 

@@ -39,11 +39,12 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         {
             string typically = Array.Exists(changes, one => one.IsOfMostRuns) ? " typically" : "";
             return $"Vs {changes[0].Reference}, {name}{typically} "
-                + $"{string.Join(", but ", changes.Select(one => Effect(one).Text + Digits.Under(one, result)))}.";
+                + string.Join(", but ", changes.Select(one => Effect(one).Text + MetricFormatter.Under(one, result)))
+                + ".";
         }
 
         Contrast first = shown[0];
-        string metric = result.Labelled(first.Metric).Called + Digits.Under(first, result);
+        string metric = result.Labelled(first.Metric).Called + MetricFormatter.Under(first, result);
         return first switch
         {
             { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",

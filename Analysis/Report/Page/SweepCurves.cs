@@ -35,7 +35,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     private Curves Of(MetricMarks metric)
     {
-        string factor = Digits.InLowerCase(arms[0].Factors[0].Label), called = Digits.Capitalized(metric.Called);
+        string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
+        string called = MetricFormatter.Capitalized(metric.Called);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
         var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
             .Take(result.Arms is [] ? MostPanels : panels.Length)).ToArray();

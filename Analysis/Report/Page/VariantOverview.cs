@@ -10,7 +10,7 @@ internal static class VariantOverview
     {
         if (SensitivityStatement.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
-        Digits amounts = SensitivityStatement.AmountsOf(answer);
+        MetricFormatter amounts = SensitivityStatement.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
@@ -43,7 +43,8 @@ internal static class VariantOverview
     public static Overview Of(ScenarioResult result, RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
-        Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
+        MetricFormatter amounts =
+            new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Counted.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {amounts.Summary} (lost cases first)",
@@ -56,12 +57,12 @@ internal static class VariantOverview
         IEnumerable<string> Lost(RobustnessCase one) =>
             one.Losses.Select(loss => loss.Set).Intersect(robustness.Tested);
 
-        ChartRow Row(RobustnessCase one) => new(Digits.Heading(one.Name), "",
+        ChartRow Row(RobustnessCase one) => new(MetricFormatter.Heading(one.Name), "",
         [
             .. from estimate in Shown(one)
                where estimate.Estimate is not null
                select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, amounts.Scale,
-                   $"{estimate.Set}, {Digits.Heading(one.Name)}: "
+                   $"{estimate.Set}, {MetricFormatter.Heading(one.Name)}: "
                    + $"{SetOverview.WithInterval(amounts, estimate.Estimate!, isSigned: false)}."),
         ])
         { Badge = Standing(one).Text, Tone = Standing(one).Tone };

@@ -46,7 +46,7 @@ internal static class ContrastText
 
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
     public static Prose Values(Contrast contrast) =>
-        contrast.Compared is ({ } set, { } reference) && new Digits(contrast) is var amounts
+        contrast.Compared is ({ } set, { } reference) && new MetricFormatter(contrast) is var amounts
             ? Say($"{Figure.Of(set, amounts.Notation)} vs {Figure.Of(reference, amounts.Notation)}")
                 + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
@@ -54,7 +54,7 @@ internal static class ContrastText
     /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
     public static Prose Gap(Contrast contrast)
     {
-        Digits amounts = new(contrast);
+        MetricFormatter amounts = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
         Prose? interval = amounts.Interval(difference);
         return difference.Censoring is Bound.InPart || contrast.IsEndless ? "censored"
@@ -87,13 +87,14 @@ internal static class ContrastText
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
-            return (Label, $"{Digits.Capitalized(Missed.Text(seeds))}.{means}");
+            return (Label, $"{MetricFormatter.Capitalized(Missed.Text(seeds))}.{means}");
         return (Label, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
             + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
 
     private static Prose UpperBound(int some, int pairs) =>
-        $"(95% upper bound: {Digits.Percent(Beta.InvCDF(some + 1, pairs - some, Estimate.Confidence))} of runs)";
+        $"(95% upper bound: {MetricFormatter.Percent(Beta.InvCDF(some + 1, pairs - some, Estimate.Confidence))} "
+        + "of runs)";
 
     /// <summary>The typical paired difference. If that is 0, returns the mean difference.</summary>
     private static double ValueOf(Contrast contrast) =>
@@ -109,13 +110,15 @@ internal static class ContrastText
         double value = ValueOf(contrast);
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         Bound censoring = contrast.Difference?.Censoring ?? Bound.None;
-        Prose step = new Digits(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value).Step(value);
+        Prose step = new MetricFormatter(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value)
+            .Step(value);
         if (censoring is Bound.InPart) return $"{step} until the halts";
         if (censoring is Bound.AtLeast or Bound.AtMost)
             return $"{(censoring is Bound.AtLeast == value > 0 ? "at least" : "at most")} {step}";
         bool hasShare = metric is { Criterion.Good: not Good.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
-        return hasShare ? Say($"{step} ({Digits.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})") : step;
+        return hasShare ? Say($"{step} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
+            : step;
     }
 
     private static Claim Shown(Contrast contrast) => Shown(contrast.Verdict, contrast.AreTwins);

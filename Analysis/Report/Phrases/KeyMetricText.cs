@@ -33,7 +33,7 @@ internal static class KeyMetricText
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
         Prose? drift = pooled is { } mean && IsTypical(mean, runs)
-            ? Say($"{Digits.Percent(Math.Abs(mean))} {side} (mean)")
+            ? Say($"{MetricFormatter.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
             return (drift is null ? "" : Say($"{drift}, ")) + Invariant($"halts in {halted} of {runs.Length}");

@@ -52,8 +52,8 @@ internal static partial class PeriodText
     {
         condition ??= result.Conditions[0];
         return result.Divergence is { } rates && CountsDivergedNodes(metric)
-            ? Over(rates, [PrintedRates.ArmOf(result, set, condition)]) + Digits.Under(condition, result)
-            : Digits.Under(condition, result, metric);
+            ? Over(rates, [PrintedRates.ArmOf(result, set, condition)]) + MetricFormatter.Under(condition, result)
+            : MetricFormatter.Under(condition, result, metric);
     }
 
     /// <summary>The period behind some arms' diverged nodes; empty unless a longer one would give more.</summary>
@@ -77,7 +77,8 @@ internal static partial class PeriodText
     public static IEnumerable<Prose> Notes(
         ScenarioResult result, IEnumerable<string> metrics, string? condition = null) =>
         metrics.SelectMany(metric => Of(result, metric, condition)).Distinct().Select(one =>
-            Say($"Whole-run latencies{Digits.Under(one.Condition, result)} cover {Length([one])}, with a fault from "
+            Say($"Whole-run latencies{MetricFormatter.Under(one.Condition, result)} cover "
+                + $"{Length([one])}, with a fault from "
             + $"{Notation.Seconds.Range(one.FromSeconds, one.UntilSeconds)}; longer runs would dilute it."));
 
     private static bool CountsDivergedNodes(string metric) => ExposureMetrics.IsCount(metric)

@@ -82,7 +82,8 @@ internal static class SymptomText
             SymptomKind.EpochFallback => "the network entered epoch fallback mode (EFM)",
             SymptomKind.UnverifiedSeals => "blocks were sealed without verification",
             SymptomKind.UnsealedTransactions =>
-                Say($"{upTo}{Digits.Percent(size.Value)} of transactions {UnsealedText.Predicate(symptom.Runs)}"),
+                Say($"{upTo}{MetricFormatter.Percent(size.Value)} of transactions "
+                    + $"{UnsealedText.Predicate(symptom.Runs)}"),
             SymptomKind.Overload => OverloadText.Clause(symptom.Runs.SelectMany(run => run.Health!.Overloads)),
             SymptomKind.CrashLoop => CrashText.Clause(symptom.Runs),
             SymptomKind.CalledOff => "the upgrade was called off",
@@ -103,7 +104,7 @@ internal static class SymptomText
     /// <summary>A clause with its runs and condition: <c>sealing halted in 3 of 4 runs under outage</c>.</summary>
     public static Prose InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)
         + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")
-        + Digits.Under(one.Scope.Condition ?? result.Conditions[0], result);
+        + MetricFormatter.Under(one.Scope.Condition ?? result.Conditions[0], result);
 
     /// <summary>The metric <c>halted</c> also counts a short stall during which the window closes.</summary>
     private static string WithoutSymptoms(IReadOnlyList<Measurement> runs)
@@ -114,8 +115,8 @@ internal static class SymptomText
 
     private static string Halted(SharedSymptom all) => all.Each.Select(one => one.Halted).Distinct().ToArray() switch
     {
-        [Progression.Finalization] => "finalization",
-        [Progression.Sealing] => "sealing",
+        [StalledStage.Finalization] => "finalization",
+        [StalledStage.Sealing] => "sealing",
         _ => "finalization or sealing",
     };
 }

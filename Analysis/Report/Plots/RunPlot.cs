@@ -144,7 +144,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     private void Chart(PlotCanvas canvas, double top, double bottom)
     {
         const double Right = Width - Edge - 170;
-        RunCourse course = Played.Course!;
+        RecordedTimeline course = Played.Course!;
         double seconds = Math.Max(0.001, Played.End.TotalSeconds), most = Math.Max(4, course.Finalized.Last);
         double real = seconds * (Played.Clock?.Factor ?? 1);
         (string unit, double size) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", 1) : ("h", 3600);

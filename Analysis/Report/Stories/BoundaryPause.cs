@@ -4,7 +4,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Tells which nodes switch images during a planned pause at a version boundary.</summary>
-internal sealed class BoundaryPause(RunSpec spec, RunCourse log, Disruption pause)
+internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline log, Disruption pause)
 {
     /// <summary>The verification nodes for which execution nodes wait; none without a drain.</summary>
     public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(one => one.Node)] : [];
@@ -36,7 +36,7 @@ internal sealed class BoundaryPause(RunSpec spec, RunCourse log, Disruption paus
     private SimTime? FirstSwitch(Role role) => Switches(role).Min(one => (SimTime?)one.At);
 
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
-    private IEnumerable<Landmark> Switches(Role role) =>
+    private IEnumerable<TimelineEvent> Switches(Role role) =>
         from start in log.Events
         where start.Kind is LandmarkKind.Runs && spec.Nodes[start.Node].Role == role
         group start by start.Node into starts

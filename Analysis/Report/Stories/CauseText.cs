@@ -10,11 +10,11 @@ internal static class CauseText
 
     /// <summary>The end of a sentence about the effect: <c>, because verifiers refused chunk 0 of block 9</c>.
     /// </summary>
-    public static string Because(Obstacle obstacle) =>
+    public static string Because(Blocker obstacle) =>
         obstacle.Row() is { Reason: { } reason } ? $", because {reason}" : $": {Name(obstacle.Cause)}";
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
-    public static string Nodes(Obstacle obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "
+    public static string Nodes(Blocker obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "
         + StoryWords.Sentence(When(obstacle) + string.Join("; ",
             from node in obstacle.Nodes
             group node.Name by (node.How, Image: DependsOnImage(node.How) ? node.Image : null) into same
@@ -22,44 +22,45 @@ internal static class CauseText
                 Predicate(same.Key.How) + (same.Key.Image is { } image ? $" (image {image})" : ""))));
 
     /// <summary>Leaders fail one after the other, so their states are not those at the stall's start.</summary>
-    private static string When(Obstacle obstacle) =>
+    private static string When(Blocker obstacle) =>
         obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
 
-    private static bool DependsOnImage(Involvement how) => how is Involvement.Outdated or Involvement.CrashedOnChunk
-        or Involvement.CannotDecode or Involvement.RejectsProposals or Involvement.RefusedChunk or Involvement.Result
-        or Involvement.OtherResult or Involvement.OwnResult;
+    private static bool DependsOnImage(NodeStallState how) =>
+        how is NodeStallState.Outdated or NodeStallState.CrashedOnChunk
+            or NodeStallState.CannotDecode or NodeStallState.RejectsProposals or NodeStallState.RefusedChunk
+            or NodeStallState.Result or NodeStallState.OtherResult or NodeStallState.OwnResult;
 
-    private static string Predicate(Involvement how) => how switch
+    private static string Predicate(NodeStallState how) => how switch
     {
-        Involvement.Offline => "are offline",
-        Involvement.StoppedByOperator => "are stopped by operators",
-        Involvement.Outdated => "lack the required version",
-        Involvement.Paused => "are paused",
-        Involvement.CutOff => "are cut off",
-        Involvement.Ejected => "are ejected",
-        Involvement.CatchingUp => "have not caught up with the main chain",
-        Involvement.BehindCluster => "have not caught up with the cluster",
-        Involvement.CrashedOnChunk => "crash on a chunk",
-        Involvement.SealPoolFull => "have exited with too many candidate seals",
-        Involvement.SawFork => "have exited on conflicting seals",
-        Involvement.NoBeaconKey => "have no beacon key",
-        Involvement.DropsApprovals => "have dropped approvals",
-        Involvement.CannotDecode => "cannot decode the message format",
-        Involvement.RejectsProposals => "reject proposals",
-        Involvement.WithholdsVotes => "withhold votes",
-        Involvement.RefusedChunk => "report a chunk fault",
-        Involvement.Diverged => "have exited with a diverged state",
-        Involvement.Result => "have one result",
-        Involvement.OtherResult => "have a different result",
-        Involvement.OwnResult => "have a result that no other node has",
-        Involvement.Departed => "are no longer in the identity table",
-        Involvement.LoadingState => "are loading the execution state",
-        Involvement.AwaitsCollection => "wait for a collection",
-        Involvement.NoFreeWorker => "have no free chunk worker",
-        Involvement.AwaitsChunkData => "wait for the chunk data",
-        Involvement.VerifiesChunk => "are still verifying",
-        Involvement.WithholdsApproval => "withhold the approval until the previous result is trusted",
-        Involvement.LacksApprovals => "have to request them again after a restart or partition",
+        NodeStallState.Offline => "are offline",
+        NodeStallState.StoppedByOperator => "are stopped by operators",
+        NodeStallState.Outdated => "lack the required version",
+        NodeStallState.Paused => "are paused",
+        NodeStallState.CutOff => "are cut off",
+        NodeStallState.Ejected => "are ejected",
+        NodeStallState.CatchingUp => "have not caught up with the main chain",
+        NodeStallState.BehindCluster => "have not caught up with the cluster",
+        NodeStallState.CrashedOnChunk => "crash on a chunk",
+        NodeStallState.SealPoolFull => "have exited with too many candidate seals",
+        NodeStallState.SawFork => "have exited on conflicting seals",
+        NodeStallState.NoBeaconKey => "have no beacon key",
+        NodeStallState.DropsApprovals => "have dropped approvals",
+        NodeStallState.CannotDecode => "cannot decode the message format",
+        NodeStallState.RejectsProposals => "reject proposals",
+        NodeStallState.WithholdsVotes => "withhold votes",
+        NodeStallState.RefusedChunk => "report a chunk fault",
+        NodeStallState.Diverged => "have exited with a diverged state",
+        NodeStallState.Result => "have one result",
+        NodeStallState.OtherResult => "have a different result",
+        NodeStallState.OwnResult => "have a result that no other node has",
+        NodeStallState.Departed => "are no longer in the identity table",
+        NodeStallState.LoadingState => "are loading the execution state",
+        NodeStallState.AwaitsCollection => "wait for a collection",
+        NodeStallState.NoFreeWorker => "have no free chunk worker",
+        NodeStallState.AwaitsChunkData => "wait for the chunk data",
+        NodeStallState.VerifiesChunk => "are still verifying",
+        NodeStallState.WithholdsApproval => "withhold the approval until the previous result is trusted",
+        NodeStallState.LacksApprovals => "have to request them again after a restart or partition",
         _ => throw new ArgumentOutOfRangeException(nameof(how)),
     };
 }

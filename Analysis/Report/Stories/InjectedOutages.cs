@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class InjectedOutages
 {
     /// <summary>The stops with which they begin, in order.</summary>
-    public static Landmark[] Of(RunSpec spec, RunCourse log, NodeSet nodes, SimDuration lasting) =>
+    public static TimelineEvent[] Of(RunSpec spec, RecordedTimeline log, NodeSet nodes, SimDuration lasting) =>
     [
         .. log.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
             .SelectMany(own => Unexplained(own, lasting))
@@ -18,11 +18,11 @@ internal static class InjectedOutages
             .OrderBy(stop => stop.At),
     ];
 
-    private static IEnumerable<Landmark> Unexplained(IEnumerable<Landmark> ofNode, SimDuration lasting)
+    private static IEnumerable<TimelineEvent> Unexplained(IEnumerable<TimelineEvent> ofNode, SimDuration lasting)
     {
-        Landmark? stop = null;
+        TimelineEvent? stop = null;
         bool isExplained = false;
-        foreach (Landmark entry in ofNode)
+        foreach (TimelineEvent entry in ofNode)
         {
             isExplained |= EndsProcess(entry.Kind);
             if (entry.Kind is LandmarkKind.Stopped && !isExplained) stop = entry;

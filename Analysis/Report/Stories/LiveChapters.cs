@@ -7,10 +7,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The chapters of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChapters
 {
-    public static IEnumerable<Chapter> Of(RunSpec spec, RunCourse log, StoryWords words) =>
+    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline log, StoryWords words) =>
         from entry in log.Events
         where entry.Kind is LandmarkKind.ConfigSet
-        group entry by (Change: (int)entry.Block, RunCourse.ConfigOf(entry).Outcome) into same
+        group entry by (Change: (int)entry.Block, RecordedTimeline.ConfigOf(entry).Outcome) into same
         select Of(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
 
     /// <summary>What to say of cruise control in a run that is off schedule.</summary>
@@ -20,10 +20,11 @@ internal static class LiveChapters
         return spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled";
     }
 
-    private static Chapter Of(LiveChange change, ConfigOutcome outcome, Landmark[] entries, StoryWords words)
+    private static Chapter Of(LiveChange change, ConfigOutcome outcome, TimelineEvent[] entries, StoryWords words)
     {
         string values = LiveText.Of(
-            change.Values.IntersectBy(entries.Select(one => RunCourse.ConfigOf(one).Setting), value => value.Setting));
+            change.Values.IntersectBy(entries.Select(one => RecordedTimeline.ConfigOf(one).Setting),
+                value => value.Setting));
         string[] nodes = words.Names(entries.Select(one => one.Node));
         string clause = words.Clause(nodes, outcome switch
         {

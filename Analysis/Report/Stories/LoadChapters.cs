@@ -28,7 +28,8 @@ internal static class LoadChapters
     private static IEnumerable<Chapter> Of(Overload one)
     {
         string stage = OverloadText.Stage(one.Stage);
-        yield return new Chapter(one.During.From, ChapterKind.Cause, $"{Digits.Capitalized(stage)} falls behind "
+        yield return new Chapter(one.During.From, ChapterKind.Cause,
+            $"{MetricFormatter.Capitalized(stage)} falls behind "
             + $"({OverloadText.Rates(one)}){CauseText.Because(one.Obstacle)}.{OverloadText.Workers(one)}");
         if (one.During.Until is not { } until) yield break;
         yield return new Chapter(until, ChapterKind.Outcome,

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
 /// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
-internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
+internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
 {
     /// <summary>The full story tells a rollout with more waves by role.</summary>
     private const int MostWaves = 3;
@@ -37,7 +37,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     ];
 
     /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
-    private EventSeries? SeriesOf(Landmark decision) => decision.Kind switch
+    private EventSeries? SeriesOf(TimelineEvent decision) => decision.Kind switch
     {
         _ when OpensIncident(decision) => new EventSeries("responses of operators"),
         LandmarkKind.IncidentNoticed => null,
@@ -55,7 +55,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         _ => EventSeries.Unique,
     };
 
-    private static string? Decision(Landmark entry) => entry.Kind switch
+    private static string? Decision(TimelineEvent entry) => entry.Kind switch
     {
         LandmarkKind.IncidentNoticed => "An alert reaches the operators.",
         LandmarkKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Of((IncidentCause)entry.Value)}.",
@@ -102,9 +102,9 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         _ => null,
     };
 
-    private Chapter Of((Landmark Entry, Step Step)[] same)
+    private Chapter Of((TimelineEvent Entry, Step Step)[] same)
     {
-        (Landmark first, Step step) = same[0];
+        (TimelineEvent first, Step step) = same[0];
         string[] nodes = words.Names(same.Select(one => one.Entry.Node));
         SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
         string where = step.Block is not { } block ? ""
@@ -134,14 +134,14 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
             StoryWords.Sentence(step.Lead + words.Clause(nodes, predicate, naming) + where + end);
     }
 
-    private IEnumerable<(Landmark Entry, Step Step)> Steps(bool byWave)
+    private IEnumerable<(TimelineEvent Entry, Step Step)> Steps(bool byWave)
     {
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
             log.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node, one => one.At);
         int decisive = Math.Max(1, Responses.Length);
-        foreach (Landmark entry in log.Events)
+        foreach (TimelineEvent entry in log.Events)
         {
             (int node, int value) = (entry.Node, unchecked((int)entry.Value));
             if (OpensIncident(entry)) incident++;
@@ -176,16 +176,16 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         }
     }
 
-    private bool OpensIncident(Landmark entry) =>
+    private bool OpensIncident(TimelineEvent entry) =>
         (entry.Kind, spec.Upgrade?.Runbook) is (LandmarkKind.Diagnosed, _) or (LandmarkKind.IncidentNoticed, null);
 
     /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
-    private bool BeginsOutage(Landmark stop, IEnumerable<SimTime> starts) =>
+    private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
         starts.FirstOrDefault(at => at >= stop.At, log.EndedAt) is var back && back - stop.At >= EndedOutages.Shortest
         && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
             is true;
 
-    private Step? Failure(Landmark entry) => entry.Kind switch
+    private Step? Failure(TimelineEvent entry) => entry.Kind switch
     {
         LandmarkKind.StoppedAtBoundary =>
             new Step(ChapterKind.Progress, "stop for a version boundary", entry.Block),

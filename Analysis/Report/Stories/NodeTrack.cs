@@ -20,7 +20,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     private const NodeFlags Outside = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
 
     /// <summary>The tracks of all nodes. Without a course, only processes and divergences are known.</summary>
-    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RunCourse? course, string[] images)
+    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RecordedTimeline? course, string[] images)
     {
         IEnumerable<(string Name, Role Role)> nodes = course is null
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
@@ -50,7 +50,8 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         return states;
     }
 
-    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RunCourse course, string[] images) =>
+    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline course,
+        string[] images) =>
         course.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
         {
             (LandmarkKind.Started, var change) => change with { Clears = NodeFlags.Offline },
@@ -74,7 +75,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
                 new Outage(fault.During.From, fault.During.Until <= course.EndedAt ? fault.During.Until : null)))));
 
     /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
-    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RunCourse course) =>
+    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RecordedTimeline course) =>
         from stop in course.Events
         where stop.Kind is LandmarkKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
         select (spec.Nodes[stop.Node].Name, new Outage(stop.At, course.Events

@@ -7,7 +7,7 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on its plan: injected faults, activations and epochs.</summary>
-internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
+internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
 {
     /// <summary>Later faults give way to other chapters.</summary>
     private const int MainFaults = 3, MostLinks = 2;
@@ -24,7 +24,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. log.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
         .. log.Events.Where(one => one.Kind is LandmarkKind.CallRejected).Select(one =>
-            new Chapter(one.At, ChapterKind.Cause, $"{Digits.Capitalized(log.Texts[(int)one.Value])}.")
+            new Chapter(one.At, ChapterKind.Cause, $"{MetricFormatter.Capitalized(log.Texts[(int)one.Value])}.")
             { Series = new EventSeries("rejected governance transactions") }),
         .. from one in log.Events
            let text = OfChain(one)
@@ -65,7 +65,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
         yield return new Chapter(SimTime.Zero, ChapterKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
         { Nodes = nodes };
-        foreach (Landmark back in log.Events.Where(one => one.Kind is LandmarkKind.OperatorReturned).Take(1))
+        foreach (TimelineEvent back in log.Events.Where(one => one.Kind is LandmarkKind.OperatorReturned).Take(1))
         {
             yield return new Chapter(back.At, ChapterKind.Response, "The late operators return.")
             { Nodes = nodes, Series = EventSeries.Unique };
@@ -151,7 +151,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         $"Injected fault{(during.Until < log.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
     { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
 
-    private Chapter Switchover(Landmark one)
+    private Chapter Switchover(TimelineEvent one)
     {
         (string[] joined, string[] left) = (Become(LandmarkKind.Member), Become(LandmarkKind.NoLongerMember));
         return new Chapter(one.At, ChapterKind.Progress,
@@ -168,7 +168,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
             words.Names(log.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
     }
 
-    private static string? OfChain(Landmark one) => one.Kind switch
+    private static string? OfChain(TimelineEvent one) => one.Kind switch
     {
         LandmarkKind.EpochSetUp => Invariant($"Epoch {one.Value} is set up; its DKG begins."),
         LandmarkKind.EpochCommitted => Invariant($"Epoch {one.Value} is committed."),

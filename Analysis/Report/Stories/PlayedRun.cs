@@ -13,7 +13,7 @@ internal sealed class PlayedRun
     /// <param name="spec">The run's inputs; null to leave out its course.</param>
     public PlayedRun(Measurement run, RunSpec? spec = null)
     {
-        (Run, Course) = (run, spec is null ? null : RunCourse.Of(run.Course));
+        (Run, Course) = (run, spec is null ? null : RecordedTimeline.Of(run.Course));
         Clock = RunClock.Of(run);
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
@@ -39,7 +39,7 @@ internal sealed class PlayedRun
     public RunClock? Clock { get; }
 
     /// <summary>Null if the record has none, or the report has no room for it.</summary>
-    public RunCourse? Course { get; }
+    public RecordedTimeline? Course { get; }
 
     /// <summary>Null without a course.</summary>
     public RunStory? Story { get; }
@@ -72,7 +72,7 @@ internal sealed class PlayedRun
         if (Course is null)
             return [.. (Run.Divergence?.Phases ?? []).Select(one => new EpochPeriod(one.At, one.Epoch, one.Phase))];
         List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
-        foreach (Landmark one in Course.Events)
+        foreach (TimelineEvent one in Course.Events)
         {
             if (one.Kind is LandmarkKind.Epoch) all.Add(new EpochPeriod(one.At, (ulong)one.Value, null));
             if (one.Kind is not LandmarkKind.Phase) continue;

@@ -10,10 +10,10 @@ internal static class ProcedureChapters
     /// <summary>Later notes are the first to be left out of a short story.</summary>
     private const int MostProminent = 6;
 
-    public static IEnumerable<Chapter> Of(RunSpec spec, RunCourse log)
+    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline log)
     {
         int notes = 0;
-        foreach (Landmark entry in log.Events)
+        foreach (TimelineEvent entry in log.Events)
         {
             (ChapterKind Kind, Notice Notice)? told = entry.Kind switch
             {
@@ -22,7 +22,7 @@ internal static class ProcedureChapters
                     new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value)),
                 LandmarkKind.ProcedureNote => (++notes > MostProminent ? ChapterKind.Detail : ChapterKind.Plan,
                     new Notice.ProcedureNote((int)entry.Block, log.Texts[(int)entry.Value])),
-                LandmarkKind.PausePlanned => (ChapterKind.Plan, RunCourse.PauseOf(entry)),
+                LandmarkKind.PausePlanned => (ChapterKind.Plan, RecordedTimeline.PauseOf(entry)),
                 _ => null,
             };
             if (told is not var (kind, notice)) continue;
@@ -35,9 +35,9 @@ internal static class ProcedureChapters
     }
 
     /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into chapters.</summary>
-    public static int PartAt(RunCourse log, SimTime at) =>
+    public static int PartAt(RecordedTimeline log, SimTime at) =>
         log.Events.Where(one => one.Kind is LandmarkKind.ProcedureNote).Take(MostProminent).Count(one => one.At < at);
 
     private static string Sentence(string clause) =>
-        Digits.Capitalized(clause) + (clause[^1] is '.' or '!' or '?' ? "" : ".");
+        MetricFormatter.Capitalized(clause) + (clause[^1] is '.' or '!' or '?' ? "" : ".");
 }

@@ -76,7 +76,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
 
     /// <summary>Tells the story of a run.</summary>
-    public static RunStory Of(RunSpec spec, Measurement run, RunCourse log)
+    public static RunStory Of(RunSpec spec, Measurement run, RecordedTimeline log)
     {
         var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
@@ -202,7 +202,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 
     /// <summary>Completes a sentence. A node's name keeps its case.</summary>
     public static string Sentence(string text) =>
-        (text.StartsWith("all ", StringComparison.Ordinal) ? Digits.Capitalized(text) : text) + ".";
+        (text.StartsWith("all ", StringComparison.Ordinal) ? MetricFormatter.Capitalized(text) : text) + ".";
 
     private static string Short(string name, string previous) => name.LastIndexOf('-') is > 0 and var dash
         && previous.LastIndexOf('-') == dash && previous.StartsWith(name[..dash], StringComparison.Ordinal)

@@ -40,7 +40,7 @@ internal sealed partial class TroubleChapters
         {
             if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
                 yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
-            yield return Digits.Capitalized(Clause(one))
+            yield return MetricFormatter.Capitalized(Clause(one))
                 + (one.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
@@ -56,7 +56,7 @@ internal sealed partial class TroubleChapters
 
     private string Stalled(Disruption stall)
     {
-        string where = stall.Of is Progression.Collection && IsOfOneCluster(stall) ? " in a cluster" : "";
+        string where = stall.Of is StalledStage.Collection && IsOfOneCluster(stall) ? " in a cluster" : "";
         return $"{stall.Of} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
     }
 
@@ -121,7 +121,8 @@ internal sealed partial class TroubleChapters
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
-                $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
+                $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
+                + $"{(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {LiveChapters.StateOfCruiseControl(spec)}",
             (SymptomKind.OffSchedule, _) when one.ErrorSeconds is { } error => $"{clause}: "
                 + $"it was still {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",

@@ -11,7 +11,7 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
-internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
+internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
 {
     /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
     private const double SecondsToResume = 20;
@@ -41,7 +41,8 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
 
     /// <summary>The stalls from the execution fork that halts finalization, each followed by a few blocks.</summary>
     private Disruption[] Onset =>
-        Main is { Of: Progression.Finalization, During.Until: null, Obstacle: { Cause: StallCause.ExecutionFork } fork }
+        Main is { Of: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
+        && fork.Cause is StallCause.ExecutionFork
             ? Array.FindAll(Disruptions, one => one is { During.Until: not null, WasDiagnosed: false }
                 && (one.Of, one.Obstacle.Cause, one.Obstacle.Height) == (Main.Of, fork.Cause, fork.Height))
             : [];
@@ -74,7 +75,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     /// </summary>
     private bool IsToldAsStall(Disruption one)
     {
-        if (one.Of is not Progression.Collection || IsShort(one)) return one.HasLength;
+        if (one.Of is not StalledStage.Collection || IsShort(one)) return one.HasLength;
         return RunStalls.Of(run)
             .Any(stall => stall.IsInHealth && stall.Stage == one.Of && stall.Simulated.Overlaps(one.During));
     }
@@ -83,12 +84,12 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     private IEnumerable<Chapter> UntoldStalls() =>
         from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
         where stall is { Follows: null, Simulated.From: not null }
-        let why = CauseText.Because(stall.Cause ?? new Obstacle(StallCause.NotIdentified, 0, []))
+        let why = CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
         select new Chapter(stall.Simulated.From!.Value, stall.Cause is null ? ChapterKind.Cause : ChapterKind.Trouble,
             $"{stall.Stage} stops for {Figure.Duration(stall.Length.Seconds)}{why}.")
         { Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true) };
 
-    private bool IsToldAsOverload(Disruption one) => one.Of is Progression.Execution && (run.Health?.Overloads ?? [])
+    private bool IsToldAsOverload(Disruption one) => one.Of is StalledStage.Execution && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(one.During));
 
     private Disruption? Behind(RunSymptom symptom) =>
@@ -125,11 +126,11 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     private bool IsPlanned(Disruption one)
     {
         if (one.WasDiagnosed || one.During.Until is null || IsGrave(one)) return false;
-        Involvement[] nodes = [.. one.Obstacle.Nodes.Select(node => node.How)];
+        NodeStallState[] nodes = [.. one.Obstacle.Nodes.Select(node => node.How)];
         // A run's health keeps no plan for a short stall that waited for no operator.
         if (StallOf(one) is not { Simulated.Planned: not null } stall)
-            return IsAtBoundary(one) && nodes.All(how => how is Involvement.Outdated or Involvement.Result);
-        return (IsAtBoundary(one) || nodes.Contains(Involvement.StoppedByOperator))
+            return IsAtBoundary(one) && nodes.All(how => how is NodeStallState.Outdated or NodeStallState.Result);
+        return (IsAtBoundary(one) || nodes.Contains(NodeStallState.StoppedByOperator))
             && stall.OwnLength.Seconds.Value <= RealLengths.PlannedOf(run, stall.Simulated) + SecondsToResume;
     }
 
@@ -201,7 +202,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     private string[] Involved(Disruption one)
     {
         if (IsPlanned(one) && new BoundaryPause(spec, log, one).Awaited is [_, ..] nodes) return words.Names(nodes);
-        return [.. one.Obstacle.Nodes.Where(node => node.How is not Involvement.Result
+        return [.. one.Obstacle.Nodes.Where(node => node.How is not NodeStallState.Result
             || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
 
@@ -226,20 +227,20 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
     {
         string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Of} stops{length}";
         long next = log.Finalized.At(one.During.From) + 1;
-        string block = Invariant($"block {(one.Of is Progression.Finalization ? next : (long)one.Obstacle.Height)}");
+        string block = Invariant($"block {(one.Of is StalledStage.Finalization ? next : (long)one.Obstacle.Height)}");
         string resumes = $"{one.Of} resumes" + (Sequel(one) is null ? "" : " for a few blocks");
         return one.Of switch
         {
-            Progression.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
-            Progression.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
-            Progression.Clients => ("Some clients are not served", "These clients are served again"),
-            Progression.Collection when IsToldAsStall(one) && IsOfOneCluster(one) =>
+            StalledStage.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
+            StalledStage.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
+            StalledStage.Clients => ("Some clients are not served", "These clients are served again"),
+            StalledStage.Collection when IsToldAsStall(one) && IsOfOneCluster(one) =>
                 ($"Collection stops in a cluster{length}", "That cluster can resume"),
-            Progression.Collection when IsToldAsStall(one) => (stops, "Collection can resume"),
-            Progression.Collection when one.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
+            StalledStage.Collection when IsToldAsStall(one) => (stops, "Collection can resume"),
+            StalledStage.Collection when one.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
                 ($"Clients cannot submit transactions{length}", "Clients can submit transactions again"),
-            Progression.Collection => ($"A cluster is unavailable{length}", "The cluster is available again"),
-            Progression.Sealing when one.Obstacle.Cause is not StallCause.NotIdentified => (stops, resumes),
+            StalledStage.Collection => ($"A cluster is unavailable{length}", "The cluster is available again"),
+            StalledStage.Sealing when one.Obstacle.Cause is not StallCause.NotIdentified => (stops, resumes),
             _ => ($"{stops} before {block}", resumes),
         };
     }
@@ -296,9 +297,9 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Run
         if (heights?.UnplannedChange is { } changed && (long)changed <= log.Sealed.Last)
             yield return Sealed(StepSeries.Time(log.Sealed.Steps.First(one => one.Value >= (long)changed).At), changed,
                 "under the new rules, by chance");
-        foreach (Landmark one in log.Events.Where(one => one.Kind is LandmarkKind.EmergencySeal))
+        foreach (TimelineEvent one in log.Events.Where(one => one.Kind is LandmarkKind.EmergencySeal))
             yield return Sealed(one.At, one.Block, "without approvals, by emergency sealing");
-        foreach (Landmark one in log.Events.Where(one => one.Kind is LandmarkKind.UnapprovedSeal))
+        foreach (TimelineEvent one in log.Events.Where(one => one.Kind is LandmarkKind.UnapprovedSeal))
             yield return Sealed(one.At, one.Block, "without approvals, by a leader that requires none");
     }
 

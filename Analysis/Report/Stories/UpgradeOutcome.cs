@@ -17,11 +17,11 @@ internal sealed record UpgradeOutcome(string? SharedImage, bool IsActivated, boo
         if (facts is []) return null;
 
         if (HasSwitchover) facts.Add("the next epoch started");
-        return $"{Digits.Capitalized(Strings.Joined(facts, "and"))}.";
+        return $"{MetricFormatter.Capitalized(Strings.Joined(facts, "and"))}.";
     }
 
     /// <summary>Null without an upgrade.</summary>
-    public static UpgradeOutcome? Of(RunSpec spec, Measurement run, RunCourse log)
+    public static UpgradeOutcome? Of(RunSpec spec, Measurement run, RecordedTimeline log)
     {
         if (spec.Upgrade is not { } upgrade) return null;
         var startsByNode = log.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node);

@@ -34,7 +34,7 @@ internal static class ArmTable
         {
             { IsOfWindow: true, Unit: "share" } => Notation.Points,
             var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
-            _ => new Digits(contrast).OfSteps,
+            _ => new MetricFormatter(contrast).OfSteps,
         };
         return Figure.Of(difference, notation).WithInterval(difference is { Low: not null, High: not null }) with
         {

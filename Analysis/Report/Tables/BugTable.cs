@@ -23,7 +23,7 @@ internal static class BugTable
         condition == result.Conditions[0] && result.Conditions.Count > 1
         && Bugs(result).Length == result.Conditions.Count - 1
             ? "no bug"
-            : Digits.Heading(condition);
+            : MetricFormatter.Heading(condition);
 
     private static bool HasBug(ScenarioResult result, string condition) =>
         result.Sets.Any(set => ArmTable.ArmOf(result, set, condition)?.HasBug is true);

@@ -42,7 +42,8 @@ public static class CostTable
             : isShort ? "in parentheses: the 90% CI includes 0; conditions.md has all CIs"
             : "median [90% CI]; changes are paired by seed";
         return new SummaryTable($"{study.Metric.Heading}{what} ({Strings.Count(study.Seeds, "seed")})",
-            ["set", Digits.Heading(study.Here), .. study.Conditions, .. shortlist is null ? (string[])[] : ["limits"]],
+            ["set", MetricFormatter.Heading(study.Here), .. study.Conditions,
+                .. shortlist is null ? (string[])[] : ["limits"]],
             [
                 .. InOrder(study, shortlist).Select(IReadOnlyList<string> (set) =>
                 [

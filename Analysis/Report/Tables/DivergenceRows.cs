@@ -95,7 +95,7 @@ internal static class DivergenceRows
         select (namesArms
             ? $"Under {Strings.Joined(names.Distinct(), "and")}, "
                 + Explained(names.Key)
-            : Digits.Capitalized(Explained(names.Key))) + ".";
+            : MetricFormatter.Capitalized(Explained(names.Key))) + ".";
 
     public static string Explained(StructuralZero reason) => reason switch
     {

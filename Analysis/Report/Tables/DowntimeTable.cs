@@ -24,7 +24,7 @@ internal static class DowntimeTable
         foreach (ConditionChance one in chances)
         {
             columns.Add(($"halts {Where(one)} ({Notation.Written.Text(one.Chance)})",
-                set => result.Cancelled.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
+                set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
                     ? OverrideText.NotTested
                     : Outages(ArmTable.ArmOf(result, set, one.Condition))));
         }

@@ -39,7 +39,7 @@ internal static class PeriodChanges
     private static Prose Cell(SamplePeriods sample, string latency, Period period)
     {
         if (sample.Change(latency, period) is not { } change) return "-";
-        Digits amounts = new(latency, [sample.In(latency, period)?.Value], change.Value);
+        MetricFormatter amounts = new(latency, [sample.In(latency, period)?.Value], change.Value);
         return amounts.Paired(change) + (change.Runs < sample.Runs ? Prose.Say($" (n={change.Runs})") : "");
     }
 }

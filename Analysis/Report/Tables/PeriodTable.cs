@@ -35,7 +35,7 @@ internal static class PeriodTable
             .. Enum.GetValues<Period>().Select(period => Cell(sample.In(latency, period))),
         ];
 
-        Prose Cell(IntervalEstimate? median) => new Digits(latency, [median?.Value]).Cell(median)
+        Prose Cell(IntervalEstimate? median) => new MetricFormatter(latency, [median?.Value]).Cell(median)
             + (median?.Runs < sample.Runs ? Invariant($" (n={median.Runs})") : "");
     }
 }

@@ -138,7 +138,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
             .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
         if (rows is [] || left is []) return null;
-        HashSet<string?> affected = [.. Sets.Select(set => set.Key), .. result.Cancelled.Select(one => one.Set)];
+        HashSet<string?> affected =
+            [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(one => one.Set)];
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];

@@ -39,7 +39,7 @@ internal sealed class ResultCells(ScenarioResult result)
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
         MetricEstimate told = isDeciding ? one : one with { SkewedMean = null };
-        Digits amounts = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
+        MetricFormatter amounts = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
         return new KeyCell(ResultTables.Cell(result, amounts, told)) { Figure = amounts.Of(value) };
     }
 
@@ -99,7 +99,7 @@ internal sealed class ResultCells(ScenarioResult result)
     {
         string plain = PeriodMetrics.Plain(metric);
         if (smallestGaps.TryGetValue(plain, out double? known)) return known;
-        // Digits gives a difference two digits, of which one suffices here.
+        // The formatter gives a difference two digits, of which one suffices here.
         return smallestGaps[plain] = 10 * ResultTables.SmallestGap(
             result.Estimates.Where(one => PeriodMetrics.Plain(one.Metric) == plain));
     }

@@ -32,7 +32,7 @@ internal static class ResultTables
     {
         _ when set == (TuneText.RecommendedIn(result) ?? "") => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
-        _ when result.Cancelled.Any(one => one.IsRanked && one.Set == set) => OverrideText.NotTested,
+        _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => OverrideText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),
@@ -61,7 +61,7 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    public static Prose Cell(ScenarioResult result, Digits amounts, MetricEstimate? one)
+    public static Prose Cell(ScenarioResult result, MetricFormatter amounts, MetricEstimate? one)
     {
         if (one?.Estimate is not { } estimate) return "-";
         Figure figure = amounts.Of(estimate);

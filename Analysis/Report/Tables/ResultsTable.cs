@@ -57,7 +57,7 @@ internal static class ResultsTable
             { IsLabel = column < table.LabelColumns });
         IEnumerable<KeyRow> rows =
             table.Rows.Select((row, i) => new KeyRow(row[0]) { Group = table.Groups.ElementAtOrDefault(i) ?? "" });
-        return new KeyTable(Digits.InLowerCase(table.Title), [.. rows],
+        return new KeyTable(MetricFormatter.InLowerCase(table.Title), [.. rows],
             [.. columns.Skip(1)], descriptions.Noted([table])[0].Notes)
         { Corner = table.Header[0] };
     }

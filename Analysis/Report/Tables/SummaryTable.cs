@@ -45,7 +45,8 @@ public sealed record SummaryTable(
     internal SummaryTable Ungrouped() => Groups is [] ? this : this with
     {
         Header = [Header[0], "", .. Header.Skip(1)],
-        Cells = [.. Cells.Zip(Groups, (row, group) => (Prose[])[row[0], Digits.InLowerCase(group), .. row.Skip(1)])],
+        Cells = [.. Cells.Zip(Groups, (row, group) =>
+            (Prose[])[row[0], MetricFormatter.InLowerCase(group), .. row.Skip(1)])],
         LabelColumns = LabelColumns + 1,
         Groups = [],
     };

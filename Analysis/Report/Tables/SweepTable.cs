@@ -58,7 +58,7 @@ internal sealed class SweepTable(ScenarioResult result)
     public SummaryTable? Key()
     {
         if (asked is []) return null;
-        if (result.Conditions.Count > 1 && Digits.IsWeighted(result, ArmText.MainMetric(result))) return null;
+        if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ArmText.MainMetric(result))) return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
         IEnumerable<string> causes = ShownMetrics.OfUpgrade(result)
@@ -76,7 +76,7 @@ internal sealed class SweepTable(ScenarioResult result)
                     from line in lines
                     from row in Rows(line, metric, condition)
                     where row.Label == Label(metrics[0]) || IsTelling(metric, row.Cells)
-                    let heading = row.Label + (conditions.Count > 1 ? Digits.Under(condition, result) : "")
+                    let heading = row.Label + (conditions.Count > 1 ? MetricFormatter.Under(condition, result) : "")
                     select (Heading: heading, Cells: Printed(line[0], row.Cells)))
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
         Prose[][] printed = [.. rows.Select(row => row.Cells)];
@@ -84,7 +84,7 @@ internal sealed class SweepTable(ScenarioResult result)
         SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
             hasZero ? [DivergenceRows.ZeroNote] : []);
         if (rows.All(row => row.Heading == rows[0].Heading)) return table;
-        return table with { Groups = [.. rows.Select(row => Digits.Capitalized(row.Heading))] };
+        return table with { Groups = [.. rows.Select(row => MetricFormatter.Capitalized(row.Heading))] };
     }
 
     private string Heading(string level)
@@ -110,8 +110,9 @@ internal sealed class SweepTable(ScenarioResult result)
     private string Title(string metric, IReadOnlyList<string> conditions)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
-        string scope = conditions is [var only] ? Digits.Under(only, result, metric) : PeriodText.Over(result, metric);
-        return Digits.Capitalized(result.Labelled(metric).Called) + CompressionText.ClockOf(result, metric)
+        string scope =
+            conditions is [var only] ? MetricFormatter.Under(only, result, metric) : PeriodText.Over(result, metric);
+        return MetricFormatter.Capitalized(result.Labelled(metric).Called) + CompressionText.ClockOf(result, metric)
             + (known == WindowMetrics.Halted ? " in the window" : "")
             + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsOfWindow ? "95" : "90")}% CI)";
     }

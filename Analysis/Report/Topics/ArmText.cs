@@ -44,7 +44,8 @@ internal sealed class ArmText(ScenarioResult result)
     {
         Claims evidence = result is { Decision: null, Curve: null } ? EvidenceOfOne() : Evidence();
         if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
-        if (AnswerSubjects.HasNoRisk(result)) return PriceText.Of(marked, evidence) with { Praised = result.Sets };
+        if (AnswerSubjects.HasNoRisk(result))
+            return UpgradeImpactText.Of(marked, evidence) with { Praised = result.Sets };
 
         Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
         if (result is { Decision: null, Curve: null }) return OfOneArm(claims);
@@ -157,9 +158,10 @@ internal sealed class ArmText(ScenarioResult result)
     {
         var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
-            : Joined(values.SelectMany(same => same, (same, name) => same.Key + Digits.Under(name, result)), "and");
+            : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
+                "and");
         string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
-        string name = Digits.Capitalized(result.Labelled(metric).Called);
+        string name = MetricFormatter.Capitalized(result.Labelled(metric).Called);
         return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
     }
 

@@ -45,14 +45,14 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
     private Prose Sentence(CurveLine[] alike)
     {
         string with = alike[0].Name is "" ? "" : $"with {Names(alike)}, ";
-        string subject = Digits.Capitalized(with + Subject());
+        string subject = MetricFormatter.Capitalized(with + Subject());
         return $"{subject} {Verb()}{Values(alike[0], namesAxis: true)}{Verdict(alike[0])}.";
     }
 
     private Prose Heading()
     {
         string axis = SharesEnds ? Span(Told[0]) : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
-        return $"{Digits.Capitalized(Subject())}, {axis}:";
+        return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
     private Prose Item(CurveLine[] alike)
@@ -64,16 +64,17 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
 
     private string Subject()
     {
-        if (Counted is { Rate.DependsOnWindow: true } rate) return rate.Event + Digits.Under(condition, result, metric);
-        if (Counted is { } tally) return tally.Event + Digits.Under(condition, result);
+        if (Counted is { Rate.DependsOnWindow: true } rate)
+            return rate.Event + MetricFormatter.Under(condition, result, metric);
+        if (Counted is { } tally) return tally.Event + MetricFormatter.Under(condition, result);
         return new ReadoutNames(result).Metric(metric) + CompressionText.ClockOf(result, metric)
-            + Digits.Under(condition, result, metric);
+            + MetricFormatter.Under(condition, result, metric);
     }
 
     private string Verb()
     {
         if (Counted is not null) return "";
-        return Digits.IsPlural(MetricCatalogue.Named(metric)) ? "are " : "is ";
+        return MetricFormatter.IsPlural(MetricCatalogue.Named(metric)) ? "are " : "is ";
     }
 
     /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>

@@ -29,7 +29,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         get
         {
-            if (Ends is [] || result.Cancelled.Count > 0 || !Ends.All(ends => ends.HasEveryLine)) return null;
+            if (Ends is [] || result.OverriddenConditions.Count > 0 || !Ends.All(ends => ends.HasEveryLine))
+                return null;
             return Counted == Tally.DivergedRuns ? "divergence" : Counted?.Code;
         }
     }
@@ -43,9 +44,9 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         if (Ends.Length > 0) return Ends.Select(ends => ends.Text());
         if (Measuring.Length > 0 && Counted is { } tally)
-            return [Digits.Capitalized(tally.Event) + " in no run within the observed period."];
+            return [MetricFormatter.Capitalized(tally.Event) + " in no run within the observed period."];
         if (result.Decides is []) return [Prose.Say($"No run measured {result.Labelled(shown).Called}.")];
-        return [Digits.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
+        return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
 
     /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>

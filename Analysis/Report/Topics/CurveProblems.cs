@@ -142,7 +142,7 @@ internal sealed class CurveProblems
 
         foreach (LimitResult limit in result.Limits.Where(one => one.State is LimitState.Broken))
         {
-            string under = Digits.Under(limit.Condition, result);
+            string under = MetricFormatter.Under(limit.Condition, result);
             yield return new(limit.Set, "limit", $"breaks the limit {limit.InPercent}", under, null);
         }
     }

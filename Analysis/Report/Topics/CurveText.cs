@@ -60,7 +60,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
         if (result.Arms is []) return SweepCurve.MetricsOf(result);
-        if (AnswerSubjects.HasNoRisk(result)) return PriceText.Metrics(result).Take(1);
+        if (AnswerSubjects.HasNoRisk(result)) return UpgradeImpactText.Metrics(result).Take(1);
         if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
         return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
     }
@@ -118,7 +118,7 @@ internal sealed class CurveText(ScenarioResult result)
         if (gap is not { IsSignificant: true }) return null;
         ReadoutNames names = new(result);
         return $"{names.Set(gap.Set)} differs significantly from {names.Set(gap.Reference)} in "
-            + $"{names.Metric(gap.Metric)}{Digits.Under(gap, result)}.";
+            + $"{names.Metric(gap.Metric)}{MetricFormatter.Under(gap, result)}.";
     }
 
     /// <summary>What more seeds can do; null with a verdict.</summary>

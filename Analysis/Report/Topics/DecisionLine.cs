@@ -37,7 +37,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     }
 
     /// <param name="clause">It does not begin with a set's name, which must keep its case.</param>
-    private string Sentence(string clause) => $"{Digits.Capitalized(Scope + clause)}.";
+    private string Sentence(string clause) => $"{MetricFormatter.Capitalized(Scope + clause)}.";
 
     private string NoVerdict(string reason) => IsInFlowGo ? Sentence(reason) : $"No verdict: {reason}.";
 

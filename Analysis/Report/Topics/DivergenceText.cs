@@ -36,7 +36,7 @@ public static class DivergenceText
         if (counted.All(arm => arm.RunsWithDivergence.Events == 0)) return WithoutDivergence(result, counted);
         if (result.Arms is not [var only]) return FrequencyText.Of(result);
         RoleDivergence role = Leading(result, only);
-        Prose nodes = Digits.Capitalized(PerUpgrade(only, role).Words)
+        Prose nodes = MetricFormatter.Capitalized(PerUpgrade(only, role).Words)
             + $" {NodesOf(role.Role)} diverged{Per(result, [only])}{Cause(role)}.";
         return only.Runs > 1 ? $"{FrequencyText.Of(result)} " + nodes : nodes;
     }

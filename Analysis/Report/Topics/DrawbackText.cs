@@ -15,22 +15,23 @@ internal static class DrawbackText
 
     /// <summary>The work that a higher block rate adds.</summary>
     public static Prose MoreBlocks(Contrast rate) =>
-        $"{Digits.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
+        $"{MetricFormatter.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
 
     private static Prose Line(ScenarioResult result, Drawback drawback, string sets)
     {
         Contrast contrast = drawback.Contrast;
-        Digits names = new(result.Labelled(contrast.Metric), []);
+        MetricFormatter names = new(result.Labelled(contrast.Metric), []);
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {sets}: ";
-        string where = Digits.Under(contrast, result);
+        string where = MetricFormatter.Under(contrast, result);
         if (drawback.Kind is DrawbackKind.MoreBlocks)
             return $"{start}{MoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
             return Say($"{start}rare runs make {names.Called} "
-                + $"{new Digits(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
+                + $"{new MetricFormatter(contrast.Metric, [], mean).Step(mean)} "
+                + $"{(mean > 0 ? "higher" : "lower")} on average "
                 + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");
         }
 

@@ -80,7 +80,8 @@ internal static class ExpectationText
 
     private static string Unmet(ScenarioResult result, BoundResult bound)
     {
-        string where = (result.Sets.Count > 1 ? $" with {bound.Set}" : "") + Digits.Under(bound.Condition, result);
+        string where =
+            (result.Sets.Count > 1 ? $" with {bound.Set}" : "") + MetricFormatter.Under(bound.Condition, result);
         return bound.Verdict is BoundVerdict.Unknown
             ? $"Not confirmed: the expectation {bound.Bound} could not be judged{where}."
             : $"Not as expected: {bound.Bound} was missed{where} ({BoundText.Evidence(bound)}).";
@@ -97,8 +98,8 @@ internal static class ExpectationText
     private static string Clause(ScenarioResult result, ExpectationResult[] same)
     {
         MetricDefinition metric = MetricCatalogue.Named(same[0].Metric), labelled = result.Labelled(metric.Name);
-        string subject = Digits.SubjectOf(labelled);
-        bool isPlural = Digits.IsPlural(metric);
+        string subject = MetricFormatter.SubjectOf(labelled);
+        bool isPlural = MetricFormatter.IsPlural(metric);
         bool isOfWindow = metric.IsOfWindow && metric != WindowMetrics.Downtime && metric != WindowMetrics.Actions
             && !new Limit(metric, same[0].Min, same[0].Max).CoversWholeRun();
         if (isPlural && same is [{ Max: 0, Min: null or 0 } none])

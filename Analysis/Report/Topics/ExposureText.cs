@@ -94,8 +94,8 @@ internal static class ExposureText
         string[] causes = [.. arms.OrderBy(arm => arm.Source).Select(CauseOf).OfType<string>().Distinct()];
         if (causes.Length > 0)
         {
-            yield return $"{Digits.Capitalized(Strings.Joined(causes, "or"))}, more nodes can diverge the longer the "
-                + $"network runs. The counts hold only for {observed}.";
+            yield return $"{MetricFormatter.Capitalized(Strings.Joined(causes, "or"))}, more nodes can diverge "
+                + $"the longer the network runs. The counts hold only for {observed}.";
         }
 
         if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))

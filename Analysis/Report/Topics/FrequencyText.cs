@@ -39,7 +39,7 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally)
     public string Sentences()
     {
         if (arms is not [var first, .. var others]) return "";
-        if (result.Arms.Count == 1) return $"{Digits.Capitalized(tally.Event)} in {Counts(first)}.";
+        if (result.Arms.Count == 1) return $"{MetricFormatter.Capitalized(tally.Event)} in {Counts(first)}.";
 
         bool areBugs = others is [_, ..] && !first.HasBug && others.All(arm => arm.HasBug);
         string opening = Sentence(areBugs ? "Without a bug" : Under([first.Condition]), Counts(first));

@@ -67,7 +67,7 @@ internal static class GravestProblems
             Prose sentence = RepeatsDivergence(result, harm, findings)
                 ? $"Diverged nodes crashed repeatedly{Whose(result, counts.Keys)}."
                 : Sentence(result, harm, places);
-            if (result.Decision is not null) sentence = "Problem: " + sentence.WithOpening(Digits.InLowerCase);
+            if (result.Decision is not null) sentence = "Problem: " + sentence.WithOpening(MetricFormatter.InLowerCase);
             yield return new AnswerClaim(Topic.Symptoms, ClaimRank.Detail, sentence)
             {
                 Place = place,

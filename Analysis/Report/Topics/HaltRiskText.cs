@@ -28,7 +28,7 @@ internal static class HaltRiskText
 
         Prose Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
             + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
-                : Digits.Under(result.Conditions[0], result))
+                : MetricFormatter.Under(result.Conditions[0], result))
             + Say($": above {Notation.Risk.Text(one.Share)} of chunks, {one.Above} ")
             + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
@@ -67,7 +67,7 @@ internal static class HaltRiskText
         from arm in arms.Where(arm => arm.Condition == result.Conditions[0])
             .OrderBy(arm => (!result.IsInFlowGo(arm.Set), arm.CriticalChunks)).Take(1)
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
-        select $"In most runs{Digits.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
+        select $"In most runs{MetricFormatter.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
             + $"{Joined(arm.SaferThan, "and")} (sign test).";
 
     /// <summary>Puts first what the Answer quotes: the estimates at the study's own share, with their intervals.
@@ -95,7 +95,8 @@ internal static class HaltRiskText
             ["", "critical (cap)", .. Listed.Select(share => Notation.Risk.Text(share).Text)],
             [.. arms.Select(arm => (Prose[])
             [
-                (result.Conditions.Count > 1 ? Digits.Heading(arm.Condition) + PlainTable.GroupMark : "") + arm.Set
+                (result.Conditions.Count > 1 ? MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark : "")
+                    + arm.Set
                     + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
                 Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
                 .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)

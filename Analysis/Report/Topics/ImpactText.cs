@@ -77,7 +77,8 @@ internal static class ImpactText
     {
         bool isAfter = period is Period.After;
         if (sample.In(latency, period) is not { } value || (isAfter && sample.LacksAfter)) return null;
-        Prose clause = $"{Digits.SubjectOf(MetricCatalogue.Named(latency))} {PeriodClaims.Value(latency, value)}";
+        Prose clause =
+            $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {PeriodClaims.Value(latency, value)}";
         if (isAfter == sample.LacksAfter || sample.In(latency, Period.Before) is not { } before) return clause;
         return $"{clause} vs {PeriodClaims.Value(latency, before)} before";
     }

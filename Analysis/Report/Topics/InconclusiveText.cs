@@ -39,7 +39,7 @@ internal static class InconclusiveText
         string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
         return $"{told.Set} and {told.Reference} {gap} the {MarginOf(told)} margin in "
             + result.Labelled(told.Metric).Called
-            + $"{Digits.Under(told, result)}; {Seeds(told.SeedsNeeded, told.Pairs)}.";
+            + $"{MetricFormatter.Under(told, result)}; {Seeds(told.SeedsNeeded, told.Pairs)}.";
     }
 
     /// <summary>
@@ -60,7 +60,7 @@ internal static class InconclusiveText
         { IsEqual: true } => $"That is within the {MarginOf(contrast)} equivalence margin.",
         { Verdict: Claim.Incomplete } => "More seeds cannot decide, as too many values are censored or missing.",
         { SeedsNeeded: null, Difference.Value: 0 } => "More seeds narrow the interval.",
-        _ => $"{Digits.Capitalized(Seeds(contrast.SeedsNeeded, contrast.Pairs))}.",
+        _ => $"{MetricFormatter.Capitalized(Seeds(contrast.SeedsNeeded, contrast.Pairs))}.",
     };
 
     /// <summary>Whether the winner's runs ended too early to compare it with an eligible rival in a primary metric.
@@ -119,7 +119,7 @@ internal static class InconclusiveText
     public static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
 
     private static string MarginOf(string metric, double? margin) =>
-        new Digits(metric, [], margin).Step(margin ?? 0).Text;
+        new MetricFormatter(metric, [], margin).Step(margin ?? 0).Text;
 
     private static string Seeds(int? needed, int now) => needed is { } all
         ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")

@@ -57,7 +57,7 @@ internal static class LimitText
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
         if (Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
-        return $"limit on {result.Labelled(limit.Metric).Called}{Digits.Under(limit.Condition, result)}";
+        return $"limit on {result.Labelled(limit.Metric).Called}{MetricFormatter.Under(limit.Condition, result)}";
     }
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
@@ -83,7 +83,8 @@ internal static class LimitText
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
     public static string Outcome(string metric, double? least, double? most) =>
-        $"{Digits.SubjectOf(MetricCatalogue.Named(metric))} {Range(MetricCatalogue.Named(metric), least, most)}";
+        $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(metric))} "
+        + $"{Range(MetricCatalogue.Named(metric), least, most)}";
 
     /// <summary>A pair of bounds as text, such as <c>within 1 s</c>.</summary>
     public static string Range(
@@ -119,9 +120,10 @@ internal static class LimitText
     /// </summary>
     public static Prose Sentence(ScenarioResult result, LimitResult limit)
     {
-        Digits amounts = new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
+        MetricFormatter amounts =
+            new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
-            + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
+            + $"{MetricFormatter.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
                 : limit.Estimate is not { } value ? "not measured"
@@ -144,7 +146,7 @@ internal static class LimitText
 
         Prose[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
             (one.Symptoms is [var gravest, ..] ? SymptomText.Noun(gravest.Kind)
-                : Say($"{one.Metric} {new Digits(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
+                : Say($"{one.Metric} {new MetricFormatter(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
                     + Where(one))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
             + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")

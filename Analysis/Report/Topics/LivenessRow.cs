@@ -59,12 +59,12 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs, (string Name,
            [
                ("", arm?.Series ?? set), .. arm?.Factors.Select(level => (level.Factor, level.Text)) ?? [],
                .. result.Conditions.Count == 1 ? ((string, string)[])[]
-                   : [("condition", Digits.Heading(sample.Scope.Condition ?? result.Conditions[0]))],
+                   : [("condition", MetricFormatter.Heading(sample.Scope.Condition ?? result.Conditions[0]))],
            ]),
     ];
 
     public static Bounded StallOf(Measurement run) => RunStalls.Of(run)
-        .Where(stall => stall is { Stage: Progression.Finalization, IsPermanent: true, IsOutage: true })
+        .Where(stall => stall is { Stage: StalledStage.Finalization, IsPermanent: true, IsOutage: true })
         .Select(stall => stall.Length.Seconds).Prepend(run.Find(WindowMetrics.FinalizationStall.Name)!.Value)
         .MaxBy(length => length.Value);
 

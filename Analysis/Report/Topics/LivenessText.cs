@@ -134,12 +134,12 @@ internal static class LivenessText
 
     private static Prose Under(LivenessRow[] some, LivenessRow[] all, string clause)
     {
-        if (LivenessCases.Among(some, all) is not [' ', .. var where]) return $"{Digits.Capitalized(clause)}.";
+        if (LivenessCases.Among(some, all) is not [' ', .. var where]) return $"{MetricFormatter.Capitalized(clause)}.";
         string[] series = [.. all.Select(row => row.Labels[0].Text).Distinct()];
         // After the sentence on the last series, it would seem to be only about that one.
         bool isOfAll = series.Length > 1 && !series.Any(name => where.Contains($"under {name}"))
             && !series.Except(some.Select(row => row.Labels[0].Text)).Any();
-        return Digits.Capitalized($"{where}{(isOfAll ? ", with every set" : "")}, {clause}.");
+        return MetricFormatter.Capitalized($"{where}{(isOfAll ? ", with every set" : "")}, {clause}.");
     }
 
     private static Prose? Lateness(LivenessRow[] rows)

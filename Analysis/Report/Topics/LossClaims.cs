@@ -10,7 +10,8 @@ internal static class LossClaims
         string[] sets = [.. result.Sets.Where(set => BearsOnAnswer(result, set))];
         if (sets is []) return null;
         Claims claims = new(Topic.Losses) { MayLead = false };
-        if (result.Sets.Count == 1) return claims with { Qualifiers = [$"{Digits.Capitalized(Loss(result, sets))}."] };
+        if (result.Sets.Count == 1)
+            return claims with { Qualifiers = [$"{MetricFormatter.Capitalized(Loss(result, sets))}."] };
         bool hasLoadSteps = result.Samples.Any(sample => sample.Runs[0].Health?.Load is not null);
         string relief = hasLoadSteps ? " They add nothing to the lag or the recovery time." : "";
         return claims with

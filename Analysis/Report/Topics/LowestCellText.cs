@@ -34,7 +34,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private Prose Observed()
     {
         string metric =
-            new ReadoutNames(result).Metric(cell.Metric) + Digits.Under(cell.Condition, result, cell.Metric);
+            new ReadoutNames(result).Metric(cell.Metric) + MetricFormatter.Under(cell.Condition, result, cell.Metric);
         string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
         string end = lowest.IsHighest ? "highest" : "lowest";
         return $"{Named(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";

@@ -35,7 +35,7 @@ internal static class MapText
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
         if (lines.SelectMany(line => line).All(IsHeld))
-            return $"{Digits.Capitalized(Outcome(map))} in {Everywhere(map)}.";
+            return $"{MetricFormatter.Capitalized(Outcome(map))} in {Everywhere(map)}.";
         return $"With {NameOf(map, lines[0])}, {Outcome(map)} {Boundary(map, lines[0])}.";
     }
 

@@ -50,7 +50,7 @@ internal static class ModelText
     }
 
     /// <summary>Whether a run has a switchover, but no protocol state with epoch phases.</summary>
-    private static bool SkipsDkg(Measurement run) => RunCourse.Of(run.Course)?.Events is { } events
+    private static bool SkipsDkg(Measurement run) => RecordedTimeline.Of(run.Course)?.Events is { } events
         && events.Exists(one => one.Kind is LandmarkKind.Switchover)
         && !events.Exists(one => one.Kind is LandmarkKind.Phase);
 

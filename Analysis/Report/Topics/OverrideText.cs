@@ -10,7 +10,7 @@ internal static class OverrideText
 
     public const int MostNamed = 4;
 
-    public static IEnumerable<Occurrence> Findings(ScenarioResult result) => result.Cancelled.Select(one =>
+    public static IEnumerable<Occurrence> Findings(ScenarioResult result) => result.OverriddenConditions.Select(one =>
         new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));
 
     public static Prose Say(FindingText text) =>
@@ -26,7 +26,7 @@ internal static class OverrideText
 
     private static string Answer(ScenarioResult result)
     {
-        IGrouping<string, string> sets = result.Cancelled.Where(one => one.IsRanked)
+        IGrouping<string, string> sets = result.OverriddenConditions.Where(one => one.IsRanked)
             .GroupBy(one => one.Variant, one => one.Set).First();
         return $"No verdict: '{sets.Key}' does not reach {Named(sets)}.";
     }

@@ -36,11 +36,12 @@ internal static class PeriodClaims
     {
         Prose[] values = [.. Enum.GetValues<Period>().Where(period => sample.In(latency, period) is not null)
             .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
-        string name = Digits.Capitalized(MetricCatalogue.Named(latency).Called);
+        string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).Called);
         return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
     }
 
-    public static Prose Value(string metric, IntervalEstimate value) => new Digits(metric, [value.Value]).Text(value);
+    public static Prose Value(string metric, IntervalEstimate value) =>
+        new MetricFormatter(metric, [value.Value]).Text(value);
 
     /// <summary>The only set's highest deciding latency during a disturbance, unless that is its conclusion.</summary>
     private static Prose? During(ScenarioResult result, SamplePeriods[] samples)
@@ -54,8 +55,8 @@ internal static class PeriodClaims
             let cell = new ResultCells(result).Of(metric, sample.Set, sample.Condition)
             where cell is not null
             orderby cell.Figure!.Value descending
-            select Say($"During the {NameOf(sample.Disturbances)}{Digits.Under(sample.Condition, result)}, "
-                + $"{Digits.SubjectOf(MetricCatalogue.Named(latency))} {cell.Words}.");
+            select Say($"During the {NameOf(sample.Disturbances)}{MetricFormatter.Under(sample.Condition, result)}, "
+                + $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {cell.Words}.");
         return highestFirst.FirstOrDefault();
     }
 
@@ -78,7 +79,7 @@ internal static class PeriodClaims
     private static Prose Times(ScenarioResult result, SamplePeriods[] sets)
     {
         double from = sets.Min(one => one.DisturbedFrom)!.Value, until = sets.Max(one => one.DisturbedUntil)!.Value;
-        Prose disturbed = $"Runs{Digits.Under(sets[0].Condition, result)} are disturbed "
+        Prose disturbed = $"Runs{MetricFormatter.Under(sets[0].Condition, result)} are disturbed "
             + $"{(until - from < 1 ? "at" : "from")} {Notation.Seconds.Range(from, until)}";
         double[] lengths = [.. sets.Select(one => one.End - one.AfterFrom).OfType<double>()];
         return lengths is [] ? Say($"{disturbed}.")

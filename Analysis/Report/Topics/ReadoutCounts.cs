@@ -25,7 +25,7 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
     {
         if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
         if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
-        return $"{Digits.Capitalized(tally.Event)} in no run"
+        return $"{MetricFormatter.Capitalized(tally.Event)} in no run"
             + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
     }
 
@@ -45,7 +45,8 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
         if (risks.Length > 1 && risks[0].Words.Equals(risks[^1].Words))
             return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(one => one.Set))}.";
         Prose[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(one => one.Words
-            + (result.Sets.Count > 1 ? $" with {names.Set(one.Set)}" : "") + Digits.Under(one.Condition, result))];
+            + (result.Sets.Count > 1 ? $" with {names.Set(one.Set)}" : "")
+            + MetricFormatter.Under(one.Condition, result))];
         return risks.Length > 2 ? Say($"{start} ranges from {ends[0]} to {ends[1]}.")
             : Say($"{start} is {Joined(ends, "and")}.");
     }

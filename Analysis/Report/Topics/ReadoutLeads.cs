@@ -41,7 +41,7 @@ internal static class ReadoutLeads
 
     private static bool IsShown(ScenarioResult result, MetricLead lead)
     {
-        if (Digits.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
+        if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
         return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
             || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
     }

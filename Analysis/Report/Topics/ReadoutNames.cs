@@ -18,7 +18,7 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 
     public string Metric(string metric)
     {
-        Digits names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
+        MetricFormatter names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
         return (metric == ScheduleDrift.Drift.Name ? "" : names.Absolute) + names.Called;
     }
 }

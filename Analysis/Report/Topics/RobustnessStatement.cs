@@ -109,8 +109,8 @@ internal static class RobustnessStatement
     /// </summary>
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
-        let amounts = new Digits(metric.Key, metric.Select(worst => worst.Estimate?.Value))
-        select new SummaryTable($"{Digits.Capitalized(amounts.Label)}: "
+        let amounts = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
+        select new SummaryTable($"{MetricFormatter.Capitalized(amounts.Label)}: "
                 + (amounts.IsOfWindow ? "means" : "medians unless marked"),
             ["", "cases lost", "as assumed", "worst case", "where"],
             [
@@ -121,7 +121,7 @@ internal static class RobustnessStatement
                         (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
                         : amounts.Cell(worst.Estimate),
-                    Digits.Heading(worst.Case),
+                    MetricFormatter.Heading(worst.Case),
                 ]),
             ], []);
 
@@ -134,11 +134,11 @@ internal static class RobustnessStatement
             [
                 .. robustness.Counted.Select(one => (Prose[])
                 [
-                    Digits.Heading(one.Condition), one.Variant ?? "as assumed",
+                    MetricFormatter.Heading(one.Condition), one.Variant ?? "as assumed",
                     .. from column in columns
                        let own = one.Estimates.FirstOrDefault(there =>
                            (there.Metric, there.Set) == (column.Metric, column.Set))?.Estimate
-                       select new Digits(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
+                       select new MetricFormatter(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
                     string.Join("; ", one.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
                 ]),
             ], []);
@@ -148,7 +148,7 @@ internal static class RobustnessStatement
     private static Prose Worst(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
-        Digits amounts = new(worst.Metric, [worst.Estimate?.Value]);
+        MetricFormatter amounts = new(worst.Metric, [worst.Estimate?.Value]);
         Prose start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
                 : Say($"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}"));

@@ -39,7 +39,8 @@ internal static class SensitivityStatement
                         + "change of the medians.")
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",
                 .. sensitivity.Combined.Select(one =>
-                    $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
+                    $"{MetricFormatter.Capitalized(VariedAnswer.Together)}, {one.Name}: "
+                    + $"{string.Join(", ", one.Variants)}."),
             ],
         };
         if (result.HasUntestedSet) return claims;
@@ -78,7 +79,7 @@ internal static class SensitivityStatement
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
         string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
             : "is not shown to shift beyond the margin with any tested assumption";
-        if (answer.Reference is null) return $"{Digits.Capitalized(metric)} {influence}.";
+        if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse }
             && answer.Variants.Append(answer.Assumed).Any(one => one.IsOfMostRuns);
@@ -118,12 +119,13 @@ internal static class SensitivityStatement
     /// <summary>A row per model variant, the most influential assumption first.</summary>
     public static SummaryTable Table(SensitivityAnswer answer)
     {
-        Digits amounts = AmountsOf(answer);
+        MetricFormatter amounts = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
-            Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
+            MetricFormatter.Capitalized(amounts.Label)
+                + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
                 + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
             ["", isDifference ? "difference" : "value", $"paired shift{level}",
                 .. isDifference ? ["verdict"] : (string[])[]],
@@ -146,7 +148,7 @@ internal static class SensitivityStatement
     public static Prose? Values(SensitivityAnswer answer)
     {
         if (answer.Assumed.Estimate is not { } assumed) return null;
-        Digits amounts = AmountsOf(answer);
+        MetricFormatter amounts = AmountsOf(answer);
         return Say($"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed")
             + (amounts.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
             + Say($" and ranges from {Range(answer, null)} over the tested variants.");
@@ -184,7 +186,7 @@ internal static class SensitivityStatement
     private static string Subject(VariantEffect variant) =>
         variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
 
-    public static Digits AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
+    public static MetricFormatter AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
         answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
 
     /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
@@ -199,7 +201,7 @@ internal static class SensitivityStatement
     private static Prose SoFar(SensitivityAnswer answer, VariantEffect variant)
     {
         if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
-        Digits amounts = AmountsOf(answer);
+        MetricFormatter amounts = AmountsOf(answer);
         return typical.Value * mean < 0
             ? Say($"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}")
             : Say($"{amounts.Cell(typical, isSigned: true)}, not significant");

@@ -25,7 +25,7 @@ internal static class ShortRuns
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
     public static string? Sentence(ScenarioResult result) => Of(result) is [_, ..] samples && Obstacle(result) is null
         && samples.Any(one => !IsCutLeader(result.Decision, one.Set))
-        ? $"{Digits.Capitalized(Clause(result, samples))}."
+        ? $"{MetricFormatter.Capitalized(Clause(result, samples))}."
         : null;
 
     /// <summary>The samples with runs that lack a period on which the answer rests.</summary>
@@ -54,7 +54,8 @@ internal static class ShortRuns
         string runs = few < all ? $"{(2 * few > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
-            runs += $" {Strings.Joined(conditions.Select(one => Digits.Under(one, result).TrimStart()), "and")}";
+            runs += " "
+                + Strings.Joined(conditions.Select(one => MetricFormatter.Under(one, result).TrimStart()), "and");
         if (!NeedsAfter(result)) return $"{runs} ended before the rollout did";
         return $"{runs} ended too early to measure the latency after the recovery"
             + (result.Map is null ? "" : ", and so count as misses");

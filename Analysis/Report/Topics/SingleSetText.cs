@@ -36,13 +36,14 @@ internal static class SingleSetText
     {
         LimitResult? unmet = result.Limits.FirstOrDefault(one => one.State is not LimitState.Met);
         if (unmet is { State: LimitState.Broken })
-            return $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result, unmet.Metric)}.";
+            return $"{unmet.Set} breaks the limit {unmet.Limit}"
+                + $"{MetricFormatter.Under(unmet.Condition, result, unmet.Metric)}.";
         if (!result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt)) return null;
         if (unmet is not null)
             return $"No verdict: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
         return LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { } rare
             ? Invariant($"{rare.Set} meets the limits in typical runs, but breaks one in {rare.Runs} of {rare.OfRuns} ")
-                + $"runs{Digits.Under(rare.Condition, result)}."
+                + $"runs{MetricFormatter.Under(rare.Condition, result)}."
             : $"{result.Sets[0]} meets the limits.";
     }
 
@@ -53,13 +54,13 @@ internal static class SingleSetText
     {
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
-        Digits amounts = new(main.Metric, [main.Estimate?.Value]);
+        MetricFormatter amounts = new(main.Metric, [main.Estimate?.Value]);
         string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
         if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
             return $"Because of the {cause}, {amounts.Called} cannot be estimated.";
         Prose value = $"{amounts.Subject} {amounts.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
-            : Digits.Capitalized(value);
+            : MetricFormatter.Capitalized(value);
     }
 
     /// <summary>The count of halts, if that is the first thing that the scenario asks; otherwise null.</summary>
@@ -91,13 +92,13 @@ internal static class SingleSetText
         if (main.Estimate is not { } estimate)
         {
             if (Worst(others, usual: 0) is not { Estimate: { } value } there) return Unmeasured(result, main.Metric);
-            Digits alone = new(main.Metric, [value.Value]);
-            string where = Digits.Under(there.Condition, result);
-            return Say($"{Digits.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
+            MetricFormatter alone = new(main.Metric, [value.Value]);
+            string where = MetricFormatter.Under(there.Condition, result);
+            return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
         }
 
-        Digits amounts = new(main.Metric, [estimate.Value]);
-        Prose start = $"{Digits.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
+        MetricFormatter amounts = new(main.Metric, [estimate.Value]);
+        Prose start = $"{MetricFormatter.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
         start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
         Prose remark = main switch
         {
@@ -108,7 +109,7 @@ internal static class SingleSetText
         };
         MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not Bound.InPart), estimate.Value);
         Prose under = worst is null ? ""
-            : Say($", and {amounts.Text(worst.Estimate!)}{Digits.Under(worst.Condition, result)}");
+            : Say($", and {amounts.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
     }
 
@@ -128,7 +129,7 @@ internal static class SingleSetText
         if (IsUnreached(result, metric)) return $"No run measured {metric}.";
         if (metric != ScheduleDrift.Drift.Name)
             return $"No run measured {metric}; name another metric under 'decides'.";
-        return DecisionText.LacksSchedule(result) ? $"{Digits.Capitalized(BoundText.NoSchedule)}."
+        return DecisionText.LacksSchedule(result) ? $"{MetricFormatter.Capitalized(BoundText.NoSchedule)}."
             : "The runs are too short to judge the schedule.";
     }
 

@@ -40,7 +40,7 @@ internal sealed class StageBudget
 
     public string Condition => all[0].Condition ?? result.Conditions[0];
 
-    public string Title => $"Mean time to seal by stage{Digits.Under(Condition, result)}";
+    public string Title => $"Mean time to seal by stage{MetricFormatter.Under(Condition, result)}";
 
     /// <summary>The sets that a report has room for.</summary>
     public IReadOnlyList<SampleBudget> Sets { get; }
@@ -158,7 +158,8 @@ internal sealed class StageBudget
         Prose list = named.Length == 1 ? named[0] : Prose.Join(", ", named[..^1]) + " and " + named[^1];
         Figure lacking = Figure.Largest(Compared.Select(set => new Figure(set.LeftOut!.Value, Notation.Rate)));
         Prose? rest = lacking.Value > 0 ? Prose.Say($", leaving out unsealed transactions ({lacking})") : null;
-        string sets = $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{Digits.Under(Condition, result)}";
+        string sets =
+            $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{MetricFormatter.Under(Condition, result)}";
         string doubt = IsClear(stages[0]) ? "" : ", which may be chance";
         return $"In mean time per stage, {sets} most in {list}{doubt}{rest}.";
     }

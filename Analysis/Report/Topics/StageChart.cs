@@ -21,7 +21,7 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
         string sets = string.Join(" → ", budget.Compared.Select(set => set.Set));
         string lacking = budget.Sets.All(set => set.LeftOut is 0) ? "No transaction is left out as unsealed."
             : "The means cover only sealed transactions, so a set that seals fewer can look faster.";
-        return new StageChart(budget.Title, Digits.Heading(budget.Condition), [.. budget.Sets.Select(BarOf)],
+        return new StageChart(budget.Title, MetricFormatter.Heading(budget.Condition), [.. budget.Sets.Select(BarOf)],
             sets is "" ? "Stages" : $"Seconds in {sets}", [.. budget.Stages.Select(KeyOf)],
             [.. budget.Notes(budget.Sets.Count), lacking]);
 

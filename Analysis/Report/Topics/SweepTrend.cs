@@ -40,7 +40,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     /// <summary>A line's change from its first level to its last, under each condition.</summary>
     public IEnumerable<Contrast> Along(CurveLine line) => contrasts
         .Where(one => (one.Set, one.Reference) == (line.Points[^1].Set, line.Points[0].Set))
-        .Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue);
+        .Take(MetricFormatter.IsWeighted(result, metric) ? 1 : int.MaxValue);
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
     public Contrast? BetweenSets()

@@ -164,7 +164,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             _ => $"No verdict: {name} {Doubt(choice, gain)}",
         };
 
-        string Where(Contrast aim) => Digits.Under(aim.Condition, result);
+        string Where(Contrast aim) => MetricFormatter.Under(aim.Condition, result);
     }
 
     private Prose ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
@@ -205,9 +205,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
             Say($" Drawback: epochs end {ValueOf(worse, worse.Set)} {(error < 0 ? "early" : "late")}")
-                + $"{Digits.Under(worse.Condition, result)}.",
+                + $"{MetricFormatter.Under(worse.Condition, result)}.",
         { Contrast: var worse } =>
-            Say($" Drawback: it {Effect(worse, hasAmount: false)}{Digits.Under(worse.Condition, result)}."),
+            Say($" Drawback: it {Effect(worse, hasAmount: false)}{MetricFormatter.Under(worse.Condition, result)}."),
         null => "",
     };
 
@@ -253,7 +253,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
-            : Say($": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ({Gap(gain)}")
+            : Say($": {Called(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
+                + $"{Gap(gain)}")
                 + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
@@ -287,7 +288,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 + (step.IsRuledOut ? Invariant($"most of {step.Seeds} runs break a limit or halt.")
                     : step.Loss is not { } loss ? "some runs halt or end too early."
                     : Say($"{MetricCatalogue.Named(step.Metric).Called} is "
-                        + $"{new Digits(step.Metric, [], loss).Step(loss)} ")
+                        + $"{new MetricFormatter(step.Metric, [], loss).Step(loss)} ")
                         + Invariant($"worse (mean of {step.Seeds} seeds)."));
         }
 

@@ -118,7 +118,8 @@ internal static class UnchangedText
         bool isPlural = named is null ? !isOne : keys.Length > 1;
         return Prose.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
             + $"{named ?? (isOne ? "it" : "they")} "
-            + $"{(isPlural ? "matter" : "matters")}. One may in up to {Digits.Percent(Missed.Share(seeds))} of runs; ")
+            + $"{(isPlural ? "matter" : "matters")}. One may in up to "
+            + $"{MetricFormatter.Percent(Missed.Share(seeds))} of runs; ")
             + "add seeds, or provoke it.";
     }
 

@@ -31,7 +31,7 @@ internal static class EarlyNodes
     {
         int size = Math.Max(1, order.RestartRule.Count(Role.Execution) - 2);
         NodeSpec[][] batches = [.. Of(order, Role.Execution).Chunk(size)];
-        SimDuration loading = RollingTimes.Minutes(Planning.StudyWorld.Long(order.Processing.LoadState));
+        SimDuration loading = RollingTimes.Minutes(Planning.StudyNetwork.Long(order.Processing.LoadState));
         return batches.Select((nodes, index) =>
             (new RestartBatches(nodes, size), index + 1 < batches.Length ? Slot + loading : Slot));
     }

@@ -22,10 +22,11 @@ internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> out
         Table =
         [
             ["Symptom", "Seen in the simulation"],
-            .. Trouble.Of(order, outcomes).Select(one => one.Row(order, trials.GetValueOrDefault(one.Cause.Name))),
+            .. FailureCause.Of(order, outcomes).Select(one => one.Row(order, trials.GetValueOrDefault(one.Cause.Name))),
             [
                 "Anything else",
-                Trouble.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}." : "In no run.",
+                FailureCause.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}."
+                    : "In no run.",
             ],
         ],
         IsSimulated = true,

@@ -39,7 +39,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         [
             [
                 $"Expected downtime, and halt risk, {(Share < 1 ? "for this release" : "if every chunk changes")}",
-                .. Strain.All.Select(strain => strain.Heading),
+                .. StressCondition.All.Select(strain => strain.Heading),
             ],
             .. Timings.Select(IReadOnlyList<string> (one) =>
             [

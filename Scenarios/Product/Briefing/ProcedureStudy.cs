@@ -61,13 +61,13 @@ internal sealed class ProcedureStudy(BriefOrder order)
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
         IReadOnlyList<VerifierTiming> timings = order.Chosen is { } own ? [own] : VerifierTiming.Candidates(order);
-        (VerifierTiming Timing, Strain Strain)[] cells =
-            [.. from timing in timings from strain in Strain.All.Skip(1) select (timing, strain)];
+        (VerifierTiming Timing, StressCondition Strain)[] cells =
+            [.. from timing in timings from strain in StressCondition.All.Skip(1) select (timing, strain)];
         YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Strain))];
         if (simulate(scenarios) is not { } outcomes) return null;
         ProcedureComparison compared = new(Share,
         [
-            .. timings.Select(timing => new ProcedureRuns(timing, Strain.Healthy,
+            .. timings.Select(timing => new ProcedureRuns(timing, StressCondition.Healthy,
                 [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
             .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Strain, done.Runs)),
         ], order.IsShareKnown)
@@ -82,7 +82,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
 
     /// <summary>One procedure under an adverse condition. Each is a scenario of its own, as most need a third of the
     /// longest one's time.</summary>
-    public YamlMapping Cell(VerifierTiming timing, Strain strain)
+    public YamlMapping Cell(VerifierTiming timing, StressCondition strain)
     {
         (SimDuration height, SimDuration delay) = (Lead + timing.Before, strain.Late ?? SimDuration.Zero);
         int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator)
@@ -114,7 +114,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
             Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
                 ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
                 ("upgrade", plan.Written(images, "new", Rehearsal.Text)),
-                ("faults", strain == Strain.Backlog ? List(ByHeight.Backlog(height)) : null),
+                ("faults", strain == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
                 ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
     }
 
@@ -143,7 +143,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
         "Do staging, restores and joins make execution nodes diverge?",
         Math.Clamp(FewestSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
             ("decides", List(WindowMetrics.Diverged.Name)),
-            (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), Trouble.Diagnosis)
+            (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), FailureCause.Diagnosis)
                 .With("restarts", Mapping(("every", Stress))).With(best.Written)),
             ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
                 Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),

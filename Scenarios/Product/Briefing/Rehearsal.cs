@@ -193,7 +193,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
         .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
 
     /// <summary>The longest stall of sealing in any run, in real time.</summary>
-    internal string LongestSealingStall => Longest(Runs, Progression.Sealing) is { } longest
+    internal string LongestSealingStall => Longest(Runs, StalledStage.Sealing) is { } longest
         ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Bound)
         : "none";
 
@@ -212,7 +212,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     internal static bool IsUnverified(Measurement run) => RecordedHealth.Of(run).UnverifiedSeals > 0;
 
     private static bool IsStopped(Measurement run) =>
-        RunCourse.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true;
+        RecordedTimeline.Of(run.Course)?.Events.Exists(one => one.Kind is LandmarkKind.WaveReviewed) is true;
 
     private static Bounded? NormalOf(Measurement run) => RunStalls.CollectionOutages(run)
         .Select(Bounded? (stall) => stall.Length.Seconds).Prepend(run.Find(DivergenceMetrics.NormalAfter.Name))
@@ -227,17 +227,17 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     }
 
     private static bool IsHalted(Measurement run) => run.ForkedSince is not null
-        || RunStalls.Of(run).Any(stall => stall.Stage is Progression.Finalization && RunStalls.EndsRun(stall));
+        || RunStalls.Of(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
 
     /// <remarks>A measurement that a user's program made has only the metric, which leaves out 10 s.</remarks>
     private static double? PauseOf(Measurement run)
     {
-        if (Longest([run], Progression.Finalization) is { } stall) return stall.Length.Seconds.Value;
+        if (Longest([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;
         double? lost = run[DivergenceMetrics.FinalityLost.Name];
         return lost > 0 ? lost + Layer.Tolerance.TotalSeconds : null;
     }
 
-    private static RunStall? Longest(IEnumerable<Measurement> runs, Progression stage) =>
+    private static RunStall? Longest(IEnumerable<Measurement> runs, StalledStage stage) =>
         runs.SelectMany(RunStalls.Of).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
 
     private static bool IsCountedAsStuck(RunSymptom symptom) =>

@@ -18,10 +18,10 @@ internal sealed class RestartTimes
     public RestartTimes(BriefOrder order, SimDuration slower = default)
     {
         ProcessingSpec work = order.Processing;
-        loading = order.LoadState ?? StudyWorld.Long(work.ReachLedger);
-        reloading = order.LoadState is null ? StudyWorld.Long(work.LoadState) : SimDuration.Zero;
+        loading = order.LoadState ?? StudyNetwork.Long(work.ReachLedger);
+        reloading = order.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
         view = order.Lengths.ViewTime;
-        busyPerView = StudyWorld.ExecutionTime(order.PipelineSpec.Workload, work, view) + slower;
+        busyPerView = StudyNetwork.ExecutionTime(order.PipelineSpec.Workload, work, view) + slower;
     }
 
     /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node makes up for that.
@@ -41,7 +41,7 @@ internal sealed class RestartTimes
 
     /// <summary>The time from a node's stop until it has its state, in 99% of restarts.</summary>
     public SimDuration Offline(SimDuration medianDowntime) =>
-        StudyWorld.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;
+        StudyNetwork.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;
 
     /// <summary>The time until it has also caught up.</summary>
     public SimDuration CaughtUp(SimDuration medianDowntime)

@@ -37,7 +37,7 @@ internal static class StallSteps
                     $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
                 ],
                 .. NotVoting(order),
-                .. Trouble.Of(order, outcomes)
+                .. FailureCause.Of(order, outcomes)
                     .Select(one => (string[])[one.Cause.Seen(order), one.Cause.Remedy(order)]),
                 [
                     "Anything else", $"Call {order.Contact ?? BriefSheet.Blank}, who may order all nodes to "

@@ -44,7 +44,7 @@ public sealed class CheckCommand(
             : Baseline.None;
         using var budget = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         if (options.Budget is { } most) budget.CancelAfter(most);
-        Tonight tonight = new(file, run, baseline, output, error, columns);
+        CurrentResults tonight = new(file, run, baseline, output, error, columns);
         int code = tonight.Make(budget.Token);
         NewSeeds seeds = new(file, run, tonight.AsBaseline, output, error, columns);
         int tried = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
@@ -76,7 +76,7 @@ public sealed class CheckCommand(
             return ExitCode.Interrupted;
         }
 
-        QuietProgram? quiet = folder is null ? null : new QuietProgram(Path.Combine(folder, "program"));
+        LastPassingBuild? quiet = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
         AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
         byte[] text = file.Files.Pack().Root;
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
@@ -126,7 +126,7 @@ public sealed class CheckCommand(
     }
 
     /// <summary>Adds a check to the history in the scenario file's results folder.</summary>
-    private Check WithHistory(Check check, ScenarioFile file, Tonight tonight, string folder)
+    private Check WithHistory(Check check, ScenarioFile file, CurrentResults tonight, string folder)
     {
         PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
         IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
@@ -191,7 +191,7 @@ public sealed class CheckCommand(
         }
     }
 
-    private Baseline Accept(string path, Tonight tonight, Check check, string why)
+    private Baseline Accept(string path, CurrentResults tonight, Check check, string why)
     {
         Baseline accepted = tonight.ScopeIn(check.Baseline).Accepting(tonight.AsBaseline, new(options.Night, why));
         NewFile.Replace(path, stream =>
@@ -314,7 +314,7 @@ internal sealed class AcceptedFile(string path)
 /// <summary>A copy of the build that ran the last passing check, so that a failing check can find where its traces
 /// first differ.</summary>
 /// <param name="folder">Contains the copy, in a subfolder named after the build id.</param>
-internal sealed class QuietProgram(string folder)
+internal sealed class LastPassingBuild(string folder)
 {
     private const string Name = Build.Program;
 

@@ -13,8 +13,8 @@ internal static class CheckStory
 {
     /// <summary>Adds the story, unless the failing runs only have other metric values, or time runs out.</summary>
     /// <param name="tonight">The runs with the file's seeds; null if they are being accepted.</param>
-    public static Check Added(
-        Check check, Tonight? tonight, NewSeeds seeds, RunOptions options, TextWriter error, CancellationToken cancel)
+    public static Check Added(Check check, CurrentResults? tonight, NewSeeds seeds, RunOptions options,
+        TextWriter error, CancellationToken cancel)
     {
         var records = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         PlannedRun[] failing = [.. seeds.Planned.Where(run => check.Found.Any(note => note.Run == run.Key))
@@ -24,9 +24,12 @@ internal static class CheckStory
         PlannedRun worst = WorstRun.Among(failing, records.Find);
         try
         {
-            RunStory story = ToldRun.Story(new OneRun(worst, options.Out), error, cancel);
+            RunStory story = RunExplainer.Story(new OneRun(worst, options.Out), error, cancel);
             string replay = CommandHint.OnRun("replay", options, worst.Key);
-            return check with { Story = (worst.Key, columns => ToldRun.Lines(story, worst.Name, replay, columns)) };
+            return check with
+            {
+                Story = (worst.Key, columns => RunExplainer.Lines(story, worst.Name, replay, columns)),
+            };
         }
         catch (OperationCanceledException)
         {

@@ -169,7 +169,7 @@ public sealed record HistoryEntry(
                     entry.Key.Text is "sets" ? entry with { Value = Undescribed(entry.Value) } : entry)],
             });
             PackedFiles files = file.Files.Pack();
-            return Tonight.HashOf(files with
+            return CurrentResults.HashOf(files with
             {
                 Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, .. planning])),
                 Included = files.Included.Where(one => text.Contains(one.Key))

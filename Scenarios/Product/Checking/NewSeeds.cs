@@ -222,7 +222,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
     private static string TextOf(RunStall halt) => halt switch
     {
         { Ending: StallEnding.Repaired } => "halted until a repair",
-        { Stage: Progression.Sealing } => "sealing halted",
+        { Stage: StalledStage.Sealing } => "sealing halted",
         _ => WrongRun.Text(WrongRun.ChainStopped),
     };
 

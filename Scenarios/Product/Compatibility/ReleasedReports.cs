@@ -29,7 +29,7 @@ public sealed partial class Batch
 
     public Func<SummaryTable, SummaryTable> Head(OnRecord on)
     {
-        string head = StatementWriter.Markdown(Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result));
+        string head = StatementWriter.Markdown(Terminal.Head(Evaluation.CommonOutcome(on, StudyKind.Single).Result));
         return table => table with { Title = (head + table.Title).TrimEnd() };
     }
 
@@ -111,7 +111,7 @@ public sealed partial class ResultsFolder
         {
             On = on,
             Tables = tables,
-            Rates = (on is null ? null : Evaluation.Framed(on, StudyKind.Divergence).Rates.Result, runs),
+            Rates = (on is null ? null : Evaluation.CommonOutcome(on, StudyKind.Divergence).Rates.Result, runs),
         };
     }
 }

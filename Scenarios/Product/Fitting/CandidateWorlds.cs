@@ -53,8 +53,8 @@ internal sealed class CandidateWorlds(
     /// whether runs are missing.
     /// </returns>
     /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
-    public (IReadOnlyList<Doubt> Doubts, int Code) Simulate(YamlMapping profile, NodeParameters parameters,
-        IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
+    public (IReadOnlyList<UncertainAssumption> Doubts, int Code) Simulate(YamlMapping profile,
+        NodeParameters parameters, IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
     {
         YamlMapping world = WithoutBeside(profile);
         if (world.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
@@ -85,13 +85,13 @@ internal sealed class CandidateWorlds(
         (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
         return code != ExitCode.Ok ? ([], code) : (
         [
-            .. assumed.Select((one, i) => new Doubt(one.Name.Text, one.Because,
+            .. assumed.Select((one, i) => new UncertainAssumption(one.Name.Text, one.Because,
                 [.. names[i].Select((name, choice) => made[(name, Set)] with
                 {
                     Name = choice == 0 ? Candidate.Assumed : one.Instead[choice - 1].Name.Text,
                 })],
                 held.ElementAtOrDefault(i), CostOf(one, world))),
-            .. unknown.Where(_ => needsRuns).Select((one, i) => new Doubt(one.Key, "it was not given",
+            .. unknown.Where(_ => needsRuns).Select((one, i) => new UncertainAssumption(one.Key, "it was not given",
                 [.. one.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
                 HeldOf(i), null) { Parameter = one }),
         ], code);
@@ -212,7 +212,7 @@ internal sealed class CandidateWorlds(
 /// <param name="Choices">The assumption itself, then its alternatives.</param>
 /// <param name="Held">The index of the choice that is held fixed while other assumptions vary.</param>
 /// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
-internal sealed record Doubt(
+internal sealed record UncertainAssumption(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
 {
     /// <summary>

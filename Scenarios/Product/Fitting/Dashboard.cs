@@ -64,10 +64,10 @@ internal sealed class Dashboard
     /// <summary>The gauges that simulated runs can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
     /// <param name="lost">Failed views per 1,000 according to headers; null if unknown.</param>
-    public IReadOnlyList<IWitness> Figures(double viewSeconds, double? lost)
+    public IReadOnlyList<IObservation> Figures(double viewSeconds, double? lost)
     {
         bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MostLost;
-        List<IWitness> figures = [];
+        List<IObservation> figures = [];
         foreach (string name in ((string[])[MetricSamples.Target, MetricSamples.Delay]).Where(series.Contains))
         {
             if (Change is not null)

@@ -21,22 +21,22 @@ internal sealed class Fit
     private const double Strange = 3;
 
     private readonly Mixture worlds;
-    private readonly IReadOnlyList<IWitness> witnesses;
-    private readonly Scatter[] scatters;
+    private readonly IReadOnlyList<IObservation> witnesses;
+    private readonly Covariance[] scatters;
     private readonly double[] data;
-    private readonly Nearby nearest;
+    private readonly FittedMixture nearest;
 
     /// <summary>Fits the models to the measurements.</summary>
     /// <param name="witnesses">The measurements.</param>
     /// <param name="doubts">The assumptions to test; all must share one base model.</param>
-    public Fit(IReadOnlyList<IWitness> witnesses, IReadOnlyList<Doubt> doubts)
+    public Fit(IReadOnlyList<IObservation> witnesses, IReadOnlyList<UncertainAssumption> doubts)
     {
         Held = doubts[0].Choices[doubts[0].Held];
         Candidate[] choices = [Held, .. doubts.SelectMany(doubt => doubt.Choices.Where((_, i) => i != doubt.Held))];
         this.witnesses = witnesses;
         scatters = [.. witnesses.Select(witness => witness.ScatterOf(choices, Held))];
         double[][] middle = [.. witnesses.Select(witness => witness.Of(Held))];
-        double[] Apart(Func<IWitness, double[]> figures) => [.. witnesses.SelectMany((witness, i) =>
+        double[] Apart(Func<IObservation, double[]> figures) => [.. witnesses.SelectMany((witness, i) =>
             scatters[i].Scaled([.. figures(witness).Zip(middle[i], (one, other) => one - other)]))];
         worlds = new Mixture([.. doubts.Select(doubt =>
             doubt.Choices.Select(choice => Apart(witness => witness.Of(choice))).ToArray())]);
@@ -106,7 +106,7 @@ internal sealed class Fit
         data.Length, viewSeconds,
         model.Runs.SelectMany(CandidateWorlds.TimesOf).Average(seconds => (double?)seconds));
 
-    private Indication Judged(Doubt doubt, int assumption) => new(doubt,
+    private Indication Judged(UncertainAssumption doubt, int assumption) => new(doubt,
         [.. doubt.Choices.Select((_, choice) => Off(assumption, Unit(doubt, choice)) / Clear)],
         nearest.Weights[assumption])
     {
@@ -122,7 +122,7 @@ internal sealed class Fit
 
     /// <summary>The confidence interval and best estimate of a processing time. Null if the model fits poorly, as the
     /// estimate would absorb the misfit.</summary>
-    private CostRange? RangeOf(Doubt doubt, int assumption)
+    private CostRange? RangeOf(UncertainAssumption doubt, int assumption)
     {
         const int Steps = 10;
         if (doubt.Cost is not { Medians: var medians } || Misfit > 1) return null;
@@ -145,7 +145,7 @@ internal sealed class Fit
                 likely[^1] == tried[^1].Median ? null : likely[^1]);
     }
 
-    private static double[] Unit(Doubt doubt, int choice) =>
+    private static double[] Unit(UncertainAssumption doubt, int choice) =>
         [.. doubt.Choices.Select((_, i) => i == choice ? 1.0 : 0)];
 }
 
@@ -165,7 +165,8 @@ internal enum Saying
 /// <summary>The test result for an assumption and its alternatives.</summary>
 /// <param name="Against">The evidence against each choice; above 1 rejects it.</param>
 /// <param name="Weights">Each choice's weight in the best model.</param>
-internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IReadOnlyList<double> Weights)
+internal sealed record Indication(UncertainAssumption Doubt, IReadOnlyList<double> Against,
+    IReadOnlyList<double> Weights)
 {
     /// <summary>The candidate models that the data do not reject.</summary>
     public IReadOnlyList<Candidate> Left => [.. Doubt.Choices.Where((_, i) => Against[i] <= 1)];
@@ -215,7 +216,7 @@ internal sealed class Mixture(double[][][] shifts)
     /// <summary>The least-squares fit.</summary>
     /// <param name="measured">The measured statistics minus those of the base model.</param>
     /// <param name="held">An assumption whose weights are fixed.</param>
-    public Nearby Nearest(double[] measured, (int Assumption, double[] Weights)? held = null)
+    public FittedMixture Nearest(double[] measured, (int Assumption, double[] Weights)? held = null)
     {
         double[] left = [.. measured];
         double[][] weights = [.. shifts.Select(choices => new double[choices.Length])];
@@ -235,11 +236,11 @@ internal sealed class Mixture(double[][][] shifts)
             }
 
             double now = Product(left, left);
-            if (distance - now <= Negligible * (1 + distance)) return new Nearby(now, weights);
+            if (distance - now <= Negligible * (1 + distance)) return new FittedMixture(now, weights);
             distance = now;
         }
 
-        return new Nearby(distance, weights);
+        return new FittedMixture(distance, weights);
     }
 
     private static void Improve(double[] left, double[][] choices, double[] weights)
@@ -277,25 +278,25 @@ internal sealed class Mixture(double[][][] shifts)
 /// <summary>A fitted mixture of models.</summary>
 /// <param name="Distance">Its squared distance from the data.</param>
 /// <param name="Weights">The weight of each choice, by assumption.</param>
-internal sealed record Nearby(double Distance, double[][] Weights);
+internal sealed record FittedMixture(double Distance, double[][] Weights);
 
 /// <summary>The covariance of a model's statistics across sample windows, for Mahalanobis distances.</summary>
 /// <remarks>Holds the Cholesky factor of the covariance, pooled over models.</remarks>
-internal sealed class Scatter
+internal sealed class Covariance
 {
     private readonly double[][] factor;
 
     /// <param name="worlds">For each model, the statistics of several windows.</param>
     /// <param name="part">The variance of a difference of means, relative to one window's.</param>
     /// <param name="limits">The model error of each statistic.</param>
-    public Scatter(IReadOnlyList<double[][]> worlds, double part, IReadOnlyList<double> limits)
+    public Covariance(IReadOnlyList<double[][]> worlds, double part, IReadOnlyList<double> limits)
     {
         int figures = worlds[0][0].Length;
         double[][] covariance = [.. Enumerable.Range(0, figures).Select(_ => new double[figures])];
         double free = worlds.Sum(stretches => stretches.Length - 1);
         foreach (double[][] stretches in worlds)
         {
-            double[] mean = Rhythm.Mean(stretches);
+            double[] mean = BlockIntervalStatistics.Mean(stretches);
             foreach (double[] one in stretches)
             {
                 for (int i = 0; i < figures; i++)

@@ -44,7 +44,7 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
         var known = KnownNetwork.Of(data, start);
         NodeParameters parameters = new(start, given, known.ViewSeconds);
-        IReadOnlyList<IWitness> witnesses = data.Witnesses(known.ViewSeconds);
+        IReadOnlyList<IObservation> witnesses = data.Witnesses(known.ViewSeconds);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         Result = new FitResult(data, known);
         output.Write($"{FitText.Lead(Result)}\n");
@@ -124,14 +124,14 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
     /// Fits in rounds, starting from the profile's model. If the data reject one of its values, the next round starts
     /// from the closest model, as effects are additive only near the base model.
     /// </summary>
-    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IWitness> witnesses, CandidateWorlds worlds,
+    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IObservation> witnesses, CandidateWorlds worlds,
         YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
     {
         List<Fit> fits = [];
         List<int[]> held = [[]];
         for (int round = 0; round < MostRounds && held.Count > round; round++)
         {
-            (IReadOnlyList<Doubt> doubts, int code) = worlds.Simulate(
+            (IReadOnlyList<UncertainAssumption> doubts, int code) = worlds.Simulate(
                 profile, parameters, held[round], witnesses.Any(witness => witness.NeedsRuns), cancel);
             if (code != ExitCode.Ok) return (null, code);
             fits.Add(new Fit(witnesses, doubts));

@@ -87,17 +87,18 @@ internal sealed class MeasuredData
 
     /// <summary>The measurements that candidate models can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
-    public IReadOnlyList<IWitness> Witnesses(double viewSeconds)
+    public IReadOnlyList<IObservation> Witnesses(double viewSeconds)
     {
-        List<IWitness> witnesses = [];
+        List<IObservation> witnesses = [];
         foreach ((IgnoredAs reason, string text) in Chain.Ignored) Use.Ignore(reason, text, text);
         if (Steady.Dropped > 0)
             Use.Ignore(IgnoredAs.Disturbed, "", FormattableString.Invariant(
                 $"{Steady.Dropped:N0} of {Chain.Intervals.Count:N0} block intervals: near lost views or stalls"));
-        if (Steady.Seconds.Count >= Rhythm.Fewest) witnesses.Add(new BlockTimes(Steady.Seconds));
+        if (Steady.Seconds.Count >= BlockIntervalStatistics.Fewest) witnesses.Add(new BlockTimes(Steady.Seconds));
         else if (Chain.Count > 0 && !Chain.IsCoarse && !Steady.IsDisturbed)
             Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
-                $"{Steady.Seconds.Count} block intervals: too few to test assumptions, which takes {Rhythm.Fewest} ")
+                $"{Steady.Seconds.Count} block intervals: too few to test assumptions, ")
+                + FormattableString.Invariant($"which takes {BlockIntervalStatistics.Fewest} ")
                 + "(better 1,000)");
         witnesses.AddRange(Dashboard.Figures(viewSeconds, Chain.Lost));
         witnesses.AddRange(Paths.Select(path => new Pings(path.Times, path.Rounding)));

@@ -44,7 +44,7 @@ internal sealed class ObservedChain
         RefuseViewJumps(all);
         bool IsRounded(double step) => Array.TrueForAll(all, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
-        IsCoarse = all.Length > 2 && IsRounded(all.Length > Rhythm.Fewest ? 0.1 : 1);
+        IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Fewest ? 0.1 : 1);
         all = LimitedTimestamps.Restored(all);
         for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
         if (IsCoarse)

@@ -66,7 +66,7 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         {
             runs = on.Measured;
             ScenarioOutcome outcome = Evaluation.Of(on);
-            ScenarioResult frame = Evaluation.Framed(on, StudyKind.Single).Result;
+            ScenarioResult frame = Evaluation.CommonOutcome(on, StudyKind.Single).Result;
             Statement said = ResultText.Of(flags is null ? frame : outcome.Result, batch.Terminal.Context);
             if (flags is not null) difference = [said.Answer, .. said.Details, .. said.Drawbacks];
             AnswerParts answer = text.AddedTo(said.Parts, runs);

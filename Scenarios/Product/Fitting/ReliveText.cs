@@ -151,7 +151,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
            let values = ValuesOf(figure.Metric, runs, PastDays.AsItWas)
            where values.Length == 0 || figure.Real < values.Min() - figure.Margin
                || figure.Real > values.Max() + figure.Margin
-           select $"{Digits.InLowerCase(figure.Name)}: {figure.RealText} recorded, "
+           select $"{MetricFormatter.InLowerCase(figure.Name)}: {figure.RealText} recorded, "
                + $"{Figure(values, figure.Format)} simulated",
     ];
 

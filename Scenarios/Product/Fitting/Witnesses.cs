@@ -4,7 +4,7 @@ using FlowSim.Network;
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>A measurement that candidate models can be compared with.</summary>
-internal interface IWitness
+internal interface IObservation
 {
     /// <summary>The names of the measurement's statistics.</summary>
     IReadOnlyList<string> Names { get; }
@@ -23,12 +23,12 @@ internal interface IWitness
     /// </summary>
     /// <param name="choices">All candidate models.</param>
     /// <param name="held">The base model.</param>
-    Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
+    Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
 }
 
 /// <summary>A network's measured block intervals.</summary>
 /// <param name="times">Seconds from one block to the next, in order.</param>
-internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
+internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
 {
     /// <summary>
     /// Block intervals per sample window for estimating the covariance. Many short windows estimate it better than a
@@ -38,28 +38,30 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 
     private readonly int length = LengthFor(times.Count);
 
-    public IReadOnlyList<string> Names => Rhythm.Names;
+    public IReadOnlyList<string> Names => BlockIntervalStatistics.Names;
 
-    public double[] Measured { get; } = Rhythm.Mean(Rhythm.OfEach(times, LengthFor(times.Count)));
+    public double[] Measured { get; } =
+        BlockIntervalStatistics.Mean(BlockIntervalStatistics.OfEach(times, LengthFor(times.Count)));
 
     public bool NeedsRuns => true;
 
-    public double[] Of(Candidate choice) => Rhythm.Mean(OfEach(choice, length));
+    public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(OfEach(choice, length));
 
-    public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held)
+    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held)
     {
         int brief = Math.Min(length, Short);
         // Both the measured and the simulated means come from a finite number of windows.
         double known = 1.0 / (times.Count / length) + 1.0 / OfEach(held, length).Length;
-        return new Scatter([.. choices.Select(choice => OfEach(choice, brief))], known * brief / length,
-            Rhythm.Resolution);
+        return new Covariance([.. choices.Select(choice => OfEach(choice, brief))], known * brief / length,
+            BlockIntervalStatistics.Resolution);
     }
 
     private static double[][] OfEach(Candidate choice, int length) =>
     [
         // A run with many failed views may have too few intervals for one window, so use the intervals that it has.
         .. choice.Runs.Select(CandidateWorlds.TimesOf).SelectMany(run =>
-            run.Length < length ? [Rhythm.Of(run.Length > 0 ? run : [1.0])] : Rhythm.OfEach(run, length)),
+            run.Length < length ? [BlockIntervalStatistics.Of(run.Length > 0 ? run : [1.0])]
+                : BlockIntervalStatistics.OfEach(run, length)),
     ];
 
     /// <summary>
@@ -81,7 +83,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 /// <remarks>Leaders publish at once or wait for the controller, so the distribution is bimodal. Quantiles describe the
 /// modes precisely, and proportions describe the range between them. No statistic depends on the few longest intervals,
 /// as a failed view or a stall says nothing about the model.</remarks>
-internal static class Rhythm
+internal static class BlockIntervalStatistics
 {
     /// <summary>
     /// The fewest block intervals that distinguish models. In a trial with only 23 intervals per sample, 2 of 15
@@ -148,7 +150,7 @@ internal static class Rhythm
 /// <summary>Measured jitter: tail quantiles of round-trip times between two nodes, relative to their median.</summary>
 /// <param name="times">Round trips of one path, in any unit.</param>
 /// <param name="rounding">The step to which they are rounded, as a share of their median.</param>
-internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWitness
+internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObservation
 {
     /// <summary>The fewest pings from which tail quantiles are estimated.</summary>
     public const int Fewest = 50;
@@ -170,9 +172,9 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWit
 
     public bool NeedsRuns => false;
 
-    public double[] Of(Candidate choice) => Rhythm.Mean(Drawn(choice));
+    public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(Drawn(choice));
 
-    public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
+    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
         new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
     /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MostDrawn"/>.</summary>
@@ -207,7 +209,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWit
 /// <param name="metric">FlowSim's metric of the same quantity.</param>
 /// <param name="value">The mean.</param>
 /// <param name="error">Its standard error.</param>
-internal sealed class DashboardFigure(MetricDefinition metric, double value, double error) : IWitness
+internal sealed class DashboardFigure(MetricDefinition metric, double value, double error) : IObservation
 {
     public IReadOnlyList<string> Names { get; } = [$"{metric.Called}, {metric.Unit} ({metric.FlowGo})"];
 
@@ -217,7 +219,7 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
 
     public double[] Of(Candidate choice) => [choice.Runs.Average(Sampled)];
 
-    public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
+    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
         [.. choices.Select(choice => choice.Runs.Select(run => (double[])[Sampled(run)]).ToArray())],
         1.0 / held.Runs.Count,
         [Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2))]);

@@ -46,7 +46,7 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
         Field<long> field = new($"{name}-nodes", Applies.Always, Scalars.Whole(role is Role.Consensus ? 1 : 0, 10_000),
             $"Overrides the number of {name} nodes. Sets of different sizes are not paired, so the answer says which "
             + "meet the 'limits', and names no winner.")
-        { Label = $"{Digits.Capitalized(name)} nodes" };
+        { Label = $"{MetricFormatter.Capitalized(name)} nodes" };
         return new CountKey(role, field, guesses);
     }
 }

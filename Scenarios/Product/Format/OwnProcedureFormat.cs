@@ -97,7 +97,7 @@ internal static class OwnProcedureFormat
     /// <summary>A setting as a key that a sweep can vary.</summary>
     private static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
         "A procedure's setting.")
-    { Label = Analysis.Report.Digits.Capitalized(name.Replace('-', ' ')) };
+    { Label = Analysis.Report.MetricFormatter.Capitalized(name.Replace('-', ' ')) };
 
     /// <summary>The paths of the setting that a sweep's unknown parameter ends with; null for none.</summary>
     public static string? HintFor(string parameter) =>

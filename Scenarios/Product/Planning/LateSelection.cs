@@ -33,7 +33,8 @@ internal static class LateSelection
 
     private static LargeOperators? Large(PlannedRun[] runs)
     {
-        (WrittenLate late, IReadOnlyList<NodeSpec> nodes) = (runs[0].Met.Upgrade!.Late!, runs[0].Spec.Nodes);
+        (WrittenLate late, IReadOnlyList<NodeSpec> nodes) =
+            (runs[0].EffectiveScenario.Upgrade!.Late!, runs[0].Spec.Nodes);
         if (!late.Roles.Contains(Role.Consensus)) return null;
         (string Name, double Share)[] large = [.. CostingQuorum(nodes, _ => true)];
         if (large.Length == 0) return null;
@@ -42,7 +43,7 @@ internal static class LateSelection
         double? chance = late.Of switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
-            { Choice: var choice } when !Selectors.Vary(choice, runs[0].Met) => hit.Length > 0 ? 1 : 0,
+            { Choice: var choice } when !Selectors.Vary(choice, runs[0].EffectiveScenario) => hit.Length > 0 ? 1 : 0,
             _ => null,
         };
         return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.World, large, chance, hit.Length, runs.Length)

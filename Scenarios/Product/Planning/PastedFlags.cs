@@ -158,7 +158,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     /// <summary>The warnings for reports, which name sets instead of lines.</summary>
     private IEnumerable<string> Sentences() => Unapplied(one => InSet(one.Layer))
         .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(one => InSet(layer) + one)))
-        .Select(one => Analysis.Report.Digits.Capitalized(one) + (one.EndsWith('?') ? "" : "."));
+        .Select(one => Analysis.Report.MetricFormatter.Capitalized(one) + (one.EndsWith('?') ? "" : "."));
 
     private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Of(layers[layer].Find("name")!)}, ";
 

@@ -49,7 +49,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     internal int Weight { get; init; } = 1;
 
     /// <summary>The scenario with this set's overrides applied.</summary>
-    internal Scenario Met => Scenario.In(Set);
+    internal Scenario EffectiveScenario => Scenario.In(Set);
 
     /// <summary>The run's planned end time.</summary>
     internal SimTime End => PlannedLength.Of(Set, Scenario.Length).End;

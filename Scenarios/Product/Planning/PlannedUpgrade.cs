@@ -63,7 +63,7 @@ internal record PlannedUpgrade(
 internal sealed record UpgradeOfAnySeed(PlannedUpgrade Upgrade) : PlannedUpgrade(Upgrade);
 
 /// <summary>A scenario reduced to the parameter sets that share nodes, protocol and upgrade, for validation.</summary>
-internal sealed record SharedWorld(Scenario Scenario);
+internal sealed record SetsSharingNetwork(Scenario Scenario);
 
 /// <summary>The planned end of a scenario's longest run.</summary>
 /// <remarks>A run whose length is in views or epochs takes longer than planned if it stalls. To schedule events during

@@ -202,7 +202,7 @@ internal static class PlannedWindow
     /// <summary>The planned activation heights or views.</summary>
     private static IEnumerable<ulong> Activations(PlannedRun run) =>
     [
-        .. (run.Met.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),
+        .. (run.EffectiveScenario.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),
         .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(one => one.Height.Value),
     ];
 

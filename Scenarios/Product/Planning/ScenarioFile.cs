@@ -211,7 +211,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
             : text.Sets;
         text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
-        WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
+        ProfileLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)])
         { Variants = [.. below, .. above] };
         SetResolver resolver = new(text, profile, world, files);
@@ -342,7 +342,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     private static void RefuseWorld(Scenario scenario)
     {
-        PlanRules.Refuse(new SharedWorld(scenario));
+        PlanRules.Refuse(new SetsSharingNetwork(scenario));
         ResolvedScenario.OfAnySeed(scenario);
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
         // Check the first 1,000 seeds now; the others are checked when their runs are planned.

@@ -106,7 +106,7 @@ internal static class ScriptLength
         return
         [
             PlannedWindow.EndOfRollouts(run),
-            .. run.Met.Faults.Select(fault => fault.During)
+            .. run.EffectiveScenario.Faults.Select(fault => fault.During)
                 .Concat(spec.Pipeline?.Workload.Steps.Select(step => step.During) ?? [])
                 .Select(period => period.Until == SimTime.Never ? period.From : period.Until),
             .. spec.LiveChanges.Select(change => change.At + change.Over),

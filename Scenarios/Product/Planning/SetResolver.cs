@@ -9,13 +9,13 @@ internal sealed class SetResolver
 {
     private readonly WrittenScenario text;
     private readonly Profile profile;
-    private readonly WorldLayers world;
+    private readonly ProfileLayers world;
     private readonly Closure files;
     private readonly SimDuration extension;
     private readonly Dictionary<string, SetPopulation> populations = [];
     private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = [];
 
-    public SetResolver(WrittenScenario text, Profile profile, WorldLayers world, Closure files)
+    public SetResolver(WrittenScenario text, Profile profile, ProfileLayers world, Closure files)
     {
         (this.text, this.profile, this.world, this.files) = (text, profile, world, files);
         bool mayExtend = RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source);

@@ -14,7 +14,7 @@ internal static class SetValues
     /// <param name="sets">The sets as written, under the names that they have in the results.</param>
     /// <param name="planned">The resolved sets, for a view time that follows from other keys.</param>
     public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Of(
-        WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, WorldLayers world)
+        WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, ProfileLayers world)
     {
         if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
         YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();

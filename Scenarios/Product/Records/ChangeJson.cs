@@ -7,13 +7,13 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's latency around its change, as positional arrays.</summary>
 internal static class ChangeJson
 {
-    public static JsonArray? Of(ChangeCourse? course) => course is null ? null : new(
+    public static JsonArray? Of(LatencyAroundChange? course) => course is null ? null : new(
         new JsonArray([.. course.Steps.Select(Row)]),
         new JsonArray(Row(course.Phases.Before), Row(course.Phases.During), Row(course.Phases.After)),
         new JsonArray([.. course.Measures.Select(Row)]), course.Seconds, new JsonArray([.. course.Curves.Select(Row)]),
         course.ParametersChangedAt);
 
-    public static ChangeCourse? Read(JsonElement? stored) => stored is not { } row ? null : new(
+    public static LatencyAroundChange? Read(JsonElement? stored) => stored is not { } row ? null : new(
         [.. row[0].EnumerateArray().Select(PeriodOf).OfType<RunPeriod>()],
         new ChangePhases(PeriodOf(row[1][0]), PeriodOf(row[1][1]), PeriodOf(row[1][2])),
         [.. row[2].EnumerateArray().Select(ValuesOf)], row[3].GetInt32(), [.. row[4].EnumerateArray().Select(CurveOf)])

@@ -21,15 +21,15 @@ internal static class DisruptionJson
         // Rows of releases before 0.11.0 end with the time of the first sample.
         bool isWhole = row.GetArrayLength() > 12;
         SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
-        Obstacle obstacle = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
+        Blocker obstacle = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
             [.. row[9].EnumerateArray().Select(node => new InvolvedNode(string.Intern(node[0].GetString()!),
-                Enum.Parse<Involvement>(node[1].GetString()!), node[2].GetString()))])
+                Enum.Parse<NodeStallState>(node[1].GetString()!), node[2].GetString()))])
         {
             Index = row[7].GetInt32(),
             Timeout = new SimDuration(row[8].GetInt64()),
             Faults = isWhole ? Enum.Parse<FaultKinds>(row[12].GetString()!) : FaultKinds.None,
         };
-        return new Disruption(Enum.Parse<Progression>(row[0].GetString()!),
+        return new Disruption(Enum.Parse<StalledStage>(row[0].GetString()!),
             new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), obstacle,
             new SimDuration(row[4].GetInt64()))
         {

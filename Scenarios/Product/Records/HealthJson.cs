@@ -66,7 +66,7 @@ internal static class HealthJson
                 Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = List(Stalls, StallOf),
-            Waits = List(Waits, row => new OperatorWait(Named<Progression>(row[0]), Named<WaitKind>(row[1]),
+            Waits = List(Waits, row => new OperatorWait(Named<StalledStage>(row[0]), Named<WaitKind>(row[1]),
                 Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
             Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
@@ -113,7 +113,7 @@ internal static class HealthJson
     ]);
 
     private static Stall StallOf(JsonElement row) =>
-        new(Named<Progression>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
+        new(Named<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
         {
             Planned = row.GetArrayLength() == 4 ? null
                 : new PauseBudget(Named<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),

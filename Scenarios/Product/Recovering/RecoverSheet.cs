@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>The runbook for submitting an EFM recovery.</summary>
-internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
+internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";

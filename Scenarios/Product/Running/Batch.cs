@@ -122,7 +122,7 @@ public sealed partial class Batch(
     internal IEnumerable<OnRecord> Simulate(
         IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
     {
-        IReadOnlyList<PlannedRun> elsewhere = Elsewhere(chosen);
+        IReadOnlyList<PlannedRun> elsewhere = VariantRuns(chosen);
         runs = [.. chosen, .. elsewhere];
         HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
         runs = [.. runs, .. References(runs).Where(run => !asked.Contains(run.Key))];
@@ -159,7 +159,7 @@ public sealed partial class Batch(
     }
 
     /// <summary>The chosen runs' counterparts in the selected model variants.</summary>
-    internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
+    internal IReadOnlyList<PlannedRun> VariantRuns(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
             Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
@@ -277,7 +277,7 @@ public sealed partial class Batch(
         known = [.. known, .. FinishedRun.Violations(unselected, Folder.Records)];
         var on = OnRecord.Of(scenario, variants, Plan, Folder.Records.Find, known, asked);
         if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
-        if (on.Violated.Count > 0) Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
+        if (on.Violated.Count > 0) Terminal.Head(Evaluation.CommonOutcome(on, StudyKind.Single).Result);
         return null;
     }
 

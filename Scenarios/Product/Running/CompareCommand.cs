@@ -156,7 +156,7 @@ public sealed class CompareCommand(
         {
             Report = ReportKind.Compare,
             Rates = on.IsStudy ? (outcome.Result with { Divergence = all.Divergence }, all.Measured)
-                : Evaluation.Framed(all, StudyKind.Divergence).Rates,
+                : Evaluation.CommonOutcome(all, StudyKind.Divergence).Rates,
             Shown = compare is { Metrics: null, IsAll: false } ? null
                 : metric => metrics?.Contains(metric.Name) ?? listed.Contains(metric),
             Remark = compare.MostSeeds is null ? "" : FormattableString.Invariant(

@@ -21,7 +21,7 @@ internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
         Conditions.First() is var first && !ReferenceEquals(first, on) ? WithViews(first) : null;
 
     public Overlay? Overlaid(string? subject) => Conditions
-        .Select(there => OverlaidCondition.Of(Digits.Heading(there.Scenario.Condition), WithViews(there)))
+        .Select(there => OverlaidCondition.Of(MetricFormatter.Heading(there.Scenario.Condition), WithViews(there)))
         .OfType<OverlaidCondition>().ToArray() is [_, ..] all ? new Overlay(all, subject) : null;
 
     private (Measurement Run, RunSpec? Spec)[] WithViews(OnRecord there)

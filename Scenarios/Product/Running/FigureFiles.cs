@@ -128,7 +128,7 @@ internal sealed class FigureFiles
             from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition))
             where same.Key.Length > 0
             let sets = OverrideText.Named(same.Select(set => Series.LabelOf(result, set)))
-            select $"⚠ {sets}{Digits.Under(condition, result)}: {same.Key}.";
+            select $"⚠ {sets}{MetricFormatter.Under(condition, result)}: {same.Key}.";
         return picture with { Notes = [.. picture.Notes, .. remarks] };
     }
 
@@ -136,7 +136,7 @@ internal sealed class FigureFiles
         PeriodText.Notes(result, metrics).Select(note => note.Text);
 
     private static string TextOf(SetLimit limit) =>
-        (limit with { In = [.. limit.In.Select(Digits.Heading)] }).TextOf(inPercent: true);
+        (limit with { In = [.. limit.In.Select(MetricFormatter.Heading)] }).TextOf(inPercent: true);
 
     /// <summary>Adds what the estimates depend on.</summary>
     private Picture Noted(Picture picture)
@@ -150,7 +150,7 @@ internal sealed class FigureFiles
         if (ShortTailText.Caption(result) is { } tooShort) notes.Add(tooShort);
         if (result.HaltRisk?.Estimated is [_, ..] estimated) notes.Add(HaltRiskText.Assumptions(estimated));
         if (CompressionText.Hidden(result, WindowMetrics.FinalizationStall.Name) is { } hidden)
-            notes.Add($"{Digits.Capitalized(hidden)}.");
+            notes.Add($"{MetricFormatter.Capitalized(hidden)}.");
         return picture with { Notes = notes };
     }
 }

@@ -25,7 +25,7 @@ internal sealed class InputSensitivity
         double[]? assumed = IsDecidedByDivergence ? SharesIn(scenario) : null;
         (List<string> estimated, List<EstimatedReversal> reversals, List<SkippedVariant> skipped) = ([], [], []);
         List<(string Name, string Assumption, string Instead)> simulated = [];
-        foreach ((string name, string input, string instead) in VariedWorlds.Of(all))
+        foreach ((string name, string input, string instead) in ModelVariants.Of(all))
         {
             try
             {
@@ -48,7 +48,7 @@ internal sealed class InputSensitivity
 
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
-        foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
+        foreach ((string name, _, _) in ModelVariants.Of(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
             if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)

@@ -27,7 +27,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     /// expectation.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel) =>
-        VariedWorlds.ForEach(options, RefuseFixed, (file, scenario) => Vary(file, scenario, cancel));
+        ModelVariants.ForEach(options, RefuseFixed, (file, scenario) => Vary(file, scenario, cancel));
 
     private void RefuseFixed(Scenario scenario)
     {
@@ -51,7 +51,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
         var inputs = InputSensitivity.Of(file, scenario);
         ScenarioResult? estimates = HasEstimates(scenario) ? inputs!.WithoutRuns : null;
         if (estimates is not null) new TerminalExporter(output, columns) { IsShort = options.IsShort }.Head(estimates);
-        VariedWorlds? worlds = OnlyEstimates ? null : VariedWorlds.Of(file, scenario, inputs);
+        ModelVariants? worlds = OnlyEstimates ? null : ModelVariants.Of(file, scenario, inputs);
         if (worlds is null || (estimates is not null && !worlds.Names.Any()))
         {
             options.OnResult?.Invoke(ResultText.WithAnswer(estimates!));
@@ -73,7 +73,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
                 Worlds = [.. worlds.Names],
             };
             PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
-            if (!isLast) VariedWorlds.TellCost(runs, batch, options, output);
+            if (!isLast) ModelVariants.TellCost(runs, batch, options, output);
             foreach (OnRecord on in batch.Simulate(runs, cancel))
             {
                 if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, worlds)));
@@ -96,7 +96,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
     /// <returns>An <see cref="ExitCode"/>; a variant that reverses a verdict counts as a missed expectation.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel) =>
-        VariedWorlds.ForEach(options, Refuse, (file, scenario) => Try(file, scenario, cancel));
+        ModelVariants.ForEach(options, Refuse, (file, scenario) => Try(file, scenario, cancel));
 
     private static void Refuse(Scenario scenario)
     {
@@ -108,7 +108,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
 
     private int Try(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
-        VariedWorlds varied = new(file, scenario);
+        ModelVariants varied = new(file, scenario);
         string[] worlds =
         [
             .. from condition in scenario.Conditions.Prepend("")
@@ -126,7 +126,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
             PublishesFailures = true,
         };
         PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
-        VariedWorlds.TellCost(runs, batch, options, output);
+        ModelVariants.TellCost(runs, batch, options, output);
         foreach (OnRecord on in batch.Simulate(runs, cancel))
             batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Robustness(on, varied)));
         return batch.Finish();
@@ -134,13 +134,13 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
 }
 
 /// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
-internal sealed class VariedWorlds
+internal sealed class ModelVariants
 {
     private readonly List<(string Name, string Assumption, string Instead)> worlds = [];
     private readonly List<CombinedVariant> combined = [];
 
     /// <summary>Varies one assumption at a time, dropping variants whose runs equal the base case's.</summary>
-    public VariedWorlds(
+    public ModelVariants(
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
         worlds.AddRange(Of(scenario.Assumed).Concat(more));
@@ -160,12 +160,12 @@ internal sealed class VariedWorlds
     /// <summary>
     /// The model variants for a scenario's assumptions, and for those upgrade-study inputs that need simulation.
     /// </summary>
-    public static VariedWorlds Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
+    public static ModelVariants Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
     {
-        if (inputs is null) return new VariedWorlds(file, scenario);
+        if (inputs is null) return new ModelVariants(file, scenario);
         try
         {
-            VariedWorlds all = new(file, scenario, inputs.Simulated);
+            ModelVariants all = new(file, scenario, inputs.Simulated);
             all.NotVaried = [.. all.NotVaried, .. inputs.Unused];
             all.Inputs = inputs.Result with
             {
@@ -176,7 +176,7 @@ internal sealed class VariedWorlds
         catch (ScenarioException wrong) when (inputs.Simulated.Count > 0)
         {
             // Varying the inputs can exceed the file's run limit; report them as skipped.
-            return new VariedWorlds(file, scenario)
+            return new ModelVariants(file, scenario)
             {
                 Inputs = inputs.Result with
                 {
@@ -219,7 +219,7 @@ internal sealed class VariedWorlds
     public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
     {
         RecordStore known = RecordStore.In(options.Out, _ => { });
-        PlannedRun[] missing = [.. runs.Concat(batch.Elsewhere(runs)).Where(run => !known.Has(run.Id))];
+        PlannedRun[] missing = [.. runs.Concat(batch.VariantRuns(runs)).Where(run => !known.Has(run.Id))];
         if (missing.Length == 0) return;
         output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} to simulate, "
             + $"{LikelyTime.Text(missing, options.Workers)}\n");

@@ -39,7 +39,7 @@ public static class Beginning
                 Layers.Merged(NetworkFormat.Section, written.At, written.Find("network"), network));
         return written
             .With("question", question)
-            .With("nodes", Nodes(run.Met, written.Find("nodes")))
+            .With("nodes", Nodes(run.EffectiveScenario, written.Find("nodes")))
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
             .With("seeds", Yaml.List(run.Spec.Seed))
             .With("warmup-views", scenario.WarmupViews)

@@ -163,7 +163,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     /// <summary>The minimum event budget for size reductions; smaller runs take negligible time.</summary>
     private const long Moment = 20_000;
 
-    private Likeness likeness = new(first);
+    private SameFailureTest likeness = new(first);
     private readonly bool isBroken = first.Symptom is Symptom.Broke;
     private readonly long patience = MostTimesDearer * first.Ending.Events;
     private readonly HashSet<string> tried = new() { first.Text };
@@ -185,7 +185,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
             Reduce(Reductions.FewerCauses, likeness.Has, patience);
         }
 
-        likeness = new Likeness(Best) { Cause = likeness.Cause };
+        likeness = new SameFailureTest(Best) { Cause = likeness.Cause };
         Predicate<Attempt> isLike = isBroken ? likeness.Has : attempt => likeness.Has(attempt) && NeedsAll(attempt);
         Attempt before;
         do
@@ -236,7 +236,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
 /// Tests whether a shrunk run fails like an earlier run, and not merely because its scenario became infeasible.
 /// </summary>
 /// <param name="first">The earlier run.</param>
-internal sealed class Likeness(Attempt first)
+internal sealed class SameFailureTest(Attempt first)
 {
     /// <summary>The smallest committee that tolerates a fault.</summary>
     private const int LeastCommittee = 4;

@@ -35,7 +35,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = OnRecord.Of(proposals, proposals.Scenarios[0], source, cancel);
-        return on.Runs.Count == 0 ? Evaluation.Framed(on, StudyKind.Tune)
+        return on.Runs.Count == 0 ? Evaluation.CommonOutcome(on, StudyKind.Tune)
             : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
     }
 
@@ -85,7 +85,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             HasDefaultMetric = hasDefault,
             IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
             Unchanged = WithSearch(result.Unchanged, on.Scenario),
-            Cancelled = [.. result.Cancelled.Union(varied?.Cancelled ?? [])],
+            OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.Cancelled ?? [])],
         };
     }
 
@@ -148,7 +148,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private OnRecord? UnderVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
-        string[] variants = [.. new VariedWorlds(proposals, scenario).Names];
+        string[] variants = [.. new ModelVariants(proposals, scenario).Names];
         if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
         PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>

@@ -11,8 +11,8 @@ public sealed class RunStallTests
         Outage later = new(At(200) + SimDuration.FromMilliseconds(40), null);
         Measurement run = Run([], haltedAt: 200) with
         {
-            Health = new() { End = At(500), Stalls = [new(Progression.Finalization, At(200), Seconds(300), true)] },
-            Disruptions = [new(Progression.Finalization, later, 1, new(StallCause.LostQuorum, 9, []), Seconds(290))],
+            Health = new() { End = At(500), Stalls = [new(StalledStage.Finalization, At(200), Seconds(300), true)] },
+            Disruptions = [new(StalledStage.Finalization, later, 1, new(StallCause.LostQuorum, 9, []), Seconds(290))],
         };
         RunStall only = RunStalls.Of(run).Single();
         Assert.That((only.Start, only.Length.Seconds), Is.EqualTo((At(200), new Bounded(300, Bound.AtLeast))));

@@ -14,16 +14,16 @@ public sealed class SymptomTests
     [TestCase(59, 0)]
     [TestCase(60, 1)]
     public void A_stall_counts_from_a_minute(long seconds, int symptoms) =>
-        Assert.That(Symptoms.Of(With(Stalled(Progression.Execution, 100, seconds))), Has.Count.EqualTo(symptoms));
+        Assert.That(Symptoms.Of(With(Stalled(StalledStage.Execution, 100, seconds))), Has.Count.EqualTo(symptoms));
 
     [Test]
     public void A_plan_excuses_only_its_length()
     {
-        Measurement planned = With(Stalled(Progression.Execution, 100, 350) with { Planned = FiveMinutes });
+        Measurement planned = With(Stalled(StalledStage.Execution, 100, 350) with { Planned = FiveMinutes });
         Assert.That(Symptoms.Of(planned), Is.Empty);
         Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(350));
 
-        Measurement late = With(Stalled(Progression.Execution, 100, 370) with { Planned = FiveMinutes });
+        Measurement late = With(Stalled(StalledStage.Execution, 100, 370) with { Planned = FiveMinutes });
         Assert.That(Symptoms.Of(late).Single().Size, Is.EqualTo(new Bounded(370)));
         Assert.That(Symptoms.PlannedPause(late), Is.Null);
     }
@@ -31,7 +31,7 @@ public sealed class SymptomTests
     [Test]
     public void A_pause_that_ends_in_a_halt_is_not_called_planned()
     {
-        Measurement paused = With(new Stall(Progression.Execution, SimTime.FromSeconds(100), Seconds(140), true)
+        Measurement paused = With(new Stall(StalledStage.Execution, SimTime.FromSeconds(100), Seconds(140), true)
         { Planned = FiveMinutes });
         Assert.That(Symptoms.PlannedPause(paused), Is.EqualTo(140));
         Assert.That(Symptoms.PlannedPause(paused with { UnsealedSince = SimTime.FromSeconds(100) }), Is.Null);
@@ -43,16 +43,16 @@ public sealed class SymptomTests
     public void A_stall_of_finalization_explains_only_as_long_a_stall_of_sealing(long from, long seconds, bool follows)
     {
         Measurement run =
-            With(Stalled(Progression.Finalization, 100, 200), Stalled(Progression.Sealing, from, seconds));
+            With(Stalled(StalledStage.Finalization, 100, 200), Stalled(StalledStage.Sealing, from, seconds));
         Assert.That(Judged(run), Is.EqualTo([(FinalizationStall, false), (SealingStall, follows)]));
     }
 
     [Test]
     public void A_halt_hides_no_earlier_stall()
     {
-        Measurement run = With(Stalled(Progression.Finalization, 100, 70),
-            new Stall(Progression.Sealing, At(500), Seconds(500), true),
-            new Stall(Progression.Execution, At(495), Seconds(505), true)) with
+        Measurement run = With(Stalled(StalledStage.Finalization, 100, 70),
+            new Stall(StalledStage.Sealing, At(500), Seconds(500), true),
+            new Stall(StalledStage.Execution, At(495), Seconds(505), true)) with
         { UnsealedSince = At(500) };
         Assert.That(Judged(run),
             Is.EqualTo([(SymptomKind.Halt, false), (FinalizationStall, false), (SymptomKind.ExecutionStall, true)]));
@@ -68,7 +68,7 @@ public sealed class SymptomTests
     [TestCase(0.22, true)]
     [TestCase(0.8, false)]
     public void A_stall_explains_only_its_share_of_the_transactions(double share, bool follows) => Assert.That(
-        Judged(With(new Health { Stalls = [Stalled(Progression.Sealing, 100, 150)], UnsealedShare = share })),
+        Judged(With(new Health { Stalls = [Stalled(StalledStage.Sealing, 100, 150)], UnsealedShare = share })),
         Is.EqualTo([(SealingStall, false), (UnsealedTransactions, follows)]));
 
     [Test]
@@ -94,10 +94,10 @@ public sealed class SymptomTests
     [TestCase(WaitKind.SwapDelay, WaitEffect.BacksOff, 25, true)]
     public void A_stall_grows_by_what_its_wait_lost(object kind, object effect, double seconds, bool isUnderstated)
     {
-        Stall stall = Stalled(Progression.Sealing, 100, 25);
-        OperatorWait wait = new(Progression.Finalization, (WaitKind)kind, (WaitEffect)effect, At(101), At(121));
+        Stall stall = Stalled(StalledStage.Sealing, 100, 25);
+        OperatorWait wait = new(StalledStage.Finalization, (WaitKind)kind, (WaitEffect)effect, At(101), At(121));
         Measurement run =
-            With(new Health { Stalls = [stall], Waits = [wait, wait with { Of = Progression.Execution }] });
+            With(new Health { Stalls = [stall], Waits = [wait, wait with { Of = StalledStage.Execution }] });
         Assert.That(RealLengths.Of(run, stall), Is.EqualTo(new RealLength(25, false)));
 
         run = Symptoms.Counted(run, Compressed);
@@ -109,8 +109,8 @@ public sealed class SymptomTests
     [Test]
     public void A_wait_stretches_neither_an_earlier_stage_nor_a_stall_that_ended_first()
     {
-        OperatorWait wait = new(Progression.Execution, WaitKind.SwapDelay, WaitEffect.Blocks, At(100), At(130));
-        Stall[] stalls = [Stalled(Progression.Finalization, 110, 25), Stalled(Progression.Sealing, 105, 10)];
+        OperatorWait wait = new(StalledStage.Execution, WaitKind.SwapDelay, WaitEffect.Blocks, At(100), At(130));
+        Stall[] stalls = [Stalled(StalledStage.Finalization, 110, 25), Stalled(StalledStage.Sealing, 105, 10)];
         Measurement run = With(new Health { Stalls = stalls, Waits = [wait] });
         Assert.That(Symptoms.Of(Symptoms.Counted(run, Compressed)), Is.Empty);
     }
@@ -171,10 +171,10 @@ public sealed class SymptomTests
             UnverifiedSeals = 3,
             Stalls =
             [
-                Stalled(Progression.Execution, 1, 70) with { Planned = FiveMinutes },
-                Stalled(Progression.Collection, 2, 80),
+                Stalled(StalledStage.Execution, 1, 70) with { Planned = FiveMinutes },
+                Stalled(StalledStage.Collection, 2, 80),
             ],
-            Waits = [new(Progression.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
+            Waits = [new(StalledStage.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
             Fallback = new Bounded(5, Bound.AtLeast),
             UnsealedShare = 0.25,
             LateShare = 0.125,
@@ -206,7 +206,8 @@ public sealed class SymptomTests
 
     private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);
 
-    private static Stall Stalled(Progression of, long from, long seconds) => new(of, At(from), Seconds(seconds), false);
+    private static Stall Stalled(StalledStage of, long from, long seconds) =>
+        new(of, At(from), Seconds(seconds), false);
 
     private static Measurement With(params Stall[] stalls) => With(new Health { Stalls = stalls });
 

@@ -196,7 +196,7 @@ public sealed class DecisionLineTests
             {
                 Key = run.Key,
                 Values = run.Values,
-                RuledOut = [],
+                ZeroByConstruction = [],
             });
     }
 

@@ -27,7 +27,7 @@ public sealed partial class EveryFindingTests
         {
             Problems = [new ResultProblem(ProblemKind.ExpectationMissed, 1, 10) { Metric = P50, Max = 1, Value = 3 }],
         },
-        ["override-cancelled"] = () => Plain() with { Cancelled = [new("slow", "a", "processing.build")] },
+        ["override-cancelled"] = () => Plain() with { OverriddenConditions = [new("slow", "a", "processing.build")] },
         ["direct-runs"] = () => WithRisk(new("a", "calm", new(0, 10, null)) { DirectBecause = "restores" }),
         ["estimate-contradicted"] = () => WithRisk(new("a", "calm", new(5, 10, null))
         {

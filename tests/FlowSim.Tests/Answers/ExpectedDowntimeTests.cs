@@ -41,5 +41,5 @@ public sealed class ExpectedDowntimeTests
                 new("recovered-outages", Math.Sign(outage(seed))), new("outage-time", outage(seed)),
                 .. failure is null ? (MetricValue[])[] : [new(failure, seed == 1 ? 1 : 0)],
             ], new DurationHistogram(), new ViewSeries(1, []))
-        { RuledOut = [] });
+        { ZeroByConstruction = [] });
 }

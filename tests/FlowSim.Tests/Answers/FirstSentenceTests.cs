@@ -178,7 +178,7 @@ public sealed class FirstSentenceTests
     {
         const string Rate = "block-rate";
         Measurement[] runs = [.. Runs("today", 2, _ => [(Rate, 1)]), .. Runs("fast", 2, seed => [(Rate, 2 + seed)])];
-        Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { RuledOut = [] })])).Answer,
+        Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { ZeroByConstruction = [] })])).Answer,
             Does.Match("block rate: .* with today to .* with fast"));
     }
 

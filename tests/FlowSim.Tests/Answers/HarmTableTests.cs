@@ -67,10 +67,10 @@ public sealed class HarmTableTests
         ["off-schedule"] = "off schedule|not held|epoch ran",
     };
 
-    private static readonly Lazy<(VariedWorlds Worlds, IReadOnlyList<PlannedRun> Plan)> Variants = new(() =>
+    private static readonly Lazy<(ModelVariants Worlds, IReadOnlyList<PlannedRun> Plan)> Variants = new(() =>
     {
         ScenarioFile file = FileOf(Length, Decides, Sets);
-        VariedWorlds varied = new(file, file.Scenarios[0]);
+        ModelVariants varied = new(file, file.Scenarios[0]);
         return (varied, Plan.Of(file.With(file.Scenarios[0], Sizes.Of(varied.Names.Take(2), full: varied.Names))));
     });
 
@@ -118,7 +118,7 @@ public sealed class HarmTableTests
     private static ScenarioFile FileOf(params string[] keys) =>
         ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));
 
-    private static string Varied(Planted runs, Func<OnRecord, VariedWorlds, ScenarioOutcome> evaluate) =>
+    private static string Varied(Planted runs, Func<OnRecord, ModelVariants, ScenarioOutcome> evaluate) =>
         Answer(evaluate(runs.Of(Variants.Value.Plan), Variants.Value.Worlds));
 
     private static string Tuned(Planted runs)

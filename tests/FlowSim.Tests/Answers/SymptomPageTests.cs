@@ -103,8 +103,8 @@ public sealed class SymptomPageTests
         IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
         ProcedureComparison compared = new(1,
         [
-            new ProcedureRuns(all[0], Strain.Healthy, Set("slow", ("sealing-lost", 50))),
-            new ProcedureRuns(all[1], Strain.Healthy,
+            new ProcedureRuns(all[0], StressCondition.Healthy, Set("slow", ("sealing-lost", 50))),
+            new ProcedureRuns(all[1], StressCondition.Healthy,
                 [.. Set("fast", ("sealing-lost", 10)).Select(run => run with { Health = Fallback })]),
         ], IsShareKnown: true);
         Assert.That(compared.Part.Answer, Does.Contain($"With '{all[1].Name}', the network entered epoch fallback mode")

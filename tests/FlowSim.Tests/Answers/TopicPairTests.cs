@@ -38,7 +38,10 @@ public sealed class TopicPairTests
             })],
         }, "were not sealed"),
         [Topic.Overrides] = (
-            result => result with { Cancelled = [new("slow", result.Sets[^1], "build") { IsRanked = true }] },
+            result => result with
+            {
+                OverriddenConditions = [new("slow", result.Sets[^1], "build") { IsRanked = true }],
+            },
             "'slow' does not reach"),
         [Topic.Unchanged] = (
             result => result with { Unchanged = new([new(VariedKind.BuiltInVariant, "load=high", null, 2)]) },

@@ -133,5 +133,5 @@ public sealed class WeightedDowntimeTests
     private static Measurement Run(string set, int seed, double outage) => new(new RunKey("s", set, (ulong)seed),
         [new(Metric, Pause + outage), new("recovered-outages", Math.Sign(outage)), new("outage-time", outage)],
         new DurationHistogram(), new ViewSeries(1, []))
-    { RuledOut = [], PlannedOutage = 2_800 };
+    { ZeroByConstruction = [], PlannedOutage = 2_800 };
 }

@@ -223,14 +223,14 @@ public sealed class RunTabTests
     {
         using Tiny tiny = new(Mainnet);
         RunSpec spec = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0].Spec;
-        (RunCourse course, Random random) = (new() { EndedAt = SimTime.FromSeconds(seconds) }, new(1));
+        (RecordedTimeline course, Random random) = (new() { EndedAt = SimTime.FromSeconds(seconds) }, new(1));
         for (long view = 0; view < seconds * 1.25; view++)
         {
             foreach (StepSeries one in course.Series)
                 one.Add(StepSeries.Time(800 * view + random.Next(800)), one == course.Leaders ? random.Next(94) : view);
             // A node changes its state in each of the first views.
             if (view < 7_500)
-                course.Events.Add(new Landmark(StepSeries.Time(800 * view + random.Next(800)),
+                course.Events.Add(new TimelineEvent(StepSeries.Time(800 * view + random.Next(800)),
                     view / 409 % 2 == 0 ? LandmarkKind.Started : LandmarkKind.Stopped, (int)(view % 409), 0, 0));
         }
 

@@ -13,7 +13,7 @@ internal static class MadeUpArms
             [new(WindowMetrics.Diverged.Name, run.Diverged), new(WindowMetrics.Halted.Name, run.Halted)],
             new DurationHistogram(), new ViewSeries(1, []))
         {
-            RuledOut = isRuledOut ? [WindowMetrics.Diverged.Name] : [],
+            ZeroByConstruction = isRuledOut ? [WindowMetrics.Diverged.Name] : [],
             Halted = run.Halted > 0 ? new Halt(SimTime.Zero, null) : null,
         }),
     ];

@@ -52,7 +52,7 @@ public sealed class GossipScenarioTests
         Scenario[] scenarios = [.. Plan.Of(file).Select(run => run.Scenario).Distinct()];
         Assert.That(scenarios.Select(scenario => scenario.Network.Gossip), Has.All.EqualTo(GossipSpec.FlowGo));
         if (kind is not "compare") return;
-        Assert.That(new VariedWorlds(file, scenarios[0]).Names,
+        Assert.That(new ModelVariants(file, scenarios[0]).Names,
             Is.SupersetOf((string[])["broadcast=direct", "gossip-hop=10ms"]));
     }
 

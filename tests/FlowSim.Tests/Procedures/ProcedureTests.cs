@@ -34,7 +34,7 @@ public sealed class ProcedureTests
 
         static double Pause(Performed run) => run.Measured.Health!.Stalls.Concat(
             run.Measured.Upgrade!.Layers.SelectMany(layer => layer.Standstills).Select(one =>
-                new Stall(Progression.Sealing, one.From, one.Until!.Value - one.From, false)))
+                new Stall(StalledStage.Sealing, one.From, one.Until!.Value - one.From, false)))
             .Max(one => one.Length.TotalSeconds);
     }
 

@@ -131,7 +131,8 @@ internal sealed class Performed
 
     public Measurement Measured { get; }
 
-    public string Story => string.Join('\n', RunStory.Of(Spec, Measured, RunCourse.Of(Measured.Course)!).Lines(99));
+    public string Story =>
+        string.Join('\n', RunStory.Of(Spec, Measured, RecordedTimeline.Of(Measured.Course)!).Lines(99));
 
     public IEnumerable<SymptomKind> Symptoms =>
         FlowSim.Analysis.Comparison.Symptoms.Of(Measured).Select(one => one.Kind);

@@ -99,7 +99,7 @@ public sealed class BriefPlanTests
         Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to the repair."));
 
         string Evidence(Cause cause) =>
-            new Trouble(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];
+            new FailureCause(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];
     }
 
     /// <summary>The versions that each node starts in a run, after its current one.</summary>

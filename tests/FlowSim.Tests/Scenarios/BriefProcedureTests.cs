@@ -55,7 +55,7 @@ public sealed class BriefProcedureTests
         Outcome[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
         Assert.That(new BriefVerdict(order, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
-        Trouble trouble = Trouble.Of(order, halted).Single(one => one.Trial(order) is not null);
+        FailureCause trouble = FailureCause.Of(order, halted).Single(one => one.Trial(order) is not null);
         Rehearsal trial = trouble.Trial(order)!;
         files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
         Assert.That(trouble.Row(order, new Outcome(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],

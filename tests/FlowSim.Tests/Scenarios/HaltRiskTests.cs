@@ -52,7 +52,7 @@ public sealed class HaltRiskTests
     public void Direct_runs_of_the_reduced_network_count_if_they_halt()
     {
         Measurement run = Run(1, new RiskBasis.Direct("system chunk"));
-        ProcedureRuns cell = new(Quick, Strain.Healthy, [run, run with { UnsealedSince = SimTime.Zero }]);
+        ProcedureRuns cell = new(Quick, StressCondition.Healthy, [run, run with { UnsealedSince = SimTime.Zero }]);
         Assert.That(new HaltRisk("some chunks", Frequency.OfRuns(new bool[10]), new(0.01, [cell], true)).Chance,
             Is.EqualTo(0.5));
     }
@@ -61,7 +61,8 @@ public sealed class HaltRiskTests
     public void Without_critical_chunks_the_halted_runs_count()
     {
         Measurement direct = Run(2, new RiskBasis.Direct("emergency sealing")) with { UnsealedSince = SimTime.Zero };
-        ProcedureRuns cell = new(Quick, Strain.Healthy, [Run(1, new RiskBasis.Counted(0, 5, 9, 20, null)), direct]);
+        ProcedureRuns cell =
+            new(Quick, StressCondition.Healthy, [Run(1, new RiskBasis.Counted(0, 5, 9, 20, null)), direct]);
         Assert.That((cell.IsEstimated, cell.Risk(0.01).Value), Is.EqualTo((false, 0.5)));
         Assert.That(cell.Downtimes(0.01, ProcedureStudy.Outage), Is.EqualTo([25, 2_700]));
     }
@@ -85,8 +86,8 @@ public sealed class HaltRiskTests
     private static ProcedureComparison Compared(double share, int noise = 0) => new(share,
     [
         .. from timing in (VerifierTiming[])[Quick, VerifierTiming.Drain]
-           from strain in Strain.All
-           let critical = timing.Drains ? 0 : strain == Strain.Backlog ? 200 : 5
+           from strain in StressCondition.All
+           let critical = timing.Drains ? 0 : strain == StressCondition.Backlog ? 200 : 5
            select new ProcedureRuns(timing, strain, [.. Enumerable.Range(1, 10).Select(seed => Run(seed,
                new RiskBasis.Counted(share, critical, 250,
                    timing.Drains ? 340 + (seed % 2 == 0 ? noise : -noise) : 20, null)))]),

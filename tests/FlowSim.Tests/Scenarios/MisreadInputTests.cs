@@ -61,7 +61,7 @@ public sealed class MisreadInputTests
         ScenarioFile file = Written.Load(SomeStudy.Text(Hcu,
             "nodes: { consensus: 4, collection: 2, execution: 3, verification: 4, access: 1 }")
             .Replace("mainnet-2025", "testnet-2026"));
-        VariedWorlds varied = new(file, file.Scenarios[0]);
+        ModelVariants varied = new(file, file.Scenarios[0]);
         Assert.That(varied.Names, Is.EqualTo(
             ["emergency-sealing=on", "build-collection=grows-with-load", "build-collection=700ms"]));
         (_, Prose? skipped) = SensitivityStatement.NotVaried(varied.NotVaried, varied.Unfit).Single();

@@ -91,7 +91,7 @@ public sealed class NodeSwitchTests
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
         Assert.That(RecordedHealth.Of(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
-        Assert.That(RunCourse.Of(world.Run.Course)!.Events.Count(one => one.Kind is LandmarkKind.UnapprovedSeal),
+        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is LandmarkKind.UnapprovedSeal),
             Is.EqualTo(1));
     }
 

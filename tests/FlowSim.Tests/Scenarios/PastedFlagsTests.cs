@@ -30,8 +30,8 @@ public sealed class PastedFlagsTests
             Runs($"{WithProtocol}, sets: [{{ name: a }}, {{ name: b, {key} }}, {{ name: c, {line} }}]");
         Assert.That(runs[2].Id, Is.EqualTo(runs[1].Id).And.Not.EqualTo(runs[0].Id));
         Assert.That(Runs($"{WithProtocol}, parameters: {{ {line} }}")[0].Id, Is.EqualTo(runs[1].Id));
-        Assert.That(flag.ChangedIn(runs[1].Met, runs[1].Set),
-            Is.Not.EqualTo(flag.ChangedIn(runs[0].Met, runs[0].Set)));
+        Assert.That(flag.ChangedIn(runs[1].EffectiveScenario, runs[1].Set),
+            Is.Not.EqualTo(flag.ChangedIn(runs[0].EffectiveScenario, runs[0].Set)));
         // In flow-go, the in-process ledger needs no flag.
         if (pasted.Length == 0) return;
         string copied = Quote.Yaml(CopiedFlags.Of(runs[1].Scenario, runs[1].Set));

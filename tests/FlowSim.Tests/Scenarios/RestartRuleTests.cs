@@ -115,7 +115,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
-        Rehearsal trial = Trouble.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
+        Rehearsal trial = FailureCause.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
@@ -153,7 +153,8 @@ public sealed class RestartRuleTests
             Governance = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }",
             Length = SimDuration.FromSeconds(900),
         });
-        Assert.That(RunCourse.Of(outcome.Runs[0].Course)!.Texts, Has.One.EndsWith("the activation at view 1050"));
+        Assert.That(RecordedTimeline.Of(outcome.Runs[0].Course)!.Texts,
+            Has.One.EndsWith("the activation at view 1050"));
     }
 
     [Test, Long]
@@ -196,7 +197,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         Rehearsal trial =
-            Trouble.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
+            FailureCause.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 

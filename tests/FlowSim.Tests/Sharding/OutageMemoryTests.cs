@@ -18,14 +18,14 @@ public sealed class OutageMemoryTests
         VerificationEngine restarted = Verifier(repaired);
 
         RetainedHeap heap = new(stopped, saved, repaired, restarted, restarted.Saved!);
-        Assert.That(heap.Count<ResultFile>(), Is.EqualTo(Results));
+        Assert.That(heap.Count<ResultRecord>(), Is.EqualTo(Results));
     }
 
     [Test]
     public void A_change_to_a_shared_record_does_not_reach_the_disk()
     {
         var saved = (VerificationDisk)VerifierWithUnsealedResults().Saved!;
-        ResultFile onDisk = saved.Files[0];
+        ResultRecord onDisk = saved.Files[0];
         new ResultFiles(saved.Files, saved.LastSeal).Edit(onDisk.Result.Id)!.HasFault = true;
         Assert.That(onDisk.HasFault, Is.False);
     }
@@ -101,7 +101,7 @@ public sealed class OutageMemoryTests
         private Census TakeCensus()
         {
             RetainedHeap heap = new(world);
-            return new Census(unsealed, heap.Bytes, heap.Count<ResultFile>());
+            return new Census(unsealed, heap.Bytes, heap.Count<ResultRecord>());
         }
     }
 }

@@ -17,9 +17,9 @@ public sealed class ClusterCauseTests
         Performed run = Run(Load + ", switches: { cluster-min-timeout: 8s }",
             "faults: [ { crash: { nodes: [collection-002] }, during: 10s.. } ]");
 
-        Obstacle cause = RunStalls.CollectionOutages(run.Measured).First().Cause!;
+        Blocker cause = RunStalls.CollectionOutages(run.Measured).First().Cause!;
         Assert.That(cause.Cause, Is.EqualTo(StallCause.TimeoutBackOff));
-        Assert.That(cause.Nodes, Is.EqualTo([new InvolvedNode("collection-002", Involvement.Offline, null)]));
+        Assert.That(cause.Nodes, Is.EqualTo([new InvolvedNode("collection-002", NodeStallState.Offline, null)]));
     }
 
     /// <summary>The epoch ends at 180 s, and half of the members learn of that only at 230 s.</summary>
@@ -31,9 +31,9 @@ public sealed class ClusterCauseTests
             + "target-view-time: 800ms }\n    protocol: { staking-views: 10, dkg-phase-views: 40, "
             + "safety-threshold: 10 }", seconds: 260);
 
-        Obstacle cause = run.Measured.Disruptions!.Last(one => one.Of is Progression.Collection).Obstacle;
+        Blocker cause = run.Measured.Disruptions!.Last(one => one.Of is StalledStage.Collection).Obstacle;
         Assert.That(cause.Cause, Is.EqualTo(StallCause.LostClusterQuorum));
-        Assert.That(cause.Nodes.Select(node => node.How), Has.Exactly(2).EqualTo(Involvement.CatchingUp));
+        Assert.That(cause.Nodes.Select(node => node.How), Has.Exactly(2).EqualTo(NodeStallState.CatchingUp));
     }
 
     [Test]
@@ -61,7 +61,7 @@ public sealed class ClusterCauseTests
     }
 
     private static IEnumerable<string> Timeline(Performed run, Measurement measured) =>
-        RunStory.Of(run.Spec, measured, RunCourse.Of(measured.Course)!).Timeline().Select(row => row.Text);
+        RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.Course)!).Timeline().Select(row => row.Text);
 
     private static Performed Run(string pipeline, string faults, int seconds = 180) =>
         new(Plan.Of(ScenarioFile.Of("s.yaml", $$"""

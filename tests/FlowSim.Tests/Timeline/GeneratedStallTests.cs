@@ -23,7 +23,7 @@ public sealed class GeneratedStallTests
             + "[ { act: install, image: v1 }, { act: roll-back }, { act: verify-again }, "
             + "{ act: clear-fork-evidence } ] } ]");
 
-        Obstacle[] causes = CausesOfLongStalls(StalledRun.Simulate($$"""
+        Blocker[] causes = CausesOfLongStalls(StalledRun.Simulate($$"""
             processing: { load-state: {{Any("10s", "1m")}} }
             protocol: {}
             faults:
@@ -64,7 +64,7 @@ public sealed class GeneratedStallTests
             : (FaultKinds.SlowLinks, $"slow-link: {{ extra: {Any("8s", "40s", "5m")} }}");
         string links = Any("", $", from: {{ role: {Any(Roles)} }}", $", to: {{ role: {Any(Roles)} }}");
 
-        Obstacle[] causes = CausesOfLongStalls(StalledRun.Simulate(
+        Blocker[] causes = CausesOfLongStalls(StalledRun.Simulate(
             $"faults: [ {{ {fault}{links}, during: {Any("20s..", "20s..150s")} }} ]", 240, collectors: 3, seed: seed));
 
         // Every node runs, so none is to blame.
@@ -73,7 +73,7 @@ public sealed class GeneratedStallTests
         Assert.That(causes.Select(one => one.Faults), Is.All.AnyOf(kind, FaultKinds.None));
     }
 
-    private static Obstacle[] CausesOfLongStalls(Measurement run)
+    private static Blocker[] CausesOfLongStalls(Measurement run)
     {
         RunStall[] stalls = [.. RunStalls.Of(run).Where(one => one.Simulated.Length.TotalSeconds >= 30)];
         foreach (RunStall one in stalls)

@@ -100,7 +100,7 @@ public sealed class PlantedCauseTests
     {
         const string keys = Protocol + Upgrade + "initial: [ { image: new, of: NODES } ]";
         Told told = new(keys, "execution-002, execution-003, verification-001, verification-002");
-        Obstacle fork = RunStalls.HaltOf(told.Run)!.Cause!;
+        Blocker fork = RunStalls.HaltOf(told.Run)!.Cause!;
 
         Assert.That((fork.Cause, fork.Height), Is.EqualTo((StallCause.ExecutionFork, 1UL)));
         Assert.That(fork.Nodes.GroupBy(node => node.How, node => node.Name).Select(side => string.Join(' ', side)),
@@ -131,7 +131,7 @@ public sealed class PlantedCauseTests
     {
         const string keys = "faults: [ { crash: NODES, during: 20s..90s } ]";
         Told told = new(keys, "collection-002, collection-004", collectors: 4);
-        Disruption lost = told.Run.Disruptions!.Single(one => one.Of is Progression.Collection);
+        Disruption lost = told.Run.Disruptions!.Single(one => one.Of is StalledStage.Collection);
 
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
@@ -147,7 +147,7 @@ public sealed class PlantedCauseTests
         const string nodes = "consensus-001, consensus-003, consensus-004";
         Told told = new(keys, nodes, seconds: 130);
 
-        told.AssertTold(told.Run.Disruptions!.Single(one => one.Of is Progression.Epochs), "epoch-fallback",
+        told.AssertTold(told.Run.Disruptions!.Single(one => one.Of is StalledStage.Epochs), "epoch-fallback",
             told.Chain.First(one => one.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);
@@ -267,7 +267,7 @@ public sealed class PlantedCauseTests
         {
             RunObserver observer = new(default, spec, 0);
             Run = observer.Measure(Simulation.Run(spec, [observer, this]));
-            Story = RunStory.Of(spec, Run, RunCourse.Of(Run.Course)!);
+            Story = RunStory.Of(spec, Run, RecordedTimeline.Of(Run.Course)!);
             FinalView = spec.Epochs[0].FinalView.Value;
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(18)));
         }
@@ -305,7 +305,7 @@ public sealed class PlantedCauseTests
             Chapter chapter = Story.Chapters.Single(one => one.Kind is ChapterKind.Cause
                 && one.Text.Contains(CauseText.Because(found.Obstacle)));
             IEnumerable<string> bystanders =
-                found.Obstacle.Nodes.Where(node => node.How is Involvement.Result).Select(node => node.Name);
+                found.Obstacle.Nodes.Where(node => node.How is NodeStallState.Result).Select(node => node.Name);
             Assert.That((Strings.NameOf(found.Obstacle.Cause), chapter.Block!.Value,
                     string.Join(", ", chapter.Nodes.Except(bystanders))),
                 Is.EqualTo((cause, block.Value, nodes)));

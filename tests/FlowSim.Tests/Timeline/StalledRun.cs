@@ -24,7 +24,7 @@ internal static class StalledRun
         PlannedRun planned = Plan.Of(ScenarioFile.Of("s.yaml", yaml)).Single();
         RunObserver observer = new(default, planned.Spec, 0);
         Measurement run = planned.Judged(observer.Measure(Simulation.Run(planned.Spec, [observer])));
-        RunStory story = RunStory.Of(planned.Spec, run, RunCourse.Of(run.Course)!);
+        RunStory story = RunStory.Of(planned.Spec, run, RecordedTimeline.Of(run.Course)!);
         foreach (string line in story.Lines(20)) TestContext.Out.WriteLine(line);
         return run;
     }

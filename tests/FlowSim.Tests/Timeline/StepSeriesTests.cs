@@ -24,12 +24,12 @@ public sealed class StepSeriesTests
     [Test]
     public void A_course_unpacks_as_it_was()
     {
-        RunCourse course = new() { EndedAt = SimTime.FromSeconds(50) };
-        course.Events.Add(new Landmark(new SimTime(7), LandmarkKind.ProtocolVersion, 408, 3, ulong.MaxValue));
+        RecordedTimeline course = new() { EndedAt = SimTime.FromSeconds(50) };
+        course.Events.Add(new TimelineEvent(new SimTime(7), LandmarkKind.ProtocolVersion, 408, 3, ulong.MaxValue));
         foreach ((int at, int leader) in new[] { (0, -1), (1, 300), (30, 2) })
             course.Leaders.Add(SimTime.FromSeconds(at), leader);
 
-        RunCourse read = RunCourse.Of(course.Pack())!;
+        RecordedTimeline read = RecordedTimeline.Of(course.Pack())!;
         Assert.That((read.EndedAt, read.Events.Single()), Is.EqualTo((course.EndedAt, course.Events[0])));
         Assert.That(read.Leaders.Steps, Is.EqualTo(course.Leaders.Steps));
     }

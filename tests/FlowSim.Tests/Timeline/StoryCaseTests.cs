@@ -76,7 +76,7 @@ public sealed class StoryCaseTests
     public void A_stall_of_collection_names_its_nodes(string fault, string cause, string nodes)
     {
         Told told = new("4 1 2 3 2", $"{OneCluster}; faults: [ {{ {fault}, during: 60s.. }} ]");
-        Disruption stall = told.Run.Disruptions!.Single(one => one.Of is Progression.Collection);
+        Disruption stall = told.Run.Disruptions!.Single(one => one.Of is StalledStage.Collection);
 
         Assert.That((stall.Obstacle.Cause.ToString(), stall.During),
             Is.EqualTo((cause, new Outage(SimTime.FromSeconds(60), null))));
@@ -90,7 +90,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 2 3 2", OneCluster + "; faults: [ { crash: { nodes: [access-002] }, during: 20s.. } ]");
 
-        Assert.That(told.Run.Disruptions!.Single().Of, Is.EqualTo(Progression.Clients));
+        Assert.That(told.Run.Disruptions!.Single().Of, Is.EqualTo(StalledStage.Clients));
         Assert.That(told.Story.Headline, Does.Match("of transactions were not sealed, because access nodes were"));
         Assert.That(told.Text, Does.Match("Some clients are not served.*access-002 is offline"));
     }
@@ -118,7 +118,7 @@ public sealed class StoryCaseTests
             + "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]");
         Disruption slow = told.Run.Disruptions!.Single();
 
-        Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((Progression.Execution, StallCause.SlowExecution)));
+        Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((StalledStage.Execution, StallCause.SlowExecution)));
         Assert.That(told.Story.Headline, Does.Match("sealed late or not at all, because blocks were executed"));
         Assert.That(slow.During.From.TotalSeconds, Is.InRange(70, 80));
     }
@@ -214,7 +214,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("30 1 7 12 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
             + "rollout: { waves: [40%, rest], over: 2m } }", seed: 4);
-        Landmark[] exits = [.. told.Course.Events.Where(one => one.Kind is LandmarkKind.ExecutionFork)
+        TimelineEvent[] exits = [.. told.Course.Events.Where(one => one.Kind is LandmarkKind.ExecutionFork)
             .DistinctBy(one => one.Node)];
         Chapter chapter = told.Chapter("each leader exits when it builds a block");
 
@@ -315,7 +315,7 @@ public sealed class StoryCaseTests
                 """))).Single();
             RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
             Run = run.Judged(observer.Measure(Simulation.Run(Spec, [observer])));
-            Course = RunCourse.Of(Run.Course)!;
+            Course = RecordedTimeline.Of(Run.Course)!;
             Story = RunStory.Of(Spec, Run, Course);
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(40)));
         }
@@ -324,7 +324,7 @@ public sealed class StoryCaseTests
 
         public Measurement Run { get; }
 
-        public RunCourse Course { get; }
+        public RecordedTimeline Course { get; }
 
         public RunStory Story { get; }
 

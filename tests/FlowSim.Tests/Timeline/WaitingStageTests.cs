@@ -30,7 +30,7 @@ public sealed class WaitingStageTests
     [TestCase("consensus", "consensus", "timed-out-views")]
     public void A_slow_link_names_the_stage_behind_it(string from, string to, string cause)
     {
-        Obstacle found = Longest(StalledRun.Simulate($$"""
+        Blocker found = Longest(StalledRun.Simulate($$"""
             network: { broadcast: direct }
             faults:
               - { from: { role: {{from}} }, to: { role: {{to}} }, {{Slow}} }
@@ -46,7 +46,7 @@ public sealed class WaitingStageTests
         Measurement run = StalledRun.Simulate(
             "network: { sizes: { proposal: 200kB } }\nfaults: [ { packet-loss: 30%, during: 20s.. } ]", 150);
 
-        Obstacle found = Stored(run).Disruptions!.Where(one => one.Of is Progression.Finalization)
+        Blocker found = Stored(run).Disruptions!.Where(one => one.Of is StalledStage.Finalization)
             .MaxBy(one => one.Held)!.Obstacle;
         Assert.That((found.Cause, found.Faults), Is.EqualTo((StallCause.TimedOutViews, FaultKinds.PacketLoss)));
     }
@@ -79,8 +79,8 @@ public sealed class WaitingStageTests
 
         Assert.That(RunStalls.Of(Stored(run)).Select(one => (one.Stage, one.Cause!.Cause)), Is.EqualTo(
         [
-            (Progression.Sealing, StallCause.UnavailableVerifiers),
-            (Progression.Execution, StallCause.TooFewExecutionNodes),
+            (StalledStage.Sealing, StallCause.UnavailableVerifiers),
+            (StalledStage.Execution, StallCause.TooFewExecutionNodes),
         ]));
     }
 
@@ -88,7 +88,7 @@ public sealed class WaitingStageTests
     [Test]
     public void Guarantors_that_have_left_are_named()
     {
-        Obstacle found = Longest(StalledRun.Simulate("""
+        Blocker found = Longest(StalledRun.Simulate("""
             epoch: { views: 200, target-view-time: 800ms }
             protocol:
               staking-views: 20
@@ -102,7 +102,7 @@ public sealed class WaitingStageTests
               - { crash: { nodes: [execution-001] }, during: 230s.. }
             """, 300, collectors: 2));
 
-        Assert.That(found.Nodes, Is.EqualTo([new InvolvedNode("collection-001", Involvement.Departed, null)]));
+        Assert.That(found.Nodes, Is.EqualTo([new InvolvedNode("collection-001", NodeStallState.Departed, null)]));
         Assert.That(CauseText.Because(found), Does.Contain("had left the network"));
     }
 
@@ -110,7 +110,7 @@ public sealed class WaitingStageTests
     [TestCase("execution", "verification", "unavailable-verifiers")]
     public void A_fault_that_has_ended_does_not_explain_a_halt(string from, string to, string cause)
     {
-        Obstacle found = Longest(StalledRun.Simulate($$"""
+        Blocker found = Longest(StalledRun.Simulate($$"""
             network: { broadcast: direct }
             faults:
               - { from: { role: {{from}} }, to: { role: {{to}} }, {{Slow}}110s }
@@ -130,7 +130,7 @@ public sealed class WaitingStageTests
               - { pause: { role: consensus, count: 2 }, during: 40s..135s }
             """, 200);
 
-        Assert.That(RunStalls.Of(run).First(one => one.Stage is Progression.Sealing).Cause!.Cause,
+        Assert.That(RunStalls.Of(run).First(one => one.Stage is StalledStage.Sealing).Cause!.Cause,
             Is.EqualTo(StallCause.LostQuorum));
     }
 
@@ -140,6 +140,6 @@ public sealed class WaitingStageTests
         return run with { Disruptions = DisruptionJson.Read(json.RootElement) };
     }
 
-    private static Obstacle Longest(Measurement run) => run.Disruptions!.Where(one => one.IsStall)
+    private static Blocker Longest(Measurement run) => run.Disruptions!.Where(one => one.IsStall)
         .MaxBy(one => (one.During.Until ?? SimTime.Never) - one.During.From)!.Obstacle;
 }

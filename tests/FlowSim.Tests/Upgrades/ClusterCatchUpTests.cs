@@ -14,9 +14,9 @@ public sealed class ClusterCatchUpTests
         Performed run = Rollout(members: 4, seed: 7015, downtime: 30, seconds: 320);
 
         AssertEachCanVoteBeforeTheNextStops(run, stops: 3);
-        Obstacle cause = RunStalls.CollectionOutages(run.Measured).Single().Cause!;
+        Blocker cause = RunStalls.CollectionOutages(run.Measured).Single().Cause!;
         Assert.That(cause.Cause, Is.EqualTo(StallCause.TimeoutBackOff));
-        Assert.That(cause.Nodes, Is.EqualTo([new InvolvedNode("collection-001", Involvement.BehindCluster, "new")]));
+        Assert.That(cause.Nodes, Is.EqualTo([new InvolvedNode("collection-001", NodeStallState.BehindCluster, "new")]));
     }
 
     [Test]

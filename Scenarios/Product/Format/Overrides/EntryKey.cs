@@ -53,7 +53,8 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>Unlike the scenario's own entry, an override may select no node.</summary>
     public Shape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
 
-    public string Label => Analysis.Report.Digits.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
+    public string Label =>
+        Analysis.Report.MetricFormatter.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
         ? LabelOf(kind) + (number is "" ? "" : $" of entry {number}")
         : AdoptionLabel ?? string.Join('.', WordsFrom(Outermost)));
 

@@ -32,7 +32,8 @@ internal sealed class InputPath(Field[] chain)
     public IEnumerable<string> Endings => ScenarioPath.Index().Where(letter => letter.Item is '.')
         .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag]);
 
-    public string Label => Field.Label ?? (IsBare ? Field.Key : Analysis.Report.Digits.Capitalized(string.Join(": ",
+    public string Label =>
+        Field.Label ?? (IsBare ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
         chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(one => one.Key.Replace('-', ' ')))));
 
     public bool IsOfStudy => Root == StudyFormat.InSet;

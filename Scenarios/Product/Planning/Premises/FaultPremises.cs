@@ -40,7 +40,7 @@ internal static class FaultPremises
         var own = holders.ExceptBy(shared, same => same.Key).ToArray();
         if (own.Length <= MostVariants)
             return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
-        return [.. shared, $"They vary by set. In {own[^1].First()}, {Digits.InLowerCase(own[^1].Key)}"];
+        return [.. shared, $"They vary by set. In {own[^1].First()}, {MetricFormatter.InLowerCase(own[^1].Key)}"];
     }
 
     private static Scenario Alone(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
@@ -148,6 +148,6 @@ internal static class FaultPremises
             subject = $"{(isOne ? "node" : "nodes")} {subject}";
         }
 
-        return $"{Digits.Capitalized(subject)} {(isOne ? StoryWords.Singular(predicate) : predicate)}";
+        return $"{MetricFormatter.Capitalized(subject)} {(isOne ? StoryWords.Singular(predicate) : predicate)}";
     }
 }

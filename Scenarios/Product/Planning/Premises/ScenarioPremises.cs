@@ -89,7 +89,7 @@ internal static class ScenarioPremises
         foreach (Premise one in usual) changed.Remove(one);
         List<string> sentences = [.. FaultPremises.Of(there, layers.SelectMany(one => one.Faults))];
         if (sentences.Count > 0 && FaultPremises.Timed(scenario).Any())
-            sentences[0] = $"In addition, {Digits.InLowerCase(sentences[0])}";
+            sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
         sentences.AddRange(changed.Select(one => one.Text));
         if (Settings(layers, changed) is { } settings) sentences.Add(settings);
         if (sentences.Count == 0) sentences.Add("It changes nothing.");

@@ -137,7 +137,7 @@ internal static class StudyDetails
     /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
     /// per chunk and receipts per seal are fixed.
     /// </summary>
-    private static string Counts(StudyWorld world, PerSet<StudyVariant> sets)
+    private static string Counts(StudyNetwork world, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
         int[] own = [.. roles.Select(role => CountOf(world, role))];
@@ -157,16 +157,16 @@ internal static class StudyDetails
 
     /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Access
     /// nodes are in no quorum, so they alone are no reason.</summary>
-    public static Role[] ReducedRoles(StudyWorld world)
+    public static Role[] ReducedRoles(StudyNetwork world)
     {
         Role[] reduced = Array.FindAll<Role>([Role.Consensus, Role.Collection, Role.Access],
             role => CountOf(world, role) < world.CountInProfile(role));
         return reduced is [Role.Access] ? [] : reduced;
     }
 
-    private static int CountOf(StudyWorld world, Role role) => world.Nodes.Count(node => node.Role == role);
+    private static int CountOf(StudyNetwork world, Role role) => world.Nodes.Count(node => node.Role == role);
 
-    private static IEnumerable<string> Reduction(StudyWorld world)
+    private static IEnumerable<string> Reduction(StudyNetwork world)
     {
         string[] fewer = [.. ReducedRoles(world).Select(role =>
             FormattableString.Invariant($"{CountOf(world, role)} of {world.CountInProfile(role)} ")

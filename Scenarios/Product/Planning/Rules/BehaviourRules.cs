@@ -21,7 +21,8 @@ internal static class BehaviourRules
         // In an upgrade study early upgrades are requested explicitly, so they need no warning.
         if (run.Scenario.Expansion is not null) yield break;
         SpecifiedChange.FromHeight[] changes = [.. ChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
-        foreach ((WrittenRollout text, Rollout rollout) in run.Met.Upgrade!.Rollouts.Zip(upgrade.Rollouts))
+        IReadOnlyList<WrittenRollout> written = run.EffectiveScenario.Upgrade!.Rollouts;
+        foreach ((WrittenRollout text, Rollout rollout) in written.Zip(upgrade.Rollouts))
         {
             ILookup<bool, SpecifiedChange.FromHeight> passed = changes.ToLookup(change =>
                 change.Height <= rollout.NotBefore
@@ -50,7 +51,7 @@ internal static class BehaviourRules
     /// <summary>Warns if an image's new execution rules apply before the strategy's activation, or never.</summary>
     public static IEnumerable<Note> Untied(PlannedRun run)
     {
-        if (run.Met.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
+        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
             || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
         foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {

@@ -52,7 +52,7 @@ internal static class FaultRules
     /// <summary>Warns about faults that begin after the run's planned end.</summary>
     public static IEnumerable<Note> Late(PlannedRun run)
     {
-        return run.Met.Faults.Where(fault => fault.During.From >= run.End)
+        return run.EffectiveScenario.Faults.Where(fault => fault.During.From >= run.End)
             .Select(fault => new Note($"late {fault.Name}",
                 $"the {fault.Name} begins at {PlannedLength.Format(fault.During.From)}, but the run is planned to end "
                 + $"at {PlannedLength.Format(run.End)}; write 'duration: {{ time: "
@@ -74,7 +74,7 @@ internal static class FaultRules
         if (sets[0].Scenario is not { Map: null, Grid: null, Length.Time: null }) yield break;
         (PlannedRun first, PlannedRun last) = (sets.MinBy(run => run.End)!, sets.MaxBy(run => run.End)!);
         (SimTime shortest, SimTime longest) = (first.End, last.End);
-        bool lastsThroughout = sets.SelectMany(run => run.Met.Faults).All(fault =>
+        bool lastsThroughout = sets.SelectMany(run => run.EffectiveScenario.Faults).All(fault =>
             fault.During.From == SimTime.Zero && fault.During.Until >= longest);
         if (lastsThroughout || Seconds(longest) < Alike * Seconds(shortest)) yield break;
         yield return new Note("unequal lengths",
@@ -123,8 +123,9 @@ internal static class UsualWarmup
     {
         if (JudgesOnlyPeriods(run.Scenario)) return [];
         ulong views = run.Scenario.WarmupViews;
-        return Faults(run.Met.Faults, run.Spec.Stop.Time).Concat(Upgrades(run.Met.Upgrade, run.Met.Protocol, run.Set))
-            .Concat(Steps(run.Met.Pipeline)).Concat(Changes(run.Set.LiveChanges))
+        return Faults(run.EffectiveScenario.Faults, run.Spec.Stop.Time)
+            .Concat(Upgrades(run.EffectiveScenario.Upgrade, run.EffectiveScenario.Protocol, run.Set))
+            .Concat(Steps(run.EffectiveScenario.Pipeline)).Concat(Changes(run.Set.LiveChanges))
             .Where(one => one.From < PlannedLength.TimeOf(views, run.Set))
             .Select(one => new Note($"early {one.Name}",
                 $"the {one.Name} begins at {PlannedLength.Format(one.From)}, in the first "

@@ -36,7 +36,7 @@ internal static class ForkRules
     {
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
             || ForkSchedule.Of(upgrade, at => (long)PlannedLength.ViewAt(at, run.Set)) is not { } schedule) yield break;
-        IReadOnlyList<WrittenImage> images = run.Met.Upgrade!.ImageTexts;
+        IReadOnlyList<WrittenImage> images = run.EffectiveScenario.Upgrade!.ImageTexts;
         foreach ((int release, Behaviour fork, long from, long? to, bool isInTime) in schedule.Revisions)
         {
             string image = images[release].Name.Text;

@@ -66,7 +66,7 @@ internal static class LiveChangeRules
 
     /// <summary>Warns of the throttle's keys in an image, as no release of flow-go can be given them.</summary>
     public static IEnumerable<Note> ThrottleInImage(PlannedRun run) =>
-        from image in run.Met.Upgrade?.ImageTexts ?? []
+        from image in run.EffectiveScenario.Upgrade?.ImageTexts ?? []
         where RoleSettings.Throttle.Any(setting => setting.Field.IsSetIn(image.Switches))
         select new Note($"throttle in {image.Image.Name}", $"image '{image.Image.Name}' changes the throttle with a "
             + "restart, but flow-go has no flags for it; to change it on running nodes, as operators do, write "

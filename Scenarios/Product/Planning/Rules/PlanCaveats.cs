@@ -26,7 +26,8 @@ internal static class PlanCaveats
     /// <summary>One caveat for each wording of a rule's notes, naming the sets unless all have it.</summary>
     public static IEnumerable<PlanCaveat> Once<T>(
         string cause, IReadOnlyList<T> sets, Func<T, string> name, Func<T, IEnumerable<Note>> notes) =>
-        PlanNotes.Once(sets, name, set => notes(set).Select(note => note with { Text = Digits.Capitalized(note.Text) }))
+        PlanNotes.Once(sets, name, set =>
+            notes(set).Select(note => note with { Text = MetricFormatter.Capitalized(note.Text) }))
             .Select(line => new PlanCaveat(cause, $"{line}."));
 
     private static IEnumerable<PlanCaveat> Of(PlannedRun[] sets, bool isBase)

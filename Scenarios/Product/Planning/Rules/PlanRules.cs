@@ -34,10 +34,10 @@ internal static class PlanRules
         new Noted<Scenario>(QuestionRules.Cancelled),
 
         // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.
-        new Refused<SharedWorld>(ProtocolRules.Missing),
-        new Refused<SharedWorld>(ProtocolRules.ShortEpochs),
-        new Refused<SharedWorld>(ProtocolRules.AfterTheEnd),
-        new Refused<SharedWorld>(ImageRules.BesideBehaviours),
+        new Refused<SetsSharingNetwork>(ProtocolRules.Missing),
+        new Refused<SetsSharingNetwork>(ProtocolRules.ShortEpochs),
+        new Refused<SetsSharingNetwork>(ProtocolRules.AfterTheEnd),
+        new Refused<SetsSharingNetwork>(ImageRules.BesideBehaviours),
         new Refused<(Scenario, ParameterSet)>(ParameterRules.NoStart),
 
         // Upgrade rules checked once without a seed, where selectors yield all candidates.
@@ -146,7 +146,7 @@ internal static class PlanRules
     private static Scenario? ScenarioOf(object? planned) => planned switch
     {
         Scenario scenario => scenario,
-        SharedWorld world => world.Scenario,
+        SetsSharingNetwork world => world.Scenario,
         ValueTuple<Scenario, ParameterSet> set => set.Item1,
         PlannedUpgrade upgrade => upgrade.Scenario,
         ResolvedScenario resolved => resolved.Scenario,

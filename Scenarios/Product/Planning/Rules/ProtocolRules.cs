@@ -18,7 +18,7 @@ internal static class ProtocolRules
     private static readonly SimDuration ShortestPhase = SimDuration.FromSeconds(12);
 
     /// <summary>Rejects features that need a <c>protocol</c> section if there is none.</summary>
-    public static void Missing(SharedWorld world)
+    public static void Missing(SetsSharingNetwork world)
     {
         Scenario scenario = world.Scenario;
         if (scenario.Protocol is not null) return;
@@ -34,7 +34,7 @@ internal static class ProtocolRules
     }
 
     /// <summary>Requires a pipeline, and epochs long enough for staking, the DKG and the safety threshold.</summary>
-    public static void ShortEpochs(SharedWorld world)
+    public static void ShortEpochs(SetsSharingNetwork world)
     {
         if (world.Scenario is not { Protocol: { } protocol } scenario) return;
         if (scenario.Pipeline is null)
@@ -52,7 +52,7 @@ internal static class ProtocolRules
     }
 
     /// <summary>Governance actions, joins and departures must occur before the run ends.</summary>
-    public static void AfterTheEnd(SharedWorld world)
+    public static void AfterTheEnd(SetsSharingNetwork world)
     {
         if (world.Scenario is not { Protocol: { } protocol } scenario) return;
         var reach = PlannedLength.Of(scenario);

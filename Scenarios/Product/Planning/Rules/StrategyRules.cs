@@ -108,7 +108,7 @@ internal static class StrategyRules
     /// </summary>
     public static (string Name, string Lack)? Ahead(PlannedRun run) =>
         run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)
-        : run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
+        : run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0) ? (strategy, ahead)
         : run.Spec.Upgrade?.Strategy is HeightCoordinatedUpgrade { Others.Verification: not null }
             && run.Scenario is { OrderingArms: [] } && run.Scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers)

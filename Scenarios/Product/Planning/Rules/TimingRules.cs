@@ -21,7 +21,7 @@ internal static class TimingRules
 
     public static IEnumerable<Note> TooLate(PlannedRun run)
     {
-        if (run.Met.Protocol is not { } protocol) yield break;
+        if (run.EffectiveScenario.Protocol is not { } protocol) yield break;
         Forecast fast = new(run, protocol, Fast);
         Forecast slow = new(run, protocol, Slow);
         foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))

@@ -91,7 +91,8 @@ internal static class WaitRules
         if (run.Spec.Upgrade?.Late is not { } late) yield break;
         if (late.Nodes.Members.Length == 0)
         {
-            yield return new Note("nobody is late", $"{Scalars.Percent.TextOf(run.Met.Upgrade!.Late!.Share)} of "
+            yield return new Note("nobody is late",
+                $"{Scalars.Percent.TextOf(run.EffectiveScenario.Upgrade!.Late!.Share)} of "
                 + (LateSelection.HasOperators(run.Spec.Nodes) ? "the operators" : "each role's nodes")
                 + " rounds down to 0, so nobody is late; write a larger share under 'late', or more nodes");
         }

@@ -16,7 +16,7 @@ internal sealed class CompressionLimits(
     private const int Separation = StudyClock.Separation;
 
     private readonly WrittenStudy study = variant.Study;
-    private readonly StudyWorld world = variant.World;
+    private readonly StudyNetwork world = variant.World;
     private readonly StudyWaves waves = variant.Waves;
     private readonly OperatorSpec operators = StudyClock.OperatorsOf(variant.Study);
 

@@ -61,8 +61,9 @@ internal sealed class ExpectedStarts
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
-        earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
-        onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
+        earlyJoiners =
+            run.EffectiveScenario.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
+        onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
         PlannerVersion planner = isForEstimate ? PlannerVersion.Current : StoredReading.Planner;
         joinTimes = [PlannedWindow.Joining(1, run, planner).From, PlannedWindow.Joining(2, run, planner).From];
         members = [.. Enumerable.Range(0, keys.Length)
@@ -94,7 +95,7 @@ internal sealed class ExpectedStarts
 
     /// <summary>When governance announces the upgrade; the start of the run if it does not.</summary>
     public static SimTime AnnouncementOf(PlannedRun run) =>
-        run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
+        run.EffectiveScenario.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
 
     public static OrderingEvent EventOf(CaseKind kind) => kind switch
     {

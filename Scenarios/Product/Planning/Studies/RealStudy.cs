@@ -11,7 +11,7 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 {
     public WrittenStudy Study => Variant.Real.Study;
 
-    public StudyWorld World => Variant.Real.World;
+    public StudyNetwork World => Variant.Real.World;
 
     public StudyWaves Waves => Variant.Real.Waves;
 

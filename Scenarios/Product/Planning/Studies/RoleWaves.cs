@@ -18,7 +18,7 @@ internal sealed class RoleWaves
     private readonly StudyRollout rollout;
     private readonly long limit, heaviest, total;
 
-    public RoleWaves(Role role, StudyRollout rollout, StudyWorld world)
+    public RoleWaves(Role role, StudyRollout rollout, StudyNetwork world)
     {
         this.rollout = rollout;
         NodeSpec[] nodes = world.Upgraded(role);
@@ -111,7 +111,7 @@ internal sealed class RoleWaves
 
     /// <summary>The load that slows a node's catching up. Waves without a soak time or a comparison ignore it, so that
     /// their runs stay those of earlier releases.</summary>
-    private SimDuration BusyPerView(StudyWorld world)
+    private SimDuration BusyPerView(StudyNetwork world)
     {
         bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult;
         return Role == Role.Execution && isExact ? world.ExecutionPerView : SimDuration.Zero;

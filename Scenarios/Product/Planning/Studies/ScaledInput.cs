@@ -59,7 +59,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         {
             null or YamlScalar { Text: Field.None } => 0,
             var value when part.Field is Field<long> share => share.Read(value),
-            var value when part.Field is Field<Quantiles> time => StudyWorld.Long(time.Read(value)).Nanoseconds,
+            var value when part.Field is Field<Quantiles> time => StudyNetwork.Long(time.Read(value)).Nanoseconds,
             var value => RestoreFormat.Ages.Read(value).Oldest.Nanoseconds,
         });
 

@@ -61,7 +61,7 @@ internal sealed class ScheduleEstimator
     /// The shortest mean time between restarts or restores for which the estimate is valid. The estimate ignores that
     /// an offline node misses events.
     /// </summary>
-    public static SimDuration ShortestInterval(StudyWorld world) =>
+    public static SimDuration ShortestInterval(StudyNetwork world) =>
         (world.Downtime + world.LoadState).Times(StudyClock.Separation);
 
     /// <summary>
@@ -82,7 +82,8 @@ internal sealed class ScheduleEstimator
     }
 
     /// <summary>Whether blocks and transactions come at their planned rates.</summary>
-    private static bool IsSteady(PlannedRun run) => run.Met is { Faults: [], Liars: [], Outages: null, LiveChanges: [] }
+    private static bool IsSteady(PlannedRun run) =>
+        run.EffectiveScenario is { Faults: [], Liars: [], Outages: null, LiveChanges: [] }
         && run.Set.Epoch.TargetView < run.Set.Parameters.Pacemaker.MinTimeout
         && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson, Steps: [] } load
         && load.From == SimTime.Zero && load.Until == SimTime.Never;

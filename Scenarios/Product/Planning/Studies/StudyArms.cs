@@ -86,7 +86,7 @@ internal static class StudyArms
 
     /// <summary>The arm under the name that the grid gives its cell: by the share of chunks in the images' rules.
     /// </summary>
-    private static StudyArm Cell(WrittenStudy study, StudyWorld world, StrategySetup strategy)
+    private static StudyArm Cell(WrittenStudy study, StudyNetwork world, StrategySetup strategy)
     {
         bool hasRules = study.ShipsRules || world.Outdated.Count > 0;
         double share = hasRules ? study.Change.ChunksAffected / 1e6 : 0;

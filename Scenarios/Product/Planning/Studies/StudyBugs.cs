@@ -60,7 +60,7 @@ internal static class StudyBugs
     /// <summary>The intervals with which a bug's memory competes.</summary>
     private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)
     {
-        (_, WrittenStudy study, StudyWorld world) = variant;
+        (_, WrittenStudy study, StudyNetwork world) = variant;
         int nodes = world.Nodes.Count(node => node.Role == Role.Execution);
         bool hasWaves = study.Strategies.Any(one => !one.StopsAtActivation.Contains(Role.Execution));
         return

@@ -243,7 +243,7 @@ internal sealed class StudyClock
         if (waves.OneByOne is not null) return divided;
         if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
         SimDuration over = divided.Rollout.Over!.Value.Time;
-        SimDuration least = (StudyWorld.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
+        SimDuration least = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))

@@ -64,7 +64,7 @@ internal static class StudyDefaults
                 + $"{string.Join(", ", changed)}.";
     }
 
-    public static string LedgerOf(StudyWorld world) => string.Join(" or ",
+    public static string LedgerOf(StudyNetwork world) => string.Join(" or ",
         world.Ledgers.Select(place => place is LedgerPlace.InProcess ? "in-process ledger" : "ledger service"));
 
     private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()

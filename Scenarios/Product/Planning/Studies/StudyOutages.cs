@@ -41,7 +41,7 @@ internal static class StudyOutages
     /// execution and verification nodes, so that holds unless something else is timed by the rollout.</summary>
     public static bool IsRolloutIncidental(StudyVariant variant)
     {
-        (_, WrittenStudy study, StudyWorld world) = variant;
+        (_, WrittenStudy study, StudyNetwork world) = variant;
         bool upgradesScripts = world.PipelineSpec.Workload.ScriptsPerMillion > 0
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
         return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
@@ -84,7 +84,7 @@ internal static class StudyOutages
     /// <summary>How long a consensus node is offline on average within a period, apart from its upgrade.</summary>
     public static SimDuration ConsensusOffline(StudyVariant variant, SimDuration period)
     {
-        (_, WrittenStudy study, StudyWorld world) = variant;
+        (_, WrittenStudy study, StudyNetwork world) = variant;
         SimDuration ofSelected = study.Restarts switch
         {
             { Every: { } every, For: { } offline } => period.Times(offline.Nanoseconds, (every + offline).Nanoseconds),
@@ -163,7 +163,7 @@ internal static class StudyOutages
         return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);
     }
 
-    private static int CountOf(StudyWorld world, Role role) => world.Nodes.Count(node => node.Role == role);
+    private static int CountOf(StudyNetwork world, Role role) => world.Nodes.Count(node => node.Role == role);
 
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"

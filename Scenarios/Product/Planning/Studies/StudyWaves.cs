@@ -15,7 +15,7 @@ internal sealed class StudyWaves
     private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
 
     private readonly StudyRollout rollout;
-    private readonly StudyWorld world;
+    private readonly StudyNetwork world;
     private readonly WrittenProcedure? own;
     private readonly Dictionary<Role, RoleWaves> roles;
 
@@ -26,7 +26,7 @@ internal sealed class StudyWaves
     private readonly RoleWaves? bottleneck;
 
     /// <summary>Plans each role's waves.</summary>
-    public StudyWaves(WrittenStudy study, StudyWorld world)
+    public StudyWaves(WrittenStudy study, StudyNetwork world)
     {
         (rollout, this.world, own) = (study.Rollout, world, study.OwnWaves);
         roles = RolesFormat.All.ToDictionary(role => role, role => new RoleWaves(role, rollout, world));

@@ -79,7 +79,8 @@ internal static class WaveText
             yield return $"Verification nodes have {shares} {order} the execution nodes. With their soak times, "
                 + $"these take {Span(real.Clock.Real(simulated.VerifierLength))}.";
         if (waves.Alongside.Count > 0)
-            yield return $"{Digits.Capitalized(Words.List([.. waves.Alongside.Select(NodesFormat.NameOf)]))} nodes "
+            yield return MetricFormatter.Capitalized(Words.List([.. waves.Alongside.Select(NodesFormat.NameOf)]))
+                + " nodes "
                 + $"have {shares} spread over the whole time, without a soak time.";
     }
 

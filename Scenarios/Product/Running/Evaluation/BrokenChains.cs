@@ -60,7 +60,7 @@ public static partial class CutShort
     public static IEnumerable<WrittenFault> Missed(PlannedRun run, RunRecord record) =>
         record.Measurement.Halted is not null
             ? []
-            : run.Met.Faults.Where(fault => !Met(fault, record));
+            : run.EffectiveScenario.Faults.Where(fault => !Met(fault, record));
 
     /// <summary>Whether a fault began before the run ended or halted.</summary>
     public static bool Met(WrittenFault fault, RunRecord record) =>

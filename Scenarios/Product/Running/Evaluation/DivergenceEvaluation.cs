@@ -32,7 +32,7 @@ internal static class DivergenceEvaluation
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
             {
                 OwnName = NameOf(set.First().Run),
-                Nodes = set.First().Run.Met.Nodes,
+                Nodes = set.First().Run.EffectiveScenario.Nodes,
                 Plans = [.. set.Select(run => run.Run.Spec)],
                 Change = ChangeOf(set.First().Run),
                 Cell = SweptCellOf(set.First().Run),
@@ -59,7 +59,7 @@ internal static class DivergenceEvaluation
     /// <summary>A run's images, with the shares of chunks that they affect in real time.</summary>
     private static IEnumerable<Image> RealImages(PlannedRun run) => run.Scenario.Compression is null
         ? run.Spec.Upgrade!.Images
-        : run.Met.Upgrade!.ImageTexts.Select(text => text.Image);
+        : run.EffectiveScenario.Upgrade!.ImageTexts.Select(text => text.Image);
 
     /// <summary>Null unless the run has one height-coordinated upgrade, whose new image lacks the old rules.</summary>
     private static RealChange? ChangeOf(PlannedRun run)
@@ -82,7 +82,7 @@ internal static class DivergenceEvaluation
 
     /// <summary>A sentence on each bug that has conditions.</summary>
     private static IEnumerable<string> ConditionsOf(PlannedRun run) =>
-        from bug in run.Met.Upgrade?.ImageTexts.SelectMany(image => image.Bugs) ?? []
+        from bug in run.EffectiveScenario.Upgrade?.ImageTexts.SelectMany(image => image.Bugs) ?? []
         where bug.Conditions is { Spec: not null }
         select $" Bug '{bug.Name.Text}' strikes{bug.Conditions!.Text.TrimStart(',')}; "
             + $"{bug.Conditions.Verifiers(run.Spec.Nodes)}.";

@@ -21,7 +21,7 @@ internal static class Evaluation
         switch (on.Scenario)
         {
             case { Map: { } map }:
-                return hasRuns ? Of(on, MapReport.Of(on, map)) : Framed(on, StudyKind.Map, ReportKind.Map);
+                return hasRuns ? Of(on, MapReport.Of(on, map)) : CommonOutcome(on, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
                 ScenarioOutcome sets = ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports, for compatibility with 0.2.0.
@@ -31,7 +31,7 @@ internal static class Evaluation
             case { Grid: not null } or { Arms.Count: > 0 }:
                 return OfGrid(on);
             default:
-                return Framed(on, on.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
+                return CommonOutcome(on, on.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
         }
     }
 
@@ -42,9 +42,9 @@ internal static class Evaluation
         AnswerSubject? subject = on.Scenario.Subject?.Value;
         string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
-        string[] added = comparesLatencies ? [.. PriceText.Latencies.Except(named)] : [];
+        string[] added = comparesLatencies ? [.. UpgradeImpactText.Latencies.Except(named)] : [];
         ScenarioResult sets = SetEvaluation.Of(judged, [.. named, .. added]);
-        ScenarioOutcome framed = Framed(on, sets.Kind);
+        ScenarioOutcome framed = CommonOutcome(on, sets.Kind);
         ScenarioResult frame = framed.Result;
         ResultProblem[] reversals = [.. Reversals(on, judged)];
         ScenarioResult result = sets with
@@ -68,7 +68,7 @@ internal static class Evaluation
             Expectations = frame.Expectations,
             Bounds = frame.Bounds,
             Samples = frame.Samples,
-            Cancelled = frame.Cancelled,
+            OverriddenConditions = frame.OverriddenConditions,
             IdleKeys = frame.IdleKeys,
             Unchanged = frame.Unchanged,
             Caveats = frame.Caveats,
@@ -128,7 +128,7 @@ internal static class Evaluation
 
     public static ScenarioOutcome Of(OnRecord on, MapStudy map)
     {
-        ScenarioOutcome framed = Framed(on, StudyKind.Map, ReportKind.Map);
+        ScenarioOutcome framed = CommonOutcome(on, StudyKind.Map, ReportKind.Map);
         WrittenMap text = on.Scenario.Map!.Text;
         MapResult cells = MapResult.Of(map) with { IsXSets = text.X.IsSets, IsYSets = text.Y.IsSets };
         return framed with { Result = framed.Result with { Map = cells }, Map = map };
@@ -155,7 +155,7 @@ internal static class Evaluation
     }
 
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
-    public static ScenarioOutcome Framed(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
+    public static ScenarioOutcome CommonOutcome(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
     {
         BoundEvaluation bounds = new(on);
         ScenarioResult frame = Frame(on, kind, bounds);
@@ -201,7 +201,7 @@ internal static class Evaluation
             FaultPeriods = FaultPeriods.Of(conditions.Zip(worlds)),
             Problems = ProblemSearch.Of(on, bounds),
             Samples = [.. on.Samples],
-            Cancelled = [.. on.Cancelled],
+            OverriddenConditions = [.. on.Cancelled],
             Unchanged = UnchangedSearch.Of(on),
             Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
                 .Select(there => there.Runs.Select(run => run.Run)))],
@@ -242,8 +242,8 @@ internal static class Evaluation
     };
 
     private static ScenarioOutcome OfGrid(OnRecord on) =>
-        on.Scenario.OrderingArms.Count > 0 ? Framed(on, StudyKind.Grid, ReportKind.Limitations)
-        : Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
+        on.Scenario.OrderingArms.Count > 0 ? CommonOutcome(on, StudyKind.Grid, ReportKind.Limitations)
+        : CommonOutcome(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
             on.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
 
     /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>

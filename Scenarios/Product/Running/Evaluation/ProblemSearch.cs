@@ -79,7 +79,7 @@ internal static class ProblemSearch
         {
             string detail =
                 $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
-            found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.Met.Faults.Any(IsIt),
+            found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.EffectiveScenario.Faults.Any(IsIt),
                     (run, record) => CutShort.Missed(run, record).Any(IsIt))
                 .Select(one => one with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 

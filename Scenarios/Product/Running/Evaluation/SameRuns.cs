@@ -99,11 +99,11 @@ internal sealed class SameRuns
         PlannedRun first = runs[0].Run;
         try
         {
-            if (!ResolvedScenario.OfAnySeed(first.Met).IsDrawn) return "";
+            if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
             // A rare candidate, or a small chance, may decide nothing in any of these seeds.
             return RunId.Asked(Plan.OfAnySeed(Scenario, first.Set), Scenario.WarmupViews)
-                + string.Join(' ', first.Met.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
+                + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
                 + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).Asked));
         }
         catch (ScenarioException)

@@ -104,7 +104,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
     private IEnumerable<(string Text, double? Needed)> UnsealedActions(PlannedRun run, RunRecord record)
     {
         if (record.Measurement.Health?.UnsealedActions is not [_, ..] times) yield break;
-        int[] lines = [.. (run.Met.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
+        int[] lines = [.. (run.EffectiveScenario.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
             .Select(act => act.Written.At.Line).Distinct()];
         string which = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
         yield return ($"governance's transaction{which}, sent at {PlannedLength.Format(times.Max())}, was not yet "
@@ -116,7 +116,8 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
     {
         if (Scenario.Arms.Count == 0) yield break;
         WrittenFault[] late =
-            [.. run.Met.Faults.Where(fault => fault.During.From > Window.Until && CutShort.Met(fault, record))];
+            [.. run.EffectiveScenario.Faults.Where(fault =>
+                fault.During.From > Window.Until && CutShort.Met(fault, record))];
         if (late.Length == 0) yield break;
         SimTime last = late.Max(fault => fault.During.From);
         yield return ($"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "

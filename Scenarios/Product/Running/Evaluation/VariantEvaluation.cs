@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 /// I/O.</summary>
 internal static class VariantEvaluation
 {
-    public static ScenarioOutcome Sensitivity(OnRecord on, VariedWorlds varied)
+    public static ScenarioOutcome Sensitivity(OnRecord on, ModelVariants varied)
     {
         SensitivityStudy study = varied.StudyOf(on);
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
@@ -46,7 +46,7 @@ internal static class VariantEvaluation
         };
     }
 
-    public static ScenarioOutcome Robustness(OnRecord on, VariedWorlds varied)
+    public static ScenarioOutcome Robustness(OnRecord on, ModelVariants varied)
     {
         RobustnessStudy study = on.Robustness;
         ScenarioOutcome assumed = Assumed(on, [], StudyKind.Robustness);

@@ -28,7 +28,7 @@ public sealed class OverrideLayerTests
     public void A_list_of_a_set_replaces_and_that_of_a_condition_adds() => Assert.That(
         Runs($"faults: [{Crash}]", $"sets: [{{ name: a }}, {{ name: b, faults: [{SlowLink}] }}]",
                 "conditions: [{ name: c, faults: [{ loss: 1%, during: 0s.. }] }]")
-            .Select(run => string.Join(' ', run.Met.Faults.Select(fault => fault.Kind))),
+            .Select(run => string.Join(' ', run.EffectiveScenario.Faults.Select(fault => fault.Kind))),
         Is.EqualTo(["crash", "slow-link", "crash loss", "slow-link loss"]));
 
     [Test]
@@ -42,7 +42,7 @@ public sealed class OverrideLayerTests
         Assert.That(Runs($"conditions: [{{ name: bad-week, outages: {Outages} }}]")
             .Select(run => run.Spec.Outages is not null), Is.EqualTo([false, true]));
         Assert.That(Runs("outages: ordinary", "sets: [{ name: a, outages.for: 7s }, { name: b, outages: none }]")
-            .Select(run => run.Met.Outages?.Lasting.TotalSeconds), Is.EqualTo((double?[])[7, null]));
+            .Select(run => run.EffectiveScenario.Outages?.Lasting.TotalSeconds), Is.EqualTo((double?[])[7, null]));
     }
 
     [TestCase("KI: 0.1", "KI: 0.2")]

@@ -68,7 +68,7 @@ public sealed class ReturningNodeTests
             + "restarts: { every: upgrade, for: 2h, returns-with: image-on-disk, of: { role: execution, count: 3 } }");
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(result.TimeCompression!.Factor, Is.EqualTo(12));
-        Assert.That(run.Health!.Stalls.Where(stall => stall.Of is Progression.Sealing)
+        Assert.That(run.Health!.Stalls.Where(stall => stall.Of is StalledStage.Sealing)
             .Max(stall => RealLengths.Of(run, stall).Seconds.Value), Is.InRange(7_200 - 60, 7_200 + 120));
         Assert.That(result.Divergence!.Arms[0].Halts, Is.Empty);
     }

@@ -46,7 +46,7 @@ internal static class SomeStudy
 
     /// <summary>The first height or view under the new rules; under rolling, about that of the others.</summary>
     public static ulong ActivationOf(PlannedRun run) =>
-        run.Met.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
+        run.EffectiveScenario.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
         ?? run.Spec.Upgrade!.Images[1].Behaviours.Max(behaviour => behaviour.FromHeight)?.Value
         ?? PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set);
 }

@@ -64,7 +64,7 @@ public sealed class StudyConditionTests
     {
         ScenarioFile file = Written.Load(Early.Replace("1..3", "[1]"));
         Scenario study = file.Scenarios[0];
-        file = file.With(study, VariedWorlds.Of(file, study, InputSensitivity.Of(file, study)).Names);
+        file = file.With(study, ModelVariants.Of(file, study, InputSensitivity.Of(file, study)).Names);
         Assert.That(file.Scenarios, Has.Count.GreaterThan(40));
         foreach (PlannedRun run in Plan.Of(file))
         {
@@ -117,7 +117,7 @@ public sealed class StudyConditionTests
         Measurement[] runs = [Divergence.MadeUpRuns.Run([]) with
         {
             Values = [new("expected-downtime", 30)],
-            RuledOut = [],
+            ZeroByConstruction = [],
             PlannedOutage = 600,
         }];
         Estimate shift = SensitivityStudy.Of(runs, [new OtherRuns("a", "b", runs)],

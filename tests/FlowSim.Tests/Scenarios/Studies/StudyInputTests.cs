@@ -154,7 +154,7 @@ public sealed class StudyInputTests
         var file = ScenarioFile.Of("s.yaml", SomeStudy
             .Text($"strategies: hcu, {Minutes}", Tiniest, Direct, assumed, "decides: [halted]")
             .Replace("mainnet-2025", Plain));
-        var variants = VariedWorlds.Of(file, file.Scenarios[0], InputSensitivity.Of(file, file.Scenarios[0]));
+        var variants = ModelVariants.Of(file, file.Scenarios[0], InputSensitivity.Of(file, file.Scenarios[0]));
         Assert.That(variants.Names, Does.Contain(variant));
         Assert.That(variants.IsOfInput(variant), Is.EqualTo(isOfInput));
     }

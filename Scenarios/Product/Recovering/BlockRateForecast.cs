@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>Predicts whether the block rate surges after a recovery, and which minimum view duration limits
 /// it.</summary>
-internal sealed class Outlook
+internal sealed class BlockRateForecast
 {
     private readonly IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds;
     private readonly double planned;
@@ -17,7 +17,7 @@ internal sealed class Outlook
     /// <param name="config">The controllers' settings.</param>
     /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
     /// offline.</param>
-    public Outlook(RecoverOrder order, CruiseControlConfig config,
+    public BlockRateForecast(RecoverOrder order, CruiseControlConfig config,
         IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
     {
         this.viewSeconds = viewSeconds;

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The network of an upgrade study, including which nodes join later. Scenario keys override the study's
 /// defaults, which override the profile.</summary>
-internal sealed class StudyWorld
+internal sealed class StudyNetwork
 {
     /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
     private const int ClusterSize = 4;
@@ -20,7 +20,7 @@ internal sealed class StudyWorld
 
     /// <summary>Builds the network for one parameter set.</summary>
     /// <exception cref="ScenarioException">A role has too few nodes.</exception>
-    public StudyWorld(
+    public StudyNetwork(
         WrittenScenario text, WrittenSet set, WrittenStudy study, Profile profile, IReadOnlyList<NodeSpec> nodes)
     {
         (this.text, this.profile, Nodes) = (text, profile, nodes);

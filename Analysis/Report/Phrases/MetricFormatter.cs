@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// Formats values of one metric with a common number of decimals: enough for three significant digits of the values and
 /// two of their difference, but at most the metric's own decimals.
 /// </summary>
-internal sealed class Digits
+internal sealed class MetricFormatter
 {
     private static readonly HashSet<string> Prepositions =
         new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"]);
@@ -19,12 +19,12 @@ internal sealed class Digits
     private readonly MetricDefinition metric;
     private readonly int decimals;
 
-    public Digits(string metric, IEnumerable<double?> values, double? difference = null)
+    public MetricFormatter(string metric, IEnumerable<double?> values, double? difference = null)
         : this(MetricCatalogue.Named(metric), values, difference)
     {
     }
 
-    public Digits(MetricDefinition metric, IEnumerable<double?> values, double? difference = null)
+    public MetricFormatter(MetricDefinition metric, IEnumerable<double?> values, double? difference = null)
     {
         this.metric = metric;
         int most = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
@@ -36,7 +36,7 @@ internal sealed class Digits
             size == 0 ? 0 : Math.Max(0, digits - 1 - (int)Math.Floor(Math.Log10(size * Scale)));
     }
 
-    public Digits(Contrast contrast)
+    public MetricFormatter(Contrast contrast)
         : this(contrast.Metric, [contrast.Compared.Set?.Value, contrast.Compared.Reference?.Value],
             contrast.Difference?.Value)
     {
@@ -126,7 +126,7 @@ internal sealed class Digits
     public static string Alone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
     {
         if (IntervalEstimate.Of(estimate, metric) is not { } known) return "-";
-        Digits amounts = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
+        MetricFormatter amounts = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
         return (amounts.Of(known, isSigned) with { IsMeanPerRun = false }).Cell.Text;
     }
 

@@ -2,7 +2,7 @@ using System.IO;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The kinds of <see cref="Landmark"/>. Run records store the number, so a new kind goes last.</summary>
+/// <summary>The kinds of <see cref="TimelineEvent"/>. Run records store the number, so a new kind goes last.</summary>
 internal enum LandmarkKind : byte
 {
     Started, Stopped, FellBehind, CaughtUp, NotYetMember, Member, NoLongerMember,
@@ -35,18 +35,18 @@ internal enum LandmarkKind : byte
 /// <param name="Node">The index of the node that it concerns, or that reported it.</param>
 /// <param name="Value">The image, version, epoch, wave or enum value that the kind needs; otherwise 0.</param>
 /// <param name="Block">The height of the block concerned; otherwise 0.</param>
-internal readonly record struct Landmark(SimTime At, LandmarkKind Kind, int Node, long Value, ulong Block);
+internal readonly record struct TimelineEvent(SimTime At, LandmarkKind Kind, int Node, long Value, ulong Block);
 
 /// <summary>What a run's story, its Run tab and its picture need of its trace.</summary>
 /// <remarks>Every run records it, so that a report simulates nothing again. It stays packed until it is shown.
 /// </remarks>
-internal sealed class RunCourse
+internal sealed class RecordedTimeline
 {
     private const byte Version = 1;
 
     public SimTime EndedAt { get; set; }
 
-    public List<Landmark> Events { get; } = [];
+    public List<TimelineEvent> Events { get; } = [];
 
     /// <summary>The texts of procedures' notes and of rejected calls. Their landmarks hold an index.</summary>
     public List<string> Texts { get; } = [];
@@ -72,16 +72,17 @@ internal sealed class RunCourse
     public StepSeries[] Series => [Views, Leaders, Proposed, Finalized, Executed, Sealed];
 
     /// <summary>Unpacks a course; null for none, and for a later version's.</summary>
-    public static RunCourse? Of(byte[]? packed)
+    public static RecordedTimeline? Of(byte[]? packed)
     {
         if (packed is not [Version, ..]) return null;
         using BinaryReader bytes = new(new MemoryStream(packed, 1, packed.Length - 1));
-        RunCourse course = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
+        RecordedTimeline course = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
         long at = 0;
         for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
         {
             at += bytes.Read7BitEncodedInt64();
-            course.Events.Add(new Landmark(new SimTime(at), (LandmarkKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
+            course.Events.Add(new TimelineEvent(
+                new SimTime(at), (LandmarkKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
                 bytes.Read7BitEncodedInt64(), unchecked((ulong)bytes.Read7BitEncodedInt64())));
         }
 
@@ -94,13 +95,13 @@ internal sealed class RunCourse
     public static long ValueOf(Notice.PausePlanned pause) =>
         (pause.Length.Nanoseconds / SimDuration.NanosecondsPerMillisecond << 8) | (long)pause.Role;
 
-    public static Notice.PausePlanned PauseOf(Landmark entry) =>
+    public static Notice.PausePlanned PauseOf(TimelineEvent entry) =>
         new((int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
 
     /// <summary>A live value's fate as a landmark's value: the setting, and the outcome in the lowest byte.</summary>
     public static long ValueOf(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;
 
-    public static (LiveSetting Setting, ConfigOutcome Outcome) ConfigOf(Landmark entry) =>
+    public static (LiveSetting Setting, ConfigOutcome Outcome) ConfigOf(TimelineEvent entry) =>
         ((LiveSetting)(entry.Value >> 8), (ConfigOutcome)(entry.Value & 0xFF));
 
     public byte[] Pack()
@@ -111,7 +112,7 @@ internal sealed class RunCourse
         bytes.Write7BitEncodedInt64(EndedAt.Nanoseconds);
         bytes.Write7BitEncodedInt(Events.Count);
         SimTime last = SimTime.Zero;
-        foreach (Landmark one in Events)
+        foreach (TimelineEvent one in Events)
         {
             bytes.Write7BitEncodedInt64((one.At - last).Nanoseconds);
             bytes.Write((byte)one.Kind);

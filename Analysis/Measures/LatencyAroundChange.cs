@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>A run's latency around its upgrade or live change. Its size does not grow with the run's length.</summary>
 /// <param name="Steps">When images, rules or settings changed. Steps in quick succession are joined.</param>
 /// <param name="Seconds">The time that each point of a curve covers.</param>
-internal sealed record ChangeCourse(
+internal sealed record LatencyAroundChange(
     IReadOnlyList<RunPeriod> Steps, ChangePhases Phases, IReadOnlyList<PhaseValues> Measures, int Seconds,
     IReadOnlyList<MeasureCurve> Curves)
 {

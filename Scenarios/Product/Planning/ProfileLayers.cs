@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Merges a profile with a scenario's overrides.</summary>
 /// <param name="own">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
-internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
+internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
 {
     /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
     public IReadOnlyList<OtherWorld> Variants { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>Operator response times and restart downtimes, drawn per node and occasion.</summary>
-internal sealed class Reactions
+internal sealed class OperatorDelays
 {
     private const long Million = 1_000_000;
     public const ulong NineInTen = ulong.MaxValue / 10 * 9;
@@ -16,7 +16,7 @@ internal sealed class Reactions
     private readonly Luck.Purpose asleep;
     private readonly Luck.Purpose diagnoses;
 
-    public Reactions(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck)
+    public OperatorDelays(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck)
     {
         (this.spec, this.nodes) = (spec, nodes);
         keys = NodeSpec.Keys(nodes);

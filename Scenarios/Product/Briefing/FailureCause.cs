@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
 /// <param name="Stopped">The affected runs, each with its rehearsal.</param>
-internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
+internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
 {
     /// <summary>
     /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
@@ -21,7 +21,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
     /// </summary>
-    public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+    public static IReadOnlyList<FailureCause> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
     {
         ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
             .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Rehearsal, Run: run))
@@ -29,7 +29,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         return
         [
             .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Playbook) || stopped.Contains(cause))
-                .Select(cause => new Trouble(cause, [.. stopped[cause]])),
+                .Select(cause => new FailureCause(cause, [.. stopped[cause]])),
         ];
     }
 

@@ -3,13 +3,13 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>A condition under which HCU procedures are compared. Its times are assumptions.</summary>
 /// <param name="Name">Its name in scenarios.</param>
 /// <param name="Heading">Its column in the runbook.</param>
-internal sealed record Strain(string Name, string Heading)
+internal sealed record StressCondition(string Name, string Heading)
 {
-    public static readonly Strain Healthy = new("healthy", "Healthy");
+    public static readonly StressCondition Healthy = new("healthy", "Healthy");
 
-    public static readonly Strain Backlog = new("backlog", "Execution is 40 s behind");
+    public static readonly StressCondition Backlog = new("backlog", "Execution is 40 s behind");
 
-    public static readonly IReadOnlyList<Strain> All =
+    public static readonly IReadOnlyList<StressCondition> All =
     [
         Healthy, Backlog,
         new("slow-restarts", "Verifiers take 2 min to restart") { Downtime = SimDuration.FromSeconds(120) },

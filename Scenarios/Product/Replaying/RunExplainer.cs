@@ -9,7 +9,7 @@ using FlowSim.Scenarios.Records;
 namespace FlowSim.Scenarios.Replaying;
 
 /// <summary>Simulates a run again to tell its story.</summary>
-internal static class ToldRun
+internal static class RunExplainer
 {
     /// <summary>The length of a printed story, with the run's name and the command that follows it.</summary>
     private const int MostLines = 20;
@@ -42,7 +42,7 @@ internal static class ToldRun
         return Of(observer.Measure(result));
 
         RunStory Of(Measurement measured) =>
-            RunStory.Of(run.Spec, run.Judged(measured), RunCourse.Of(measured.Course)!);
+            RunStory.Of(run.Spec, run.Judged(measured), RecordedTimeline.Of(measured.Course)!);
     }
 
     /// <summary>The printed story.</summary>

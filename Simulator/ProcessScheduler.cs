@@ -5,7 +5,7 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>Schedules every process's start, crashes and pauses.</summary>
-internal static class Orders
+internal static class ProcessScheduler
 {
     /// <summary>Schedules the initial starts and the node faults. A node that is down at time zero starts when its
     /// fault ends.</summary>

@@ -18,7 +18,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <param name="output">Receives progress.</param>
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
-internal sealed class Tonight(
+internal sealed class CurrentResults(
     ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
 {
     private readonly Dictionary<RunKey, RunLine> made = [];
@@ -240,7 +240,7 @@ internal sealed class Tonight(
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
             {
-                string[] counted = window is null ? [] : [CountedWindow.Of(window, planned.Met).Line];
+                string[] counted = window is null ? [] : [CountedWindow.Of(window, planned.EffectiveScenario).Line];
                 plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
             }
 

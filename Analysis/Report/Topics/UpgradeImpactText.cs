@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The answer of an upgrade study in which no node can diverge, and no run halted.</summary>
-internal static class PriceText
+internal static class UpgradeImpactText
 {
     /// <summary>The latencies that such a study compares, unless time compression distorts them.</summary>
     public static readonly IReadOnlyList<string> Latencies =
