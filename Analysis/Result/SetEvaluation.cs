@@ -13,6 +13,34 @@ public static class SetEvaluation
     /// <param name="named">Metrics to include besides the primary and headline ones.</param>
     public static ScenarioResult Of(JudgedStudy judged, IEnumerable<string>? named = null)
     {
+        ScenarioResult common = new()
+        {
+            Scenario = judged.Study.Scenario,
+            Question = "",
+            Kind = KindOf(judged),
+            Nodes = 0,
+            Seeds = judged.Study.Seeds,
+            Runs = RunsOf(judged),
+            PlannedRuns = RunsOf(judged),
+            Sets = judged.Study.Sets,
+            Problems = [.. Overloads(judged)],
+            Samples = [.. judged.Worlds.SelectMany((there, i) =>
+                ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
+        };
+        return AddedTo(common, judged, named);
+    }
+
+    internal static StudyKind KindOf(JudgedStudy judged) =>
+        judged.Study.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single;
+
+    /// <summary>The stages whose median load exceeds their capacity, in each set and condition.</summary>
+    internal static IEnumerable<ResultProblem> Overloads(JudgedStudy judged) =>
+        judged.Worlds.SelectMany((there, i) => Overloads(there, isBase: i == 0));
+
+    /// <summary>Adds the estimates, the decision and its drawbacks to the parts that all results have.</summary>
+    /// <inheritdoc cref="Of" path="/param"/>
+    internal static ScenarioResult AddedTo(ScenarioResult common, JudgedStudy judged, IEnumerable<string>? named)
+    {
         bool hasDefault = judged is { Decisive: 0, Shortlist: not null };
         if (hasDefault) judged = judged.WithDefaultMetric();
         IReadOnlyList<JudgedThere> worlds = judged.Worlds;
@@ -39,21 +67,13 @@ public static class SetEvaluation
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         if (isOfCruise && decision is not null)
             decision = decision with { Gains = [.. decision.Gains.OrderByDescending(CruiseMetrics.Leads)] };
-        int runs = worlds.Sum(there => there.Judged.Runs.Count);
-        return new ScenarioResult
+        return common with
         {
-            Scenario = judged.Study.Scenario,
-            Question = "",
-            Kind = sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single,
-            Nodes = 0,
+            // The comparison can have fewer sets and conditions than the scenario, and begins with its baseline.
             Seeds = judged.Study.Seeds,
-            Runs = runs,
-            PlannedRuns = runs,
+            Runs = RunsOf(judged),
             Sets = sets,
             Conditions = [.. worlds.Select(there => there.Name)],
-            Problems = [.. worlds.SelectMany(there => Overloads(there, there == worlds[0]))],
-            Samples = [.. worlds.SelectMany((there, i) =>
-                ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
             PrimaryMetrics = primary,
             RankingMetrics =
                 [.. JudgedStudy.DecidingIn([.. worlds.Select(there => there.Judged)]).Select(metric => metric.Name)],
@@ -245,4 +265,6 @@ public static class SetEvaluation
             Metric = metric.Metric.Name,
             Value = figure.Estimate!.Value,
         };
+
+    private static int RunsOf(JudgedStudy judged) => judged.Worlds.Sum(there => there.Judged.Runs.Count);
 }

@@ -15,7 +15,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     public IReadOnlyList<BoundResult> All => [.. Shown.Concat(InOrder(Limits)).Select(WithWarnings)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
-    public IReadOnlyList<string> Complaints =>
+    public IReadOnlyList<string> Complaints => StatusOfMiss is ResultStatus.Ok ? [] :
         [.. Selected.SelectMany(bound => Expected.Lines(records.Scenario, bound), (_, line) => line.Text)];
 
     /// <summary>Each expectation, summed over its sets and conditions.</summary>
@@ -29,6 +29,10 @@ internal sealed class BoundEvaluation(OnRecord records)
             { Than = one.Than, HasConditions = one.HasConditions });
         }
     }
+
+    /// <summary>A grid shows where its cells fail, so a miss fails no command there.</summary>
+    private ResultStatus StatusOfMiss =>
+        records.Scenario.Grid is null || records.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
     private BoundResult[] Shown => field ??= InOrder(Expectations);
 
@@ -105,7 +109,7 @@ internal sealed class BoundEvaluation(OnRecord records)
         {
             Set = bound.Set,
             Condition = isMain ? null : bound.Condition,
-            Status = records.Scenario.Grid is null || records.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok,
+            Status = StatusOfMiss,
             Example = runs is [var first, ..] ? first : null,
             Affected = runs,
             Metric = bound.Metric,

@@ -43,44 +43,16 @@ internal static class Evaluation
         string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
         string[] added = comparesLatencies ? [.. UpgradeImpactText.Latencies.Except(named)] : [];
-        ScenarioResult sets = SetEvaluation.Of(judged, [.. named, .. added]);
-        ScenarioOutcome framed = CommonOutcome(on, sets.Kind);
-        ScenarioResult frame = framed.Result;
+        ScenarioOutcome common = CommonOutcome(on, SetEvaluation.KindOf(judged));
         ResultProblem[] reversals = [.. Reversals(on, judged)];
-        ScenarioResult result = sets with
+        ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
+        result = result with
         {
-            Question = frame.Question,
             PlannedSubject = subject,
             // Released estimates keep their places in result.json.
-            Estimates = [.. sets.Estimates.OrderBy(one =>
+            Estimates = [.. result.Estimates.OrderBy(one =>
                 (RunPeriods.Has(one.Metric), added.Contains(one.Metric)))],
-            Descriptions = frame.Descriptions,
-            SetValues = frame.SetValues,
-            LargeOperators = frame.LargeOperators,
-            Premises = frame.Premises,
-            Levels = frame.Levels,
-            NameParts = frame.NameParts,
-            FaultPeriods = frame.FaultPeriods,
-            Nodes = frame.Nodes,
-            Networks = frame.Networks,
-            SeedsWithOutage = frame.SeedsWithOutage,
-            PlannedRuns = frame.PlannedRuns,
-            Expectations = frame.Expectations,
-            Bounds = frame.Bounds,
-            Samples = frame.Samples,
-            OverriddenConditions = frame.OverriddenConditions,
-            IdleKeys = frame.IdleKeys,
-            Unchanged = frame.Unchanged,
-            Caveats = frame.Caveats,
-            IgnoredFlags = frame.IgnoredFlags,
-            SetsWithRules = frame.SetsWithRules,
-            SetsWithLeaderOnlyFinality = frame.SetsWithLeaderOnlyFinality,
-            RuleRollouts = frame.RuleRollouts,
-            Divergence = frame.Divergence,
-            ScheduleEstimates = frame.ScheduleEstimates,
-            Joiners = frame.Joiners,
-            TimeCompression = frame.TimeCompression,
-            Problems = [.. frame.Problems, .. reversals, .. on.IsStudy ? [] : sets.Problems],
+            Problems = [.. result.Problems, .. reversals, .. on.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
         if (on.IsStudy)
         {
@@ -88,7 +60,7 @@ internal static class Evaluation
             {
                 IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
                     rates.Set == arm.Set)?.Drawback is null
-                    && !frame.SetsWithRules.Contains(arm.Set),
+                    && !common.Result.SetsWithRules.Contains(arm.Set),
             })]);
         }
 
@@ -98,13 +70,13 @@ internal static class Evaluation
             DivergedRuns = DivergedRuns.Of(result, judged),
         };
         result = SweepEvaluation.AddedTo(result, on, judged);
-        if (on.IsStudy) framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
-        return framed with
+        if (on.IsStudy) common = common with { Report = ReportKind.Grid, Rates = (result, common.Runs) };
+        return common with
         {
             Result = result,
             Judged = judged,
             Costs = on.Costs,
-            Complaints = [.. framed.Complaints, .. reversals.Select(one => one.Detail!)],
+            Complaints = [.. common.Complaints, .. reversals.Select(one => one.Detail!)],
         };
     }
 
@@ -128,15 +100,15 @@ internal static class Evaluation
 
     public static ScenarioOutcome Of(OnRecord on, MapStudy map)
     {
-        ScenarioOutcome framed = CommonOutcome(on, StudyKind.Map, ReportKind.Map);
+        ScenarioOutcome common = CommonOutcome(on, StudyKind.Map, ReportKind.Map);
         WrittenMap text = on.Scenario.Map!.Text;
         MapResult cells = MapResult.Of(map) with { IsXSets = text.X.IsSets, IsYSets = text.Y.IsSets };
-        return framed with { Result = framed.Result with { Map = cells }, Map = map };
+        return common with { Result = common.Result with { Map = cells }, Map = map };
     }
 
     public static ScenarioOutcome Of(OnRecord on, GridStudy grid)
     {
-        ScenarioOutcome framed = OfGrid(on);
+        ScenarioOutcome common = OfGrid(on);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
         if (on.Scenario.OrderingArms.Count > 0)
@@ -144,14 +116,14 @@ internal static class Evaluation
             LimitationsResult table = LimitationsEvaluation.Of(on, grid);
             ShownBy? example = table.Mechanisms.First(one => one.Name == table.Subject)
                 .Orderings.MaxBy(one => one.Outcome)?.Run;
-            return framed with
+            return common with
             {
-                Result = framed.Result with { Scoreboard = scores, Limitations = table },
-                Example = example is null ? framed.Example : new RunKey(on.Scenario.Name, example.Set, example.Seed),
+                Result = common.Result with { Scoreboard = scores, Limitations = table },
+                Example = example is null ? common.Example : new RunKey(on.Scenario.Name, example.Set, example.Seed),
             };
         }
 
-        return framed with { Result = framed.Result with { Scoreboard = scores }, Grid = grid, Complaints = [] };
+        return common with { Result = common.Result with { Scoreboard = scores }, Grid = grid };
     }
 
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
