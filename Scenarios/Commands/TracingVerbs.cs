@@ -43,7 +43,7 @@ internal static class ExplainVerb
     private static int Tell(RunOptions options, TextWriter output, TextWriter error, CancellationToken cancel)
     {
         (PlannedRun run, string choice) = WorstRun.Of(options, error, cancel);
-        RunStory story = RunExplainer.Story(new OneRun(run, options.Out), error, cancel);
+        RunStory story = RunExplainer.Story(new OneRun(run, options.Out), RunCompletion.CompleteAlone, error, cancel);
         string replay = CommandHint.OnRun("replay", options, run.Key);
         foreach (string line in RunExplainer.Lines(story, run.Name + choice, replay, ProseWriter.ColumnsOf(output)))
             output.Write($"{line}\n");

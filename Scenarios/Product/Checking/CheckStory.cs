@@ -24,7 +24,8 @@ internal static class CheckStory
         PlannedRun worst = WorstRun.Among(failing, records.Find);
         try
         {
-            RunStory story = RunExplainer.Story(new OneRun(worst, options.Out), error, cancel);
+            RunStory story =
+                RunExplainer.Story(new OneRun(worst, options.Out), RunCompletion.CompleteAlone, error, cancel);
             string replay = CommandHint.OnRun("replay", options, worst.Key);
             return check with
             {
@@ -39,7 +40,8 @@ internal static class CheckStory
         IEnumerable<PlannedRun> Changed(Func<ComparedRun, bool> isSo) =>
             tonight is null ? [] : check.Runs.Where(isSo).Select(run => tonight.Planned(run.Key));
 
-        bool IsTroubled(PlannedRun run) => records.Find(run)?.Measurement is { } measured
-            && (Symptoms.Of(run.Judged(measured)).Count > 0 || measured.Divergence?.DivergedNodes > 0);
+        bool IsTroubled(PlannedRun run) => records.Find(run) is { } record
+            && RunCompletion.CompleteAlone(run, record).Measurement is var measured
+            && (Symptoms.Of(measured).Count > 0 || measured.Divergence?.DivergedNodes > 0);
     }
 }

@@ -35,14 +35,6 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
         SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
 
-    /// <summary>Adds the symptoms to a record, and the metrics of the divergence window if there is one.</summary>
-    public static RunRecord Measured(PlannedRun run, RunRecord record, DivergenceWindow? window) => record with
-    {
-        Measurement = run.Judged(window is null || record.Measurement[WindowMetrics.Halted.Name] is not null
-            ? record.Measurement
-            : run.Scenario.InWindow(record.Measurement, run.Spec, window)),
-    };
-
     /// <summary>Parses a run's stored window; null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
     public static CountedWindow? Of(RunLine run) =>
         run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }

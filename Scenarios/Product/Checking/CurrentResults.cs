@@ -92,7 +92,7 @@ internal sealed class CurrentResults(
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, unmet);
             foreach (OnRecord challenge in on.In([.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
                 KeepAcceptedMisses(challenge.Scenario);
-            if (on.Scenario.Challenge.Count > 0 && on.Runs.Count > 0)
+            if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
                     [answer]).Select(line => (on.Scenario.Name, ReversalKey.Of(on.Scenario.Name, answer), line))));
@@ -233,10 +233,9 @@ internal sealed class CurrentResults(
     private void Take(OnRecord on, ILookup<RunKey, Expectation> unmet)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
-        DivergenceWindow? window = on.Runs.Any(one => one.Run.Spec.Upgrade is not null)
-            ? PlannedWindow.Of([.. plan.Where(planned => planned.Scenario == on.Scenario)])
-            : null;
-        foreach ((PlannedRun planned, RunRecord record) in on.Runs)
+        RunCompletion completion = new(on.EvaluationPlan);
+        DivergenceWindow? window = on.EvaluationPlan.HasUpgrade ? on.EvaluationPlan.Window : null;
+        foreach ((PlannedRun planned, RunRecord record) in on.Completed.Select(completion.AddBaselineMetrics))
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
             {
@@ -244,8 +243,7 @@ internal sealed class CurrentResults(
                 plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
             }
 
-            made[planned.Key] =
-                RunLine.Of(planned, CountedWindow.Measured(planned, record, window), lines, [.. unmet[planned.Key]]);
+            made[planned.Key] = RunLine.Of(planned, record, lines, [.. unmet[planned.Key]]);
         }
     }
 }

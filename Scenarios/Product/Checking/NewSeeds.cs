@@ -75,19 +75,13 @@ internal sealed class NewSeeds(
         HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
         {
-            DivergenceWindow? window = all.Any(one => one.Spec.Upgrade is not null) ? PlannedWindow.Of(all) : null;
-            var trends = batch.Plan.Where(one => one.Scenario == all[0].Scenario)
-                .GroupBy(SampleKey.Of, one => records.Find(one)?.Compact().Measurement)
-                .Where(sample => sample.Any(one => one is not null))
-                .ToDictionary(sample => sample.Key, sample => Symptoms.TrendOf([.. sample.OfType<Measurement>()]));
+            Dictionary<RunKey, RunRecord> completed = Complete(batch, all, records);
             foreach (PlannedRun planned in all)
             {
-                if (records.Find(planned) is { } stored)
+                if (completed.TryGetValue(planned.Key, out RunRecord? record))
                 {
-                    (bool LosesMany, bool Drifts) trend = trends[SampleKey.Of(planned)];
-                    RunRecord record = CountedWindow.Measured(
-                        planned, stored with { Measurement = stored.Measurement with { SetTrend = trend } }, window);
-                    runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), trend.Drifts) with
+                    bool drifts = record.Measurement.SetTrend is { Drifts: true };
+                    runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), drifts) with
                     {
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
@@ -111,6 +105,16 @@ internal sealed class NewSeeds(
 
         void Add(PlannedRun planned, string text) =>
             found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
+    }
+
+    /// <summary>A scenario's cached runs as <c>run</c> would judge them, together with those of the file's seeds.
+    /// </summary>
+    private static Dictionary<RunKey, RunRecord> Complete(Batch batch, PlannedRun[] chosen, RecordStore records)
+    {
+        IEnumerable<Scenario> variants = batch.VariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
+        var on = OnRecord.Of(chosen[0].Scenario, variants, batch.Plan, records.Find, finished: [], asked: null);
+        return on.Completed.Select(new RunCompletion(on.EvaluationPlan).AddBaselineMetrics)
+            .ToDictionary(one => one.Run.Key, one => one.Record);
     }
 
     /// <summary>A fork, a halt or a capped symptom that the file's seeds do not all have; null for none.</summary>

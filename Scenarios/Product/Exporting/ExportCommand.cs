@@ -58,16 +58,12 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                 + string.Concat(store.Files().Where(one => one.Kind == Stored.Run).Select(one => one.Build)
                     .Except([Build.Hash]).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
-        // A run's symptoms depend on its set's other runs.
-        var trends = known.GroupBy(SampleKey.Of).ToDictionary(set => set.Key, set =>
-            Symptoms.TrendOf([.. Until(set.ToArray(), cancel).Select(run => store.Find(run)?.Compact().Measurement)
-                .OfType<Measurement>()]));
         (long rows, long views) = WriteTables(
-            from run in Until(known, cancel)
-            let record = store.Find(run)
-            where record is not null
-            let judged = run.Judged(record.Measurement with { SetTrend = trends[SampleKey.Of(run)] })
-            select judged with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 },
+            from scenario in known.GroupBy(run => run.Scenario)
+            // The released tables have no columns for the metrics of the window.
+            let decided = EvaluationPlan.For(scenario.Key) with { HasWindowMetrics = false }
+            from one in new RunCompletion(decided).Stream([.. scenario], Find)
+            select one.Measurement with { CompressionFactor = scenario.Key.Compression?.Factor ?? 1 },
             cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of ")
             + $"{Words.Many(runs.Count, "run")}, "
@@ -81,6 +77,12 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                 ? $"{SavedSearch.Missing(options.Out, file, scenario)}\n"
                 : $"{scenario.Name}: includes the sets that 'tune' proposed, but not the trials of its search\n");
         return ExitCode.Ok;
+
+        RunRecord? Find(PlannedRun run)
+        {
+            cancel.ThrowIfCancellationRequested();
+            return store.Find(run);
+        }
     }
 
     /// <summary>Writes the selected runs of another build as tables.</summary>

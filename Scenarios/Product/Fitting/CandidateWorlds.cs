@@ -123,7 +123,7 @@ internal sealed class CandidateWorlds(
         if (!needsRuns) return (made, ExitCode.Ok);
         foreach (OnRecord on in batch.Simulate(chosen, cancel))
         {
-            foreach (IGrouping<string, Measurement> set in on.Runs.GroupBy(
+            foreach (IGrouping<string, Measurement> set in on.Completed.GroupBy(
                 run => run.Run.Set.Name, run => run.Record.Measurement))
                 made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
         }

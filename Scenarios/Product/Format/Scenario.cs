@@ -356,17 +356,6 @@ public sealed record Scenario
 
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 
-    /// <summary>
-    /// Adds the metrics of the divergence window to a run's measurement. Downtime is omitted if it is a weighted mean
-    /// over conditions, because one run cannot give that mean.
-    /// </summary>
-    internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window)
-    {
-        Measurement measured = RequestedValues.Measured(WindowValues.Of(run, plan, window, Compression), plan, window,
-            [.. NamedMetrics.Where(metric => MetricCatalogue.IsOnRequest(metric.Name)).Distinct()]);
-        return !IsWeighted && (HasRunbook || MeasuresDowntime) ? WindowValues.WithDowntime(measured, plan) : measured;
-    }
-
     /// <summary>The <c>tune</c> parameter search; null for none.</summary>
     public WrittenTune? Tune { get; init; }
 }

@@ -65,36 +65,6 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 
     /// <summary>Identifies the run in messages.</summary>
     public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");
-
-    /// <summary>The run's measurements, for judging it without the others. Adds the window metrics, which records
-    /// lack, if the scenario names one.</summary>
-    internal Measurement Alone(Measurement run) => Judged(Scenario.NamedMetrics.Any(one => one.IsOfWindow)
-        ? Scenario.InWindow(run, Spec, PlannedWindow.Of([this]))
-        : run);
-
-    /// <summary>Adds what only the plan knows of the run's symptoms: its real time, and so their number.</summary>
-    internal Measurement Judged(Measurement run)
-    {
-        // Releases before 0.5.0 did not store whether a run began in fallback mode.
-        if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
-            run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
-        run = HasSchedule ? ScheduleSymptom.WithClocks(run, Spec) : ScheduleSymptom.WithoutSchedule(run);
-        run = Symptoms.Counted(run, ClockOf(run));
-        if (ClusterViews.KeepFailing(run, Spec)) run = run with { ClustersKeepLosingViews = true };
-        if (CutRollouts.EndsBeforeRollout(run, Spec) && Scenario.Criteria.IsScripted)
-            run = run with { EndsBeforeRollout = true };
-        return Scenario.MeasuresLiveness ? LivenessValues.Of(run, Spec, Set.Timeline.FinishedEpochs > 0) : run;
-    }
-
-    /// <summary>Null without time compression.</summary>
-    private RealClock? ClockOf(Measurement run)
-    {
-        if (Scenario.Compression is not { } compression) return null;
-        RealClock clock = Scenario.Clocks?.GetValueOrDefault(Set.Name)
-            ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators);
-        if (run.Health?.RealTimeBlocks is not null) return clock;
-        return clock with { RealTimeBlocks = RealTimeBlocks.Of(run, Spec) };
-    }
 }
 
 /// <summary>Expands scenarios into runs, one per set and seed, without side effects.</summary>

@@ -16,8 +16,10 @@ internal static class RunExplainer
 
     /// <remarks>A cached run has passed its checks. In any other, a violation by too many faulty nodes ends the story.
     /// </remarks>
+    /// <param name="complete">Completes a measurement for evaluation.</param>
     /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
-    public static RunStory Story(OneRun one, TextWriter error, CancellationToken cancel)
+    public static RunStory Story(
+        OneRun one, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error, CancellationToken cancel)
     {
         PlannedRun run = one.Run;
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews) { Cancel = cancel };
@@ -42,7 +44,7 @@ internal static class RunExplainer
         return Of(observer.Measure(result));
 
         RunStory Of(Measurement measured) =>
-            RunStory.Of(run.Spec, run.Judged(measured), RecordedTimeline.Of(measured.Course)!);
+            RunStory.Of(run.Spec, complete(run, measured), RecordedTimeline.Of(measured.Course)!);
     }
 
     /// <summary>The printed story.</summary>

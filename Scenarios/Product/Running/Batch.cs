@@ -276,7 +276,7 @@ public sealed partial class Batch(
             run.Scenario.NameInFile.Equals(scenario.NameInFile, Ordinal) && !simulated.Contains(run.Key));
         known = [.. known, .. FinishedRun.Violations(unselected, Folder.Records)];
         var on = OnRecord.Of(scenario, variants, Plan, Folder.Records.Find, known, asked);
-        if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
+        if (on.Completed.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
         if (on.Violated.Count > 0) Terminal.Head(Evaluation.CommonOutcome(on, StudyKind.Single).Result);
         return null;
     }

@@ -95,7 +95,7 @@ public sealed class CompareCommand(
         {
             IReadOnlyList<string> names = sets[all.Scenario];
             OnRecord on = Ordered(compare.Sets is null ? all : all.OfSets(names, batch.Plan), names);
-            if (all.Runs.Count > 0 && on.Runs.Count == 0) continue;
+            if (all.Completed.Count > 0 && on.Completed.Count == 0) continue;
             ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, on));
             next = compare.MostSeeds is { } most
                 ? Contests(outcome).Max(one => one.Judged?.NextSeeds(most) ?? SeedsToFindBest(one.Result, most))
@@ -168,7 +168,7 @@ public sealed class CompareCommand(
     /// <summary>Keeps only the runs of the compared sets, baseline first.</summary>
     private static OnRecord Ordered(OnRecord all, IReadOnlyList<string> sets) => all with
     {
-        Runs = [.. sets.SelectMany(set => all.Runs.Where(on =>
+        Completed = [.. sets.SelectMany(set => all.Completed.Where(on =>
             on.Run.Set.Name == set))],
         Planned = all.Planned / all.Scenario.Sets.Count * sets.Count,
         Others = [.. all.Others.Select(other => Ordered(other, sets))],

@@ -31,7 +31,7 @@ internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
         return
         [
             .. from set in sets
-               from one in there.Runs
+               from one in there.Completed
                where one.Run.Set.Name == set && seeds.Contains(one.Run.Spec.Seed)
                let run = one.Record.Measurement
                let whole = run.Views.Rows.Count > 0 ? null : there.Find?.Invoke(one.Run)

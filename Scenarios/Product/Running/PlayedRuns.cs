@@ -29,7 +29,7 @@ internal sealed class PlayedRuns
         (OnRecord on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
         foreach (OnRecord there in on.Others.Prepend(on))
         {
-            foreach (var (plan, record) in there.Runs) all[plan.Key] = (there, plan, record.Measurement);
+            foreach (var (plan, record) in there.Completed) all[plan.Key] = (there, plan, record.Measurement);
         }
 
         own = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];

@@ -31,7 +31,7 @@ internal static class RunRows
         IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } some ? some : null;
         return
         [
-            .. on.Others.Prepend(on).SelectMany(there => there.Runs.Select(run => Of(run.Run, run.Record))
+            .. on.Others.Prepend(on).SelectMany(there => there.Completed.Select(run => Of(run.Run, run.Record))
                 .Concat(there.Failures.Select(done => Of(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
                 .DistinctBy(row => row.Key).Select(row => row with
                 {

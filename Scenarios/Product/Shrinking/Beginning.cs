@@ -1,7 +1,10 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Shrinking;
 
@@ -37,7 +40,7 @@ public static class Beginning
         if (set.Surroundings.Find("network") is { } network)
             written = written.With("network",
                 Layers.Merged(NetworkFormat.Section, written.At, written.Find("network"), network));
-        return written
+        return WithSharedWindow(written, run)
             .With("question", question)
             .With("nodes", Nodes(run.EffectiveScenario, written.Find("nodes")))
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
@@ -46,8 +49,26 @@ public static class Beginning
             .With("sets",
                 Yaml.List(Set(set with { SetConfig = null, Surroundings = Yaml.Mapping() }, written.Find("sets"))))
             .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
-            .With("expect", Expectations(written.Find("expect"), set.Name));
+            .With("expect", Expectations(written.Find("expect"), set.Name).Where(one => CanMeasure(run, one)));
     }
+
+    /// <summary>Writes out the window that a run shares with the other sets, if it would derive another alone.
+    /// </summary>
+    private static YamlMapping WithSharedWindow(YamlMapping written, PlannedRun run)
+    {
+        Scenario scenario = run.Scenario;
+        if (run.Spec.Upgrade is null || scenario.DivergenceWindow is not null) return written;
+        if (!scenario.Expectations.Any(one => one.Limit.Metric.IsOfWindow)) return written;
+        DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
+        // The file gets a written duration, and so no longer has the window of a script's default length.
+        bool isOwn = shared == PlannedWindow.Of([run with { Scenario = scenario with { ScriptWindow = null } }]);
+        return isOwn ? written : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
+    }
+
+    /// <summary>A bound may be meant for other sets. A scenario whose only run cannot measure it would be refused.
+    /// </summary>
+    private static bool CanMeasure(PlannedRun run, YamlMapping expectation) => run.Scenario.Format.MayExpectAnything
+        || MetricCatalogue.Lacking(ExpectationFormat.Section.Read(expectation).Limit.Metric, run.Spec) is null;
 
     /// <summary>
     /// Converts one arm (compared alternative) of an upgrade study to a plain scenario, in which a halt is a failure.

@@ -27,6 +27,9 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
     /// <summary>The number of runs simulated so far.</summary>
     public int Runs { get; private set; }
 
+    /// <summary>Why the last invalid scenario was refused; null if none was.</summary>
+    internal string? LastRefusal { get; private set; }
+
     /// <summary>Simulates a scenario, or reuses its outcome.</summary>
     /// <param name="most">The event budget.</param>
     /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
@@ -54,8 +57,9 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
             return Plan.Of(ScenarioFile.Of(Closure.Unpack(files with { Root = text })))
                 .SingleOrDefault(run => run.Scenario.World is null);
         }
-        catch (ScenarioException)
+        catch (ScenarioException refused)
         {
+            LastRefusal = refused.Message;
             return null;
         }
     }
@@ -151,7 +155,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>How the run fails; null if it does not.</summary>
     public Symptom? Symptom { get; } = Ending.Broken is { } broken
         ? Shrinking.Symptom.Of(broken)
-        : Shrinking.Symptom.Of(Run.Scenario, Run.Alone(Ending.Record!.Measurement));
+        : Shrinking.Symptom.Of(Run.Scenario, RunCompletion.CompleteAlone(Run, Ending.Record!).Measurement);
 
     /// <summary>The text of a file with only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
@@ -160,7 +164,8 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     public string Told => Ending switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Run.Alone(record.Measurement)),
+        { Record: { } record } when Symptom is Symptom.Missed =>
+            MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
         _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
     };
 

@@ -45,20 +45,15 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         YamlMapping beginning = Beginning.Of(closure.Root, run, question);
         Laboratory laboratory = new(files, Seams, cancel);
         long begun = Stopwatch.GetTimestamp();
-        Attempt first = laboratory.Make(beginning, long.MaxValue)!;
+        Attempt first = laboratory.Make(beginning, long.MaxValue) ?? throw new ScenarioException(
+            $"{run.Name} cannot be written as a scenario of its own: {laboratory.LastRefusal}");
         if (first.Symptom is null)
         {
             first = Tolerated(first).Select(metric => laboratory.Make(Forbidden(beginning, metric), long.MaxValue))
                 .FirstOrDefault(attempt => attempt?.Symptom is Symptom.Missed { How: Symptom.Miss.Above }) ?? first;
         }
 
-        if (first.Symptom is null)
-            throw new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
-                + (first.Run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
-                + (run.Spec.Upgrade is null ? "" : ", no node diverges")
-                + (run.Scenario.Expectations.Any(one => one.Than is not null)
-                    ? ", and an expectation with 'than' is about many pairs of runs; bound the metric itself"
-                    : ", and all expectations are met"));
+        if (first.Symptom is null) throw NothingToShrink(first);
         foreach (string line in Told(first)) output.Write($"{line}\n");
         if (!NewFile.TryCreate(to, FileOf(first, files))) throw IsThere();
         Shrinker shrinker = new(laboratory, first, Progressed);
@@ -81,6 +76,28 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         }
     }
 
+    /// <summary>Says why a run that does not fail by itself cannot be shrunk, as <c>run</c> judges it.</summary>
+    private ScenarioException NothingToShrink(Attempt alone)
+    {
+        RunRecord record = alone.Ending.Record!;
+        Measurement amongSets = RunCompletion
+            .CompleteAlone(run, record with { Measurement = record.Measurement with { Key = run.Key } }).Measurement;
+        // Such a bound fails for what the set lacks or overrides, and not for anything that happened in the run.
+        if (Expected.FirstMissedBy(run.Scenario, amongSets) is { } untested)
+        {
+            RunCheck check = Expected.Check(run.Scenario, untested, amongSets)!;
+            return new ScenarioException($"{run.Name} fails only on an expectation that it does not test, so there "
+                + $"is nothing to shrink: {untested.Metric} {Expected.Miss(untested, check)}");
+        }
+
+        return new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
+            + (alone.Run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
+            + (run.Spec.Upgrade is null ? "" : ", no node diverges")
+            + (run.Scenario.Expectations.Any(one => one.Than is not null)
+                ? ", and an expectation with 'than' is about many pairs of runs; bound the metric itself"
+                : ", and all expectations are met"));
+    }
+
     /// <summary>The metrics of a run's symptoms and divergence, which fail no command. A divergence comes after the
     /// harms that it can cause, and before the others.</summary>
     private static IEnumerable<MetricDefinition> Tolerated(Attempt attempt)
@@ -91,8 +108,8 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         return isGraver[true].SelectMany(harm => harm.Metrics)
             .Concat(DivergenceCause.CasesOf(attempt).Any() ? [DivergenceMetrics.DivergedNodes] : [])
             .Concat(isGraver[false].SelectMany(harm => harm.Metrics))
-            .Concat(Symptoms.Of(attempt.Run.Judged(attempt.Ending.Record.Measurement)) is [var gravest, ..]
-                && gravest.Kind is not SymptomKind.Halt ? [HealthObserver.Symptoms] : []);
+            .Concat(Symptoms.Of(RunCompletion.CompleteAlone(attempt.Run, attempt.Ending.Record).Measurement)
+                is [var gravest, ..] && gravest.Kind is not SymptomKind.Halt ? [HealthObserver.Symptoms] : []);
     }
 
     /// <summary>Adds the expectation that a metric is 0, so that <c>run</c> fails otherwise.</summary>

@@ -35,7 +35,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = OnRecord.Of(proposals, proposals.Scenarios[0], source, cancel);
-        return on.Runs.Count == 0 ? Evaluation.CommonOutcome(on, StudyKind.Tune)
+        return on.Completed.Count == 0 ? Evaluation.CommonOutcome(on, StudyKind.Tune)
             : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
     }
 
@@ -158,7 +158,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
         OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, source.Find, broken, asked: null);
-        return on.Runs.Count == 0 ? null : on;
+        return on.Completed.Count == 0 ? null : on;
     }
 
     /// <summary>

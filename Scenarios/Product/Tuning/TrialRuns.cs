@@ -109,12 +109,19 @@ public sealed partial class TrialRuns
         Violated(source.Simulate(file, runs, cancel));
         foreach (PlannedRun run in runs)
         {
-            RunRecord? record = source.Find(run)?.Compact() is { } found
-                ? found with { Measurement = run.Alone(found.Measurement) }
-                : null;
+            RunRecord? record = source.Find(run)?.Compact() is { } found ? Complete(run, found) : null;
             made.Add(run.Id, record is null ? null : (record.Digest, record.Measurement));
             Made?.Invoke(run, record);
         }
+    }
+
+    /// <summary>Completes a trial beside the file's own sets. Other trials must not move its window.</summary>
+    private RunRecord Complete(PlannedRun run, RunRecord record)
+    {
+        Scenario scenario = run.Scenario;
+        EvaluationPlan plan = new(scenario, () => scenario.Sets.Take(tuned.Scenario.Sets.Count)
+            .Select(set => Plan.BySeed(scenario, set, isWatched)(run.Spec.Seed)).Append(run));
+        return new RunCompletion(plan).Complete([(run, record)])[0].Record;
     }
 
     /// <summary>The trial of one set and seed: each objective's mean over the base case and all conditions.</summary>

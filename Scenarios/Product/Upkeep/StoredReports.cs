@@ -43,7 +43,7 @@ internal sealed class StoredReports(
     public void Write(StoredVersion version)
     {
         (Measurement[] runs, StoredScenario? scenario, _) = version;
-        ScenarioOutcome? own = scenario is { Runs: var on } && on.Runs.Count + on.Failures.Count > 0
+        ScenarioOutcome? own = scenario is { Runs: var on } && on.Completed.Count + on.Failures.Count > 0
             ? Evaluation.Of(on)
             : null;
         // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
@@ -111,7 +111,7 @@ internal sealed class StoredReports(
         own = WithGaps(own, gaps);
         TextWriter shown = version.IsShown ? output : TextWriter.Null;
         shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
-        PlanNotes.Tell(own.On!.Runs.Select(run => run.Run), shown);
+        PlanNotes.Tell(own.On!.Completed.Select(run => run.Run), shown);
         new TerminalExporter(shown, columns: null).Export(own);
         ReportFiles.Json(own, Reports(name, version, gaps, scenario.File));
         ReportFolder reports = Reports(name, version, gaps);
@@ -127,7 +127,7 @@ internal sealed class StoredReports(
     private string WritePage(ScenarioOutcome own, string file, ReportFolder reports)
     {
         const string Name = "report.html";
-        PageReport page = new([.. own.On!.Runs.Select(run => run.Run)], new PageCommand(Quote.Argument(file), ""));
+        PageReport page = new([.. own.On!.Completed.Select(run => run.Run)], new PageCommand(Quote.Argument(file), ""));
         page.Add(own);
         using MemoryStream html = new();
         ResultPage.Write(html, Path.GetFileName(file), Program, page.Beside([]));
@@ -152,8 +152,7 @@ internal sealed class StoredReports(
             return;
         }
 
-        RealClock? clock = reports.Compression is { } compression ? StudyClock.Inferred(compression, null) : null;
-        ScenarioOutcome outcome = Evaluation.OfStored([.. runs.Select(run => Symptoms.Counted(run, clock))],
+        ScenarioOutcome outcome = Evaluation.OfStored(RunCompletion.CompleteUnplanned(runs, reports.Compression),
             scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Usual);
         SummaryTable table = ReportFiles.TableOf(outcome.Judged!);
         if (reports.Compression is { Factor: var factor })

@@ -84,7 +84,7 @@ internal sealed class StoredScenario
 
     /// <summary>The plan to store for an earlier release; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? Migrated(OlderNames names) => Stored is not null
-        || Runs.Others.Prepend(Runs).Any(there => there.Runs.Count + there.Failures.Count < there.Planned) ? null
+        || Runs.Others.Prepend(Runs).Any(there => there.Completed.Count + there.Failures.Count < there.Planned) ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
             names.IsSearch(variants[0].Name));
 

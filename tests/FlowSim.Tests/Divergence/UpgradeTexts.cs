@@ -120,7 +120,8 @@ internal static class UpgradeTexts
                 RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
                 return (run, RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer));
             })];
-        return (DivergenceEvaluation.Of(plan, runs)!, [.. runs.Select(run => run.Record.Measurement)]);
+        return (DivergenceEvaluation.Of(plan, RunCompletion.TakeAsGiven(runs))!,
+            [.. runs.Select(run => run.Record.Measurement)]);
     }
 
     /// <summary>Every rate of a result, as a line each.</summary>

@@ -98,7 +98,7 @@ public sealed class ScheduleCaseTests
         Measurement run = Run(keys);
         Measurement stored = run with { Values = [], Health = run.Health! with { ScheduleError = 0.3 } };
 
-        Measurement judged = Plan.Of(ScenarioFile.Load(study.Scenario))[0].Judged(stored with { SetTrend = null });
+        Measurement judged = RunCompletion.CompleteAlone(Plan.Of(ScenarioFile.Load(study.Scenario))[0], stored);
 
         Assert.That(judged["symptoms"], Is.EqualTo(symptoms));
     }

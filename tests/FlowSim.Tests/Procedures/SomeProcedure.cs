@@ -120,7 +120,7 @@ internal sealed class Performed
         Spec = run.Spec;
         RunObserver observer = new(default, Spec, 0);
         Result = Simulation.Run(Spec, [.. OracleCatalogue.All(Spec), observer, new Listener(Trace.Add)]);
-        Measured = run.Judged(observer.Measure(Result));
+        Measured = RunCompletion.CompleteAlone(run, observer.Measure(Result));
     }
 
     public RunSpec Spec { get; }

@@ -37,7 +37,7 @@ internal sealed class CheckingOperators : IProbe, IDisposable
     {
         RunObserver metrics = new(run.Key, spec, run.Scenario.WarmupViews);
         RunResult result = Simulation.Run(spec, [metrics, this], Seams.Default with { HasCaughtUp = LetsRolloutGoOn });
-        return run.Judged(metrics.Measure(result));
+        return RunCompletion.CompleteAlone(run, metrics.Measure(result));
     }
 
     public void On(in TraceEvent entry)

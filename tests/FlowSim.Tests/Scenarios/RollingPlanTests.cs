@@ -187,7 +187,7 @@ public sealed class RollingPlanTests
         PlannedRun run = RunOf(files, order, scenario);
         RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
         return new Outcome(order.Playbook.Rehearsals(order)[0],
-            [run.Judged(metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
+            [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
     }
 
     /// <summary>When each node stopped for the last time before it got the release, and when it started that.</summary>

@@ -314,7 +314,7 @@ public sealed class StoryCaseTests
                     {{keys.Replace("; ", "\n    ")}}
                 """))).Single();
             RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
-            Run = run.Judged(observer.Measure(Simulation.Run(Spec, [observer])));
+            Run = RunCompletion.CompleteAlone(run, observer.Measure(Simulation.Run(Spec, [observer])));
             Course = RecordedTimeline.Of(Run.Course)!;
             Story = RunStory.Of(Spec, Run, Course);
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(40)));

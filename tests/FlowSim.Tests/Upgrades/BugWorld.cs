@@ -34,7 +34,7 @@ internal static class BugWorld
     public static Measurement Measured(PlannedRun run)
     {
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        return run.Judged(observer.Measure(Simulation.Run(run.Spec, [observer])));
+        return RunCompletion.CompleteAlone(run, observer.Measure(Simulation.Run(run.Spec, [observer])));
     }
 
     public static string Story(string yaml)

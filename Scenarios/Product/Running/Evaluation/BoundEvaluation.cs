@@ -83,7 +83,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
-        Requirement? lacking = there.Runs.Where(one => one.Run.Set.Name == bound.Set)
+        Requirement? lacking = there.Completed.Where(one => one.Run.Set.Name == bound.Set)
             .Select(one => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, one.Run.Spec)).FirstOrDefault();
         return bound with { Requires = lacking?.Text };
     }

@@ -14,7 +14,7 @@ public static class GridReport
     public static GridStudy Of(OnRecord on, ScenarioGrid grid)
     {
         WrittenGrid text = grid.Text;
-        var bySet = on.Runs.Where(run => !CutShort.TellsNothing(run.Run, run.Record))
+        var bySet = on.Completed.Where(run => !CutShort.TellsNothing(run.Run, run.Record))
             .ToLookup(run => run.Run.Set.Name, run => run.Record.Measurement);
         GridCase[] cases = [.. text.Cases.Select(one => new GridCase(
             one.Name.Text, one.Class, one.Of is { } of ? NodeSelection.NamesOf(of, on.Scenario) : null))];
@@ -68,13 +68,13 @@ public static class MapReport
 {
     public static MapStudy Of(OnRecord on, ScenarioMap map)
     {
-        var byCell = on.Runs.ToLookup(run => run.Run.Set.Name);
+        var byCell = on.Completed.ToLookup(run => run.Run.Set.Name);
         List<MapCell> cells = [];
         foreach (WrittenLevel y in map.Text.Y.Levels)
         {
             foreach (WrittenLevel x in map.Text.X.Levels)
             {
-                (PlannedRun Run, RunRecord Record)[] all = [.. byCell[ScenarioMap.CellOf(x, y)]];
+                CompletedRun[] all = [.. byCell[ScenarioMap.CellOf(x, y)]];
                 Measurement[] runs = [.. all.Where(run => !CutShort.TellsNothing(run.Run, run.Record)
                         && MetricCatalogue.Lacking(map.Text.Outcome.Metric, run.Run.Spec) is null)
                     .Select(run => run.Record.Measurement)];

@@ -14,7 +14,7 @@ internal static class DivergenceEvaluation
     /// <param name="planned">All runs of the scenario, followed by those of its model variants.</param>
     /// <param name="runs">The runs that have a result.</param>
     public static DivergenceResult? Of(
-        IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
+        IReadOnlyList<PlannedRun> planned, IReadOnlyList<CompletedRun> runs)
     {
         var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
             .GroupBy(run => run.Run.Set.Name + VariantOf(run.Run, planned[0].Scenario))

@@ -17,7 +17,7 @@ internal static class Evaluation
     /// <param name="ofSets">Evaluates parameter sets; null for <see cref="OfSets"/>.</param>
     public static ScenarioOutcome Of(OnRecord on, Func<OnRecord, ScenarioOutcome>? ofSets = null)
     {
-        bool hasRuns = on.Runs.Count > 0;
+        bool hasRuns = on.Completed.Count > 0;
         switch (on.Scenario)
         {
             case { Map: { } map }:
@@ -154,19 +154,19 @@ internal static class Evaluation
             Question = scenario.Question,
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
-            LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Runs.Select(run => run.Run)))],
+            LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
             Premises = PremisesOf(on),
             Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,
             Networks = [.. worlds.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
-            Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),
+            Seeds = on.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
             SeedsWithOutage = scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)
-                ? null : on.Runs
+                ? null : on.Completed
                 .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
                 .DistinctBy(run => run.Run.Spec.Seed).Count(),
-            Runs = worlds.Sum(there => there.Runs.Count),
+            Runs = worlds.Sum(there => there.Completed.Count),
             PlannedRuns = worlds.Sum(there => there.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
@@ -176,7 +176,7 @@ internal static class Evaluation
             OverriddenConditions = [.. on.Cancelled],
             Unchanged = UnchangedSearch.Of(on),
             Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
-                .Select(there => there.Runs.Select(run => run.Run)))],
+                .Select(there => there.Completed.Select(run => run.Run)))],
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
                 there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
@@ -187,7 +187,7 @@ internal static class Evaluation
             Expectations = [.. bounds.Tallies],
             Bounds = bounds.All,
             Divergence = on.Divergence,
-            ScheduleEstimates = StudyEstimates.Of(scenario).WithDecidingInput(on.Runs.Select(run => run.Run.Set.Name))
+            ScheduleEstimates = StudyEstimates.Of(scenario).WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name))
                 is [_, ..] estimates ? estimates : null,
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
@@ -200,7 +200,7 @@ internal static class Evaluation
         if (on.Scenario.Inputs is null) return [];
         IEnumerable<OnRecord> variants = on.In(on.Scenario.Conditions).Concat(on.In(on.Scenario.Challenge)
             .Where(there => there.Scenario.VariantLayers.Above.Any(one => one.Study is not null)));
-        PlannedRun[] scripted = on.IsStudy ? [] : [.. on.Runs.Select(run => run.Run)
+        PlannedRun[] scripted = on.IsStudy ? [] : [.. on.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
         return ScenarioPremises.Of(on.Scenario,
             [.. variants.Select(there => there.Scenario).DistinctBy(there => there.Name)],

@@ -17,14 +17,14 @@ internal static class FaultPeriods
     {
         Window[] ended =
         [
-            .. from run in there.Runs
+            .. from run in there.Completed
                from during in run.Run.Spec.NodeFaults.Select(fault => fault.During)
                    .Concat(run.Run.Spec.LinkFaults.Select(fault => fault.During))
                where during.Until.Nanoseconds < run.Record.EndedAtNanoseconds
                select during,
         ];
         if (ended.Length == 0) return null;
-        long[] lengths = [.. there.Runs.Select(run => run.Record.EndedAtNanoseconds).Order()];
+        long[] lengths = [.. there.Completed.Select(run => run.Record.EndedAtNanoseconds).Order()];
         return new FaultPeriod(condition, Math.Round(new SimTime(lengths[lengths.Length / 2]).TotalSeconds),
             ended.Min(one => one.From.TotalSeconds), ended.Max(one => one.Until.TotalSeconds));
     }

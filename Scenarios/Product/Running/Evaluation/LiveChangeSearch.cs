@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Finds the live changes that some nodes did not get or did not keep.</summary>
 internal static class LiveChangeSearch
 {
-    public static IEnumerable<ResultProblem> Of(OnRecord records) => records.Runs
+    public static IEnumerable<ResultProblem> Of(OnRecord records) => records.Completed
         .Where(one => one.Run.Spec.LiveChanges.Count > 0)
         .GroupBy(one => records.IsStudy ? one.Run.Set.Name : ProblemSearch.GroupOf(records.Scenario, one.Run.Set.Name))
         .SelectMany(set => Partial([.. set.Select(one => one.Record.Measurement)]).Concat(Late([.. set]))
@@ -30,7 +30,7 @@ internal static class LiveChangeSearch
         return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = most }];
     }
 
-    private static IEnumerable<ResultProblem> Late((PlannedRun Run, RunRecord Record)[] runs) => runs
+    private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) => runs
         .SelectMany(one => LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1),
             (one, change) => (one.Run.Key, Change: change))
         .GroupBy(one => (Text: LiveChangeRules.TooLate(one.Change), End: LiveChangeRules.NeededEnd(one.Change)),

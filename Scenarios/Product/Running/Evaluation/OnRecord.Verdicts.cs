@@ -31,7 +31,7 @@ public sealed partial record OnRecord
         Conditions =
         [
             .. from there in In(Scenario.Conditions)
-               where there.Runs.Count > 0
+               where there.Completed.Count > 0
                select new JudgedThere(there.Scenario.World!,
                    JudgedStudy.Of(there.AsCondition, criteria.Deciding) with { Violated = there.Violated }),
         ],
@@ -66,7 +66,7 @@ public sealed partial record OnRecord
     /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
-        [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
+        [.. Others.Prepend(this).Where(there => there.Completed.Count > 0 && there.OwnCriteria.Decides.Count > 0)
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
     /// <summary>

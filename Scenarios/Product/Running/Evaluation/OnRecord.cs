@@ -19,6 +19,22 @@ public sealed partial record OnRecord(
     /// <summary>A larger plan drops its runs' courses from memory, and reads those that it shows again.</summary>
     private const int MostCourses = 1_000;
 
+    /// <summary>The cached runs, in plan order.</summary>
+    public IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs
+    {
+        get => [.. Completed.Select(one => (one.Run, one.Record))];
+        init => Completed = RunCompletion.TakeAsGiven(value);
+    }
+
+    /// <summary>The same runs, as evaluation takes them.</summary>
+    internal IReadOnlyList<CompletedRun> Completed { get; init; } = RunCompletion.TakeAsGiven(Runs);
+
+    internal EvaluationPlan EvaluationPlan
+    {
+        get => field ?? EvaluationPlan.For(Scenario);
+        private init;
+    }
+
     /// <summary>Looks up a scenario's runs.</summary>
     /// <param name="plan">All runs of its file.</param>
     /// <param name="isWhole">Whether to keep per-view data, if the scenario's reports use it.</param>
@@ -63,46 +79,22 @@ public sealed partial record OnRecord(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, bool isWhole)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
-        List<(PlannedRun, RunRecord)> runs = [];
+        List<(PlannedRun Run, RunRecord Record)> found = [];
         foreach (PlannedRun run in planned)
         {
             if (find(run) is { } record)
-                runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= MostCourses)));
+                found.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= MostCourses)));
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
-        if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
-        if (RuleEvaluation.Compares(scenario))
-            runs = [.. runs.Select(run => (run.Item1, RuleEvaluation.WithMessages(run.Item2)))];
-        if (runs.Count > 0 && HasWindowMetrics(scenario))
+        if (found.Exists(one => one.Record.IsPacked))
+            found = [.. found.Select(one => (one.Run, one.Record.Compact()))];
+        EvaluationPlan decided = new(scenario, () => planned);
+        CompletedRun[] runs = new RunCompletion(decided).Complete(found);
+        return new OnRecord(scenario, planned.Length, [])
         {
-            DivergenceWindow window = PlannedWindow.Of(planned);
-            runs = [.. runs.Select(run => (run.Item1, run.Item2 with
-            {
-                Measurement = scenario.InWindow(run.Item2.Measurement, run.Item1.Spec, window),
-            }))];
-        }
-
-        runs = [.. runs.Select(run =>
-            (run.Item1, run.Item2 with { Measurement = run.Item1.Judged(run.Item2.Measurement) }))];
-        var trends = runs.GroupBy(run => SampleKey.Of(run.Item1), run => run.Item2.Measurement)
-            .ToDictionary(sample => sample.Key, sample => Symptoms.TrendOf([.. sample]));
-        runs = [.. runs.Select(run => (run.Item1, run.Item2 with
-        {
-            Measurement = run.Item1.Judged(run.Item2.Measurement with { SetTrend = trends[SampleKey.Of(run.Item1)] }),
-        }))];
-        if (runs.Select(run => run.Item2.Measurement.Risk).OfType<RiskBasis.Direct>().FirstOrDefault() is { } direct)
-        {
-            runs = [.. runs.Select(run =>
-                (run.Item1, run.Item2 with { Measurement = HaltEstimator.Observed(run.Item2.Measurement, direct) }))];
-        }
-
-        HashSet<string> escaping = scenario.World is null ? [] : [.. scenario.Cancelled.Select(one => one.Set)];
-        runs = [.. runs.Select(run => !escaping.Contains(run.Item1.Set.Name) ? run
-            : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];
-        if (scenario.ComparesSets) runs = SameRuns.Marked(SharedDisturbances.Marked(runs));
-        return new OnRecord(scenario, planned.Length, runs)
-        {
+            Completed = runs,
+            EvaluationPlan = decided,
             Find = find,
             Divergence = scenario is { Strata: null, OrderingArms: [] }
                 ? DivergenceEvaluation.Of(planned, runs)
@@ -110,37 +102,12 @@ public sealed partial record OnRecord(
         };
     }
 
-    /// <summary>Adds each run's expected downtime, weighted by the probabilities of the conditions.</summary>
     /// <param name="variants">The runs of all model variants of the scenario.</param>
-    private OnRecord Weighted(OnRecord[] variants)
+    private OnRecord Weighted(OnRecord[] variants) => this with
     {
-        if (!Scenario.IsWeighted) return this;
-        var measured = variants.SelectMany(there => there.Runs)
-            .ToDictionary(run => run.Run.Key, run => run.Record.Measurement);
-        string[] names = [.. Scenario.Chances.WorldsUnder(Scenario.World)
-            .Select(world => OtherWorlds.NameIn(Scenario.NameInFile, world))];
-        return this with
-        {
-            Runs = [.. Runs.Select(run => (run.Run, run.Record with
-            {
-                Measurement = WeightedDowntime.Sum(
-                    new WeightedRun(JudgedThere.Calm, Scenario.Chances.Rest / 1e6,
-                        WindowValues.WithDowntime(run.Record.Measurement, run.Run.Spec)),
-                    Scenario.Chances.All.Zip(names, (chance, name) =>
-                        measured.GetValueOrDefault(run.Run.Key with { Scenario = name }) is { } there
-                            ? new WeightedRun(chance.Condition, chance.Share / 1e6, there)
-                            : null)),
-            }))],
-        };
-    }
-
-    /// <summary>
-    /// Whether to compute metrics over the time window in which node divergences are counted. True for upgrade studies,
-    /// and for scenarios that refer to such a metric.
-    /// </summary>
-    private static bool HasWindowMetrics(Scenario scenario) =>
-        scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
-        || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
+        Completed = new RunCompletion(EvaluationPlan)
+            .AddExpectedDowntime(Completed, variants.SelectMany(there => there.Completed)),
+    };
 
     /// <summary>Whether a scenario's reports need per-view data.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
@@ -148,10 +115,10 @@ public sealed partial record OnRecord(
     /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
     internal OnRecord OfSeeds(Func<ulong, bool> isWanted)
     {
-        (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => isWanted(run.Run.Spec.Seed))];
+        CompletedRun[] runs = [.. Completed.Where(run => isWanted(run.Run.Spec.Seed))];
         return this with
         {
-            Runs = runs,
+            Completed = runs,
             Planned = Scenario.Sets.Count * Scenario.Seeds.Count(isWanted),
             Failures = [.. Failures.Where(done => isWanted(done.Run.Spec.Seed))],
             Divergence = DivergenceEvaluation.Of([.. runs.Select(run => run.Run)], runs),
@@ -162,11 +129,11 @@ public sealed partial record OnRecord(
     /// <param name="plan">All runs of its file.</param>
     internal OnRecord OfSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
     {
-        (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => IsWanted(run.Run))];
+        CompletedRun[] runs = [.. Completed.Where(run => IsWanted(run.Run))];
         return (this with
         {
             Whole = Whole ?? this,
-            Runs = runs,
+            Completed = runs,
             Failures = [.. Failures.Where(done => IsWanted(done.Run))],
             Others = [.. Others.Select(other => other.OfSets(sets, plan))],
             Divergence = Divergence is null ? null
@@ -193,7 +160,7 @@ public sealed partial record OnRecord(
         {
             Divergence = DivergenceEvaluation.Of(
                 [.. all.SelectMany(one => plan.Where(run => run.Scenario == one.Scenario))],
-                [.. all.SelectMany(one => one.Runs)]),
+                [.. all.SelectMany(one => one.Completed)]),
         };
     }
 
@@ -208,7 +175,7 @@ public sealed partial record OnRecord(
     internal IEnumerable<CancelledOverride> Cancelled =>
         (from there in Others.Prepend(this)
          from one in there.Scenario.World is null ? [] : there.Scenario.Cancelled
-         where there.Runs.Any(run => run.Run.Set.Name == one.Set)
+         where there.Completed.Any(run => run.Run.Set.Name == one.Set)
          select one with
          {
              IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
@@ -237,14 +204,14 @@ public sealed partial record OnRecord(
     /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
     internal OnRecord WithReference(string set)
     {
-        HashSet<RunKey> own = [.. Runs.Select(run => run.Run.Key), .. Failures.Select(done => done.Run.Key)];
+        HashSet<RunKey> own = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(done => done.Run.Key)];
         return Whole?.Only(run => own.Contains(run) || run.Set == set) ?? this;
     }
 
     private OnRecord Only(Func<RunKey, bool> isWanted) => this with
     {
         Whole = Whole ?? this,
-        Runs = [.. Runs.Where(run => isWanted(run.Run.Key))],
+        Completed = [.. Completed.Where(run => isWanted(run.Run.Key))],
         Failures = [.. Failures.Where(done => isWanted(done.Run.Key))],
     };
 
@@ -261,9 +228,9 @@ public sealed partial record OnRecord(
         .ToHashSet();
 
     /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
-    public bool HasViews => Runs.Any(run => run.Record.Measurement.Views.Rows.Count > 0);
+    public bool HasViews => Completed.Any(run => run.Record.Measurement.Views.Rows.Count > 0);
 
-    public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
+    public Measurement[] Measured => [.. Completed.Select(run => run.Record.Measurement)];
 
     /// <summary>
     /// The runs under scenario conditions that have a probability (<c>chance</c>). They contribute to the expected
@@ -278,8 +245,8 @@ public sealed partial record OnRecord(
 
     /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
     /// another set reached with the same seed, because the pair is not comparable.</summary>
-    public Measurement[] Comparable => [.. Runs.Select(run => CutShort.Missed(run.Run, run.Record).Any(fault =>
-        Runs.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)))
+    public Measurement[] Comparable => [.. Completed.Select(run => CutShort.Missed(run.Run, run.Record).Any(fault =>
+        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)))
             ? run.Record.Measurement with { Values = [] }
             : run.Record.Measurement)];
 
@@ -304,7 +271,7 @@ public sealed partial record OnRecord(
 
     private string LengthNote(string[] extremes)
     {
-        string length = TimeRange.Text([.. Runs.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
+        string length = TimeRange.Text([.. Completed.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
         return $"maxima, which grow with the length of a run (here {length}): {string.Join(", ", extremes)}";
     }
 }

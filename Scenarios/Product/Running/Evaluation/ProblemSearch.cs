@@ -74,7 +74,7 @@ internal static class ProblemSearch
     {
         IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
         // A map repeats one fault in several cells, so deduplicate by its position in the file.
-        foreach (WrittenFault fault in records.Runs.SelectMany(run => CutShort.Missed(run.Run, run.Record))
+        foreach (WrittenFault fault in records.Completed.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
             string detail =
@@ -90,7 +90,7 @@ internal static class ProblemSearch
 
         IEnumerable<ResultProblem> Where(
             ProblemKind kind, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo) =>
-            from set in records.Runs.Where(run => counts(run.Run))
+            from set in records.Completed.Where(run => counts(run.Run))
                 .GroupBy(run => GroupOf(records.Scenario, run.Run.Set.Name))
             let early = set.Where(run => isSo(run.Run, run.Record)).ToArray()
             where early.Length > 0
@@ -161,7 +161,7 @@ internal static class ProblemSearch
     /// Finds diverged execution in runs without an upgrade. Runs with an upgrade report divergence rates instead.
     /// </summary>
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
-        from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
+        from set in records.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
             run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0).ToArray()

@@ -24,7 +24,7 @@ internal static class RareCauseEvaluation
                 strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
-            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)])
+            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])
             { LostNodes = part.Lost })];
         DivergenceResult? ordinary =
             strata.Ordinary.Count == 0 ? null : on.OfSeeds(strata.Ordinary.Contains).Divergence;
@@ -40,7 +40,7 @@ internal static class RareCauseEvaluation
                 sample with { Scope = sample.Scope with { Stratum = part.Stratum, LostNodes = part.Lost } }))],
             RareCause = risks is null ? null : risks with
             {
-                IsTruncated = on.Runs.DistinctBy(run => run.Run.Set.Name)
+                IsTruncated = on.Completed.DistinctBy(run => run.Run.Set.Name)
                     .Any(run => ExceedsWindow(cause, run.Run)),
             },
         };

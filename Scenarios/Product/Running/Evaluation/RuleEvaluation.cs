@@ -23,7 +23,7 @@ internal static class RuleEvaluation
     [
         PipelineMetrics.MessagesPerBlock.Name,
         .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
-            && records.Runs.Any(one => one.Record.Measurement[BlockShares.Min.Name] is not null)
+            && records.Completed.Any(one => one.Record.Measurement[BlockShares.Min.Name] is not null)
             ? (string[])[BlockShares.Min.Name] : [],
         .. LeaderOnlyFinality(records.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
     ];
@@ -35,21 +35,10 @@ internal static class RuleEvaluation
             .Select(set => set.Name),
     ];
 
-    /// <summary>Adds <c>messages-per-block</c> to a record, even if its run has no pipeline.</summary>
-    /// <remarks>
-    /// Use only for scenarios with experimental rules: one more metric changes the adjusted p-values of all others.
-    /// </remarks>
-    public static RunRecord WithMessages(RunRecord record)
-    {
-        if (record.Measurement is not { FinalizedBlocks: > 0 and long blocks } run) return record;
-        MetricValue messages = new(PipelineMetrics.MessagesPerBlock.Name, record.Deliveries / (double)blocks);
-        return record with { Measurement = run with { Values = [.. run.Values, messages] } };
-    }
-
     /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
     public static string[] Sets(OnRecord records) =>
     [
-        .. records.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name)
+        .. records.Completed.Select(one => one.Run).DistinctBy(run => run.Set.Name)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
                 || run.Spec.SwitchesOf(Role.Verification).Any(own => own.Verification.StartsWhenCertified))
             .Select(run => run.Set.Name),
@@ -62,7 +51,7 @@ internal static class RuleEvaluation
     {
         RuleRollout[] all =
         [
-            .. from set in records.Runs.GroupBy(one => one.Run.Set.Name)
+            .. from set in records.Completed.GroupBy(one => one.Run.Set.Name)
                let spec = set.First().Run.Spec
                where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
                    && spec.Upgrade!.Strategy.Spork is null

@@ -15,10 +15,10 @@ internal sealed class SameRuns
     /// <summary>How many further seeds are planned to see whether equal inputs are a coincidence of the draw.</summary>
     private const int Probes = 24;
 
-    private readonly (PlannedRun Run, RunRecord Record)[] runs;
+    private readonly CompletedRun[] runs;
     private readonly Lazy<string?> inputs;
 
-    private SameRuns(IEnumerable<(PlannedRun Run, RunRecord Record)> runs)
+    private SameRuns(IEnumerable<CompletedRun> runs)
     {
         this.runs = [.. runs.OrderBy(one => one.Run.Spec.Seed)];
         Digests = string.Join(' ', this.runs.Select(one => one.Record.Digest));
@@ -38,22 +38,17 @@ internal sealed class SameRuns
     private Scenario Scenario => runs[0].Run.Scenario;
 
     /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
-    public static SameRuns[] Of(IEnumerable<(PlannedRun Run, RunRecord Record)> runs) =>
+    public static SameRuns[] Of(IEnumerable<CompletedRun> runs) =>
         [.. runs.GroupBy(one => one.Run.Set.Name).Select(set => new SameRuns(set))];
 
-    /// <summary>Marks the runs of each set that cannot differ from an earlier one, for the paired tests.</summary>
-    public static List<(PlannedRun, RunRecord)> Marked(List<(PlannedRun Run, RunRecord Record)> runs)
-    {
-        var twins = (
-            from same in Of(runs).GroupBy(set => set.Digests)
-            from set in same.Skip(1)
-            let first = same.TakeWhile(other => other != set)
-                .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
-            where first is not null
-            select (set.Set, Twin: first.Set)).ToDictionary();
-        return [.. runs.Select(one => !twins.TryGetValue(one.Run.Set.Name, out string? twin) ? one
-            : (one.Run, one.Record with { Measurement = one.Record.Measurement with { Twin = twin } }))];
-    }
+    /// <summary>For each set that cannot differ from an earlier one, the first such set.</summary>
+    public static Dictionary<string, string> FindTwins(IEnumerable<CompletedRun> runs) => (
+        from same in Of(runs).GroupBy(set => set.Digests)
+        from set in same.Skip(1)
+        let first = same.TakeWhile(other => other != set)
+            .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
+        where first is not null
+        select (set.Set, Twin: first.Set)).ToDictionary();
 
     /// <summary>Whether every seed has the same trace and the same metrics in both.</summary>
     public bool Repeats(SameRuns other) => Digests == other.Digests

@@ -65,7 +65,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     {
         get
         {
-            var specs = (On?.Runs ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
+            var specs = (On?.Completed ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
             return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
     }

@@ -22,11 +22,11 @@ internal sealed class UnchangedSearch
     private UnchangedSearch(OnRecord on)
     {
         scenario = on.Scenario;
-        sets = [.. on.Runs.Select(one => one.Run.Set.Name).Distinct()];
+        sets = [.. on.Completed.Select(one => one.Run.Set.Name).Distinct()];
         worlds =
         [
-            .. on.Others.Where(there => there.Runs.Count > 0).Prepend(on).Select(there => (there.Scenario.Origin.Parts,
-                SameRuns.Of(there.Runs).ToDictionary(set => set.Set))),
+            .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on).Select(there => (there.Scenario.Origin.Parts,
+                SameRuns.Of(there.Completed).ToDictionary(set => set.Set))),
         ];
         levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
@@ -36,7 +36,7 @@ internal sealed class UnchangedSearch
     public static UnchangedRuns Of(OnRecord on)
     {
         // The cells of 'orderings' are generated, and many of them coincide.
-        if (on.Runs.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
+        if (on.Completed.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
         UnchangedSearch search = new(on);
         bool isOfCells = on.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
         VariantPart[] parts = [.. search.worlds.SelectMany(world => world.Parts).Except(on.Scenario.Origin.Parts)];

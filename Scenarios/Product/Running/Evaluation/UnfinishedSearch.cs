@@ -24,13 +24,13 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
     /// <summary>The divergence window in simulated time.</summary>
     private DivergenceWindow Window => field ??= Scenario.DivergenceWindow
         ?? (divergence is { Compression: null } ? divergence.Window
-            : PlannedWindow.Of([.. records.Runs.Select(run => run.Run)]));
+            : PlannedWindow.Of([.. records.Completed.Select(run => run.Run)]));
 
-    public IEnumerable<ResultProblem> Problems() => records.Runs
+    public IEnumerable<ResultProblem> Problems() => records.Completed
         .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
         .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, one) => one with { Set = set.Key });
 
-    private IEnumerable<ResultProblem> DueBack((PlannedRun Run, RunRecord Record)[] runs)
+    private IEnumerable<ResultProblem> DueBack(CompletedRun[] runs)
     {
         (PlannedRun Run, UnobservedNode Node)[] all = [.. runs.SelectMany(NodesOf, (run, node) => (run.Run, node))];
         if (all.Length == 0) yield break;
@@ -49,7 +49,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
         };
     }
 
-    private IEnumerable<UnobservedNode> NodesOf((PlannedRun Run, RunRecord Record) one)
+    private IEnumerable<UnobservedNode> NodesOf(CompletedRun one)
     {
         (RunSpec spec, SimTime end) = (one.Run.Spec, new SimTime(one.Record.EndedAtNanoseconds));
         if (spec.Upgrade is not null) return UnobservedNode.Of(one.Record.Measurement, spec, end, Window);
@@ -89,7 +89,7 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
         return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw) : launch;
     }
 
-    private IEnumerable<ResultProblem> TooLate((PlannedRun Run, RunRecord Record)[] runs) =>
+    private IEnumerable<ResultProblem> TooLate(CompletedRun[] runs) =>
         from same in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
                 .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
             .GroupBy(one => one.sentence, one => one.Key)

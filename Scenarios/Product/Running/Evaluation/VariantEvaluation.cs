@@ -98,7 +98,7 @@ internal static class VariantEvaluation
                 Kind = kind,
                 HasDefaultMetric = judged.Decisive == 0,
                 Challenges = [],
-                Runs = on.Others.Append(on).Sum(there => there.Runs.Count),
+                Runs = on.Others.Append(on).Sum(there => there.Completed.Count),
                 PlannedRuns = on.Others.Append(on).Sum(there => there.Planned),
             },
         };

@@ -210,7 +210,7 @@ public sealed class TimeCompressionTests
             .And.Contain("stalled for at least"));
         PlannedRun run = Plan.Of(files.Load())[0];
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        Measurement measured = run.Judged(observer.Measure(Simulation.Run(run.Spec, [observer])));
+        Measurement measured = RunCompletion.CompleteAlone(run, observer.Measure(Simulation.Run(run.Spec, [observer])));
         DivergenceLog log = measured.Divergence!;
         Assert.That((log.Switchovers.Count, log.FallbackAt), Is.EqualTo((1, (SimTime?)null)));
 

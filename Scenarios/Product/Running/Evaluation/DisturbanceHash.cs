@@ -1,0 +1,35 @@
+using System.Security.Cryptography;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Tells whether two sets share the disturbances that define their periods.</summary>
+internal static class DisturbanceHash
+{
+    /// <summary>A hash of what disturbs the network for a time. What an image or a live change sets is left out.
+    /// </summary>
+    public static string Compute(RunSpec spec)
+    {
+        List<object?> inputs =
+        [
+            .. spec.NodeFaults.Where(fault => Ends(fault.During)), .. spec.LinkFaults.Where(one => Ends(one.During)),
+            .. (spec.Pipeline?.Workload.Steps ?? []).Where(step => Ends(step.During)),
+            .. spec.LiveChanges.Where(one => one.Until > one.At).Select(one => one with { Values = [] }),
+        ];
+        if (spec.Upgrade is { } plan
+            && (plan.Rollouts.Count + plan.Acts.Count + plan.Releases.Count > 0 || plan.MaySpork))
+        {
+            inputs.AddRange(plan.Rollouts.Select(rollout => rollout with { Image = 0 }));
+            inputs.AddRange([.. plan.Acts, .. plan.Releases, plan.Strategy, plan.Operators, plan.Late, plan.Drain]);
+        }
+
+        return Convert.ToHexStringLower(SHA256.HashData(CanonicalForm.Json(inputs)));
+
+        static bool Ends(Window during) => during.Until != SimTime.Never;
+    }
+}

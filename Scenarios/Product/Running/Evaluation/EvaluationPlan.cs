@@ -1,0 +1,76 @@
+using System.Runtime.CompilerServices;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>What the plan of a whole scenario decides about each of its runs.</summary>
+/// <remarks>It never sees a record, so neither the cache nor a command's selection can change it.</remarks>
+internal sealed record EvaluationPlan
+{
+    private static readonly ConditionalWeakTable<Scenario, EvaluationPlan> Known = [];
+
+    private readonly Lazy<DivergenceWindow> window;
+    private readonly Lazy<bool> hasControls;
+    private readonly Lazy<Dictionary<string, PlannedRun>> firstRuns;
+
+    /// <param name="planned">Gives at least one planned run of each set, the first seed first. Planning is slow, so
+    /// it is called only if an answer needs it.</param>
+    public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planned)
+    {
+        Scenario = scenario;
+        HasWindowMetrics = scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
+            || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
+        Lazy<PlannedRun[]> runs = new(() => [.. planned()]);
+        window = new(() => PlannedWindow.Of(runs.Value));
+        hasControls = new(() => scenario.ComparesSets && scenario.NamedMetrics.Contains(Recovery.Time)
+            && runs.Value.DistinctBy(run => run.Set.Name).Any(RecoversFromChange));
+        firstRuns = new(() => runs.Value.DistinctBy(run => run.Set.Name).ToDictionary(run => run.Set.Name));
+    }
+
+    public Scenario Scenario { get; }
+
+    /// <summary>Whether runs get the metrics of the <see cref="Window"/>: in upgrade studies, and in scenarios that
+    /// name one. Each further metric would change the adjusted p-values of the others.</summary>
+    public bool HasWindowMetrics { get; init; }
+
+    public bool HasUpgrade => firstRuns.Value.Values.Any(run => run.Spec.Upgrade is not null);
+
+    /// <summary>The period in which divergence is counted. It is the same for all sets.</summary>
+    public DivergenceWindow Window => window.Value;
+
+    /// <summary>The plan for a caller that has only some of a scenario's planned runs.</summary>
+    public static EvaluationPlan For(Scenario scenario) =>
+        Known.GetValue(scenario, whole => new EvaluationPlan(whole, () => Plan.OnePerSet(whole)));
+
+    /// <summary>Whether a run is the control of another set's change, and so has nothing to recover from.</summary>
+    public bool IsControl(PlannedRun run) => hasControls.Value && !PlansChange(run.Spec);
+
+    /// <summary>Whether a set's own value overrides that of the scenario's condition or model variant.</summary>
+    public bool OverridesVariant(string set) =>
+        Scenario.World is not null && Scenario.Cancelled.Any(one => one.Set == set);
+
+    /// <summary>A set's run with the first seed. The seed chooses the faulty nodes, so sets can be told apart only by
+    /// runs with the same one.</summary>
+    public RunSpec FirstRunOf(string set) => firstRuns.Value[set].Spec;
+
+    /// <summary>Converts a run's times to real ones; null without time compression.</summary>
+    public RealClock? ClockOf(PlannedRun run)
+    {
+        if (Scenario.Compression is not { } compression) return null;
+        return Scenario.Clocks?.GetValueOrDefault(run.Set.Name)
+            ?? StudyClock.Inferred(compression, run.Spec.Upgrade?.Operators);
+    }
+
+    /// <summary>After a temporary fault, only the sets with such a fault have a recovery time.</summary>
+    private static bool RecoversFromChange(PlannedRun run) =>
+        PlansChange(run.Spec) && !(Recovery.StartOf(run.Spec) < run.End);
+
+    /// <summary>A scripted repair is no change by itself, as it waits for a halt.</summary>
+    private static bool PlansChange(RunSpec spec) => PlannedDisturbances.MayChangeConsensus(
+        spec.Upgrade is { } upgrade ? spec with { Upgrade = upgrade with { Recoveries = [] } } : spec);
+}

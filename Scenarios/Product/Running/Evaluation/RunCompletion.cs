@@ -1,0 +1,210 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The entrance to evaluation: adds to cached records what only the plan, or other runs, can tell.</summary>
+/// <remarks>The order of the steps is that of the metrics in released files, so it must stay.</remarks>
+internal sealed class RunCompletion(EvaluationPlan plan)
+{
+    private readonly Dictionary<string, string> disturbances = [];
+
+    private Scenario Scenario => plan.Scenario;
+
+    /// <summary>Completes a run without the others of its scenario, so that it is a set of one run.</summary>
+    public static CompletedRun CompleteAlone(PlannedRun run, RunRecord record) =>
+        new RunCompletion(EvaluationPlan.For(run.Scenario)).Complete([(run, record)])[0];
+
+    /// <summary>The same for a run that was only measured, and so has no count of its messages.</summary>
+    public static Measurement CompleteAlone(PlannedRun run, Measurement measured) =>
+        CompleteAlone(run, new RunRecord("", "", "", [], 0, 0, Deliveries: 0, 0, measured)).Measurement;
+
+    /// <summary>Counts the symptoms of stored runs whose plan is unknown. No other step is possible.</summary>
+    public static Measurement[] CompleteUnplanned(IReadOnlyList<Measurement> runs, TimeCompression? compression)
+    {
+        RealClock? clock = compression is null ? null : StudyClock.Inferred(compression, null);
+        var trends = runs.GroupBy(run => run.Key.Set, run => run with { Clock = clock })
+            .ToDictionary(set => set.Key, set => Symptoms.TrendOf([.. set]));
+        return [.. runs.Select(run => Symptoms.Counted(run with { SetTrend = trends[run.Key.Set] }, clock))];
+    }
+
+    /// <summary>Takes a caller's own records as they are, as the public constructor of <see cref="OnRecord"/> does.
+    /// </summary>
+    public static CompletedRun[] TakeAsGiven(IEnumerable<(PlannedRun Run, RunRecord Record)> runs) =>
+        [.. runs.Select(one => new Completed(one.Run, one.Record))];
+
+    /// <summary>Completes some runs of the scenario, and keeps their order.</summary>
+    public CompletedRun[] Complete(IEnumerable<(PlannedRun Run, RunRecord Record)> records)
+    {
+        CompletedRun[] runs = [.. records.Select(one => AddOwnValues(one.Run, one.Record))];
+        Pool pool = Pool.From(runs.GroupBy(one => SampleKey.Of(one.Run), one => one.Measurement)
+            .Select(sample => (sample.Key, sample.ToArray())));
+        runs = [.. runs.Select(one => AddContext(one, pool))];
+        return Scenario.ComparesSets ? MarkIdenticalSets(runs) : runs;
+    }
+
+    /// <summary>Completes runs that do not fit in memory together. It reads each twice, and holds only one set's
+    /// compact records, so it cannot mark identical sets, which only paired tests need.</summary>
+    /// <param name="find">Reads a run's record; null if there is none.</param>
+    public IEnumerable<CompletedRun> Stream(IReadOnlyList<PlannedRun> runs, Func<PlannedRun, RunRecord?> find)
+    {
+        Pool pool = Pool.From(runs.GroupBy(SampleKey.Of).Select(sample =>
+            (sample.Key, Read(sample, run => find(run)?.Compact()).Select(one => one.Measurement).ToArray())));
+        return Read(runs, find).Select(one => AddContext(one, pool));
+
+        IEnumerable<CompletedRun> Read(IEnumerable<PlannedRun> some, Func<PlannedRun, RunRecord?> read) =>
+            from run in some
+            let record = read(run)
+            where record is not null
+            select AddOwnValues(run, record);
+    }
+
+    /// <summary>The last step: each run's expected downtime, weighted by the probabilities of the conditions.</summary>
+    /// <param name="variants">The completed runs of all model variants of the scenario.</param>
+    public IReadOnlyList<CompletedRun> AddExpectedDowntime(
+        IReadOnlyList<CompletedRun> runs, IEnumerable<CompletedRun> variants)
+    {
+        if (!Scenario.IsWeighted) return runs;
+        var measured = variants.ToDictionary(one => one.Run.Key, one => one.Measurement);
+        string[] names = [.. Scenario.Chances.WorldsUnder(Scenario.World)
+            .Select(world => OtherWorlds.NameIn(Scenario.NameInFile, world))];
+        return [.. runs.Select(one => With(one, WeightedDowntime.Sum(BaseCase(one), Conditions(one.Run.Key))))];
+
+        WeightedRun BaseCase(CompletedRun one) => new(JudgedThere.Calm, Scenario.Chances.Rest / 1e6,
+            WindowValues.WithDowntime(one.Measurement, one.Run.Spec));
+
+        IEnumerable<WeightedRun?> Conditions(RunKey key) => Scenario.Chances.All.Zip(names, (chance, name) =>
+            measured.GetValueOrDefault(key with { Scenario = name }) is { } there
+                ? new WeightedRun(chance.Condition, chance.Share / 1e6, there)
+                : null);
+    }
+
+    /// <summary>A baseline has the window's metrics of every upgrade, also where the reports omit them.</summary>
+    public CompletedRun AddBaselineMetrics(CompletedRun one) => plan.HasWindowMetrics || !plan.HasUpgrade ? one
+        : With(one, CountSymptoms(one.Run, AddWindowMetrics(one.Run, one.Measurement)));
+
+    /// <summary>The steps that need no other run.</summary>
+    private Completed AddOwnValues(PlannedRun run, RunRecord record)
+    {
+        Measurement measured = AddMessagesPerBlock(record);
+        if (plan.HasWindowMetrics) measured = AddWindowMetrics(run, measured);
+        return new Completed(run, record with { Measurement = CountSymptoms(run, measured) });
+    }
+
+    /// <summary>The steps that relate a run to its set, and its set to the others.</summary>
+    private Completed AddContext(CompletedRun one, Pool pool)
+    {
+        Measurement measured =
+            CountSymptoms(one.Run, one.Measurement with { SetTrend = pool.Trends[SampleKey.Of(one.Run)] });
+        if (pool.DirectRisk is { } direct) measured = HaltEstimator.Observed(measured, direct);
+        if (plan.OverridesVariant(one.Run.Set.Name)) measured = measured with { EscapesVariant = true };
+        return With(one, Scenario.ComparesSets ? MarkDisturbances(one.Run, measured) : measured);
+    }
+
+    /// <summary>A comparison of consensus rules has this metric even without a pipeline. No other gets it, as one more
+    /// metric changes the adjusted p-values of all others.</summary>
+    private Measurement AddMessagesPerBlock(RunRecord record)
+    {
+        Measurement run = record.Measurement;
+        if (!RuleEvaluation.Compares(Scenario) || record.Deliveries == 0) return run;
+        if (run.FinalizedBlocks is not (> 0 and long blocks)) return run;
+        MetricValue messages = new(PipelineMetrics.MessagesPerBlock.Name, record.Deliveries / (double)blocks);
+        return run with { Values = [.. run.Values, messages] };
+    }
+
+    private Measurement AddWindowMetrics(PlannedRun planned, Measurement run)
+    {
+        run = WindowValues.Of(run, planned.Spec, plan.Window, Scenario.Compression);
+        run = RequestedValues.Measured(run, planned.Spec, plan.Window,
+            [.. Scenario.NamedMetrics.Where(metric => MetricCatalogue.IsOnRequest(metric.Name)).Distinct()]);
+        // One run cannot give a mean over conditions, so a weighted downtime is added last.
+        bool hasDowntime = !Scenario.IsWeighted && (Scenario.HasRunbook || Scenario.MeasuresDowntime);
+        return hasDowntime ? WindowValues.WithDowntime(run, planned.Spec) : run;
+    }
+
+    /// <summary>Adds what only the plan knows of a run's symptoms: its real time, and so their number.</summary>
+    private Measurement CountSymptoms(PlannedRun planned, Measurement run)
+    {
+        // Releases before 0.5.0 did not store whether a run began in fallback mode.
+        if (run.Disruptions is null && planned.Spec.Protocol is { BeginsInFallback: true })
+            run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
+        run = planned.HasSchedule
+            ? ScheduleSymptom.WithClocks(run, planned.Spec)
+            : ScheduleSymptom.WithoutSchedule(run);
+        run = Symptoms.Counted(run, ClockOf(planned, run));
+        if (ClusterViews.KeepFailing(run, planned.Spec)) run = run with { ClustersKeepLosingViews = true };
+        if (CutRollouts.EndsBeforeRollout(run, planned.Spec) && Scenario.Criteria.IsScripted)
+            run = run with { EndsBeforeRollout = true };
+        if (!Scenario.MeasuresLiveness) return run;
+        return LivenessValues.Of(run, planned.Spec, planned.Set.Timeline.FinishedEpochs > 0);
+    }
+
+    /// <summary>Null without time compression.</summary>
+    private RealClock? ClockOf(PlannedRun planned, Measurement run)
+    {
+        RealClock? clock = plan.ClockOf(planned);
+        if (clock is null || run.Health?.RealTimeBlocks is not null) return clock;
+        return clock with { RealTimeBlocks = RealTimeBlocks.Of(run, planned.Spec) };
+    }
+
+    /// <summary>Tells which sets share a disturbance, and gives a control its recovery time of 0.</summary>
+    private Measurement MarkDisturbances(PlannedRun planned, Measurement run)
+    {
+        if (run.Periods is not { } periods) return run;
+        if (periods.HasDuring) return run with { Periods = periods with { Plan = DisturbancesOf(planned.Set.Name) } };
+        if (periods.IsDisturbed || run.Halted is not null || run[Recovery.Time.Name] is not null) return run;
+        return !plan.IsControl(planned) ? run : run with
+        {
+            Values = [.. run.Values, new MetricValue(Recovery.Time.Name, 0)],
+            Periods = periods with { HasNewRecovery = true },
+        };
+    }
+
+    private string DisturbancesOf(string set)
+    {
+        if (!disturbances.TryGetValue(set, out string? hash))
+            disturbances.Add(set, hash = DisturbanceHash.Compute(plan.FirstRunOf(set)));
+        return hash;
+    }
+
+    /// <summary>Marks the runs of each set that cannot differ from an earlier one, for the paired tests.</summary>
+    private static CompletedRun[] MarkIdenticalSets(CompletedRun[] runs)
+    {
+        Dictionary<string, string> twins = SameRuns.FindTwins(runs);
+        return [.. runs.Select(one => twins.TryGetValue(one.Run.Set.Name, out string? twin)
+            ? With(one, one.Measurement with { Twin = twin })
+            : one)];
+    }
+
+    private static Completed With(CompletedRun one, Measurement measured) =>
+        new(one.Run, one.Record with { Measurement = measured });
+
+    private sealed class Completed(PlannedRun run, RunRecord record) : CompletedRun(run, record);
+
+    /// <summary>The two inputs that pool runs, and so depend on which ones are completed together.</summary>
+    /// <param name="Trends">What each set's runs show only together, such as a drift instead of one unlucky run.
+    /// </param>
+    /// <param name="DirectRisk">Why a run's halt risk is observed instead of calculated; null if none is. The other
+    /// runs must then be observed too, or the comparison would be unfair.</param>
+    private sealed record Pool(
+        Dictionary<SampleKey, (bool LosesMany, bool Drifts)> Trends, RiskBasis.Direct? DirectRisk)
+    {
+        public static Pool From(IEnumerable<(SampleKey Key, Measurement[] Runs)> samples)
+        {
+            Dictionary<SampleKey, (bool, bool)> trends = [];
+            RiskBasis.Direct? direct = null;
+            foreach ((SampleKey key, Measurement[] runs) in samples.Where(sample => sample.Runs.Length > 0))
+            {
+                trends.Add(key, Symptoms.TrendOf(runs));
+                direct ??= runs.Select(run => run.Risk).OfType<RiskBasis.Direct>().FirstOrDefault();
+            }
+
+            return new Pool(trends, direct);
+        }
+    }
+}
