@@ -30,8 +30,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
-    /// <remarks>Expectations follow the same rule. Neither another value of an input nor the command's selection
-    /// changes it.</remarks>
+    /// <remarks>Expectations follow the same rule. Another value of an input does not change it.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
         && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one)));
 

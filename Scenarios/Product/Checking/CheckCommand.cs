@@ -37,7 +37,8 @@ public sealed class CheckCommand(
     public int Run(CancellationToken cancel)
     {
         CheckFiles.Delete(run);
-        var file = ScenarioFile.Load(run.File, run.Selection);
+        // A selected condition shares the baseline of its whole scenario, so both must judge it alike.
+        var file = ScenarioFile.Load(run.File, run.Selection with { JudgesBaseCase = true });
         string path = Baseline.PathOf(run.File);
         Baseline baseline = File.Exists(path)
             ? BaselineText.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)))

@@ -105,7 +105,8 @@ public static class LimitFormat
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
         "The conditions under which the bound applies, by name, or all; calm is the base case. Without it, a limit "
-        + "applies under all, and an expectation in the base case.");
+        + "applies under all, and an expectation in the base case, or under the condition that --scenario selects "
+        + "(except in check).");
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
@@ -190,18 +191,25 @@ public sealed record Expectation(Place At, string Metric, string? Set, double? M
 
     internal string? Than => Written?.Than?.Text;
 
-    /// <summary>The bound, which without <c>in</c> applies in the base case.</summary>
+    /// <summary>The condition that the command selects instead of the base case; null for none.</summary>
+    internal string? SelectedCondition { get; private init; }
+
+    /// <summary>The bound, which without <c>in</c> applies in the base case or the selected condition.</summary>
     internal SetLimit AsSetLimit
     {
         get
         {
             SetLimit bound = (Written?.AsSetLimit ?? new(Limit, null, [])) with { Limit = Limit, Set = Set };
-            return HasConditions ? bound : bound with { In = [JudgedThere.Calm] };
+            return HasConditions ? bound : bound with { In = (SelectedCondition ?? JudgedThere.Calm).Split(',') };
         }
     }
 
     /// <summary>Whether <c>in</c> is written.</summary>
     internal bool HasConditions => Written?.HasConditions is true;
+
+    /// <summary>The expectation as a command judges it that selects a condition, or a combination of them.</summary>
+    internal Expectation Selecting(string condition) =>
+        HasConditions ? this : this with { SelectedCondition = condition };
 
     internal static Expectation Of(WrittenLimit bound) =>
         new(bound.Set?.At ?? bound.At, bound.Limit.Metric.Name, bound.Set?.Text, bound.Limit.Min, bound.Limit.Max)

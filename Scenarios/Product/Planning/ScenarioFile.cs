@@ -19,6 +19,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// A longer list is cut, so that the runs of a smaller count are always part of a larger one.</summary>
     internal int? SeedCount { get; private init; }
 
+    /// <summary>The variant that takes the place of its scenario's base case; null for none.</summary>
+    private string? Selected { get; init; }
+
     /// <summary>Reads a file from disk.</summary>
     /// <param name="asked">The selection, which may add a model variant or seeds that the file does not list; null for
     /// none.</param>
@@ -33,6 +36,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         ScenarioFile file = Of(new Closure(path), new SeedChoice(0, [], asked?.Seeds),
             asked?.Scenario is { } scenario ? [scenario] : [],
             asked is { IsAlone: true } ? asked.Scenario : null, isReported ? asked : null);
+        if (asked is { JudgesBaseCase: false }) file = file.Selecting(asked.Scenario);
         return asked?.Seed is { } seed && !file.Scenarios.Any(one => asked.IsOf(one) && one.Seeds.Contains(seed))
             ? file.With(seed)
             : file;
@@ -45,10 +49,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Of(new Closure(new InputFile(name, Encoding.UTF8.GetBytes(text), text)));
 
     /// <summary>Reloads the file with at least this many seeds per scenario.</summary>
-    public ScenarioFile WithSeeds(int least) => Of(Files, new SeedChoice(least, [], SeedCount), Others, alone: null);
+    public ScenarioFile WithSeeds(int least) =>
+        Of(Files, new SeedChoice(least, [], SeedCount), Others, alone: null).Selecting(Selected);
 
     public ScenarioFile With(params IReadOnlyList<ulong> seeds) =>
-        Of(Files, new SeedChoice(LeastSeeds, seeds, SeedCount), Others, alone: null);
+        Of(Files, new SeedChoice(LeastSeeds, seeds, SeedCount), Others, alone: null).Selecting(Selected);
 
     /// <summary>Reloads the file with additional variants of a scenario.</summary>
     public ScenarioFile With(Scenario scenario, IEnumerable<string> worlds) =>
@@ -60,6 +65,20 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
         IReadOnlyList<ulong>? moreSeeds = null) =>
         Of(files, new SeedChoice(leastSeeds, moreSeeds ?? []), others, alone: null);
+
+    /// <summary>Moves the expectations without <c>in</c> to a selected condition. Otherwise a command that selects it
+    /// would judge none of them, and always pass.</summary>
+    private ScenarioFile Selecting(string? name)
+    {
+        Scenario? written = Scenarios.FirstOrDefault(one => one.Name == name);
+        if (written is null or { Condition: JudgedThere.Calm }) return this;
+        Scenario selected = written with
+        {
+            Expectations = [.. written.Expectations.Select(one => one.Selecting(written.Condition))],
+        };
+        Scenario warned = selected with { BoundWarnings = new(() => MisleadingBound.In(selected, [])) };
+        return this with { Selected = name, Scenarios = [.. Scenarios.Select(one => one.Name == name ? warned : one)] };
+    }
 
     private static ScenarioFile Of(
         Closure files, SeedChoice seeds, IReadOnlyList<string>? others, string? alone, Selection? reported = null)

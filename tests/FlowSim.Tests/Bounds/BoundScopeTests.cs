@@ -46,6 +46,8 @@ public sealed class BoundScopeTests
             "metric: block-rate, min: 100", "metric: mean-view-time, max: -5%, than: a");
         string? set = draw.Maybe(60, "set", isSwept ? ["b"] : ["b", "own"]);
         string? first = draw.Pick<string?>([null, .. Conditions]);
+        // Without 'in', only a check keeps to the base case, so a selected condition needs the key to compare them.
+        if (variant?.Split(',')[0] is "bad" or "far") first ??= "calm";
         string[] more = [.. Conditions.Where(one => one == (first ?? "calm") || draw.Chance(50))];
         string[] widening =
         [
@@ -81,8 +83,9 @@ public sealed class BoundScopeTests
     [TestCase(Slower, ", in: [far]", "")]
     [TestCase($"far,{Slower}", ", in: [far]", "far missed")]
     [TestCase($"far,{Slower}", ", in: [calm]", "")]
-    [TestCase($"far,{Slower}", "", "")]
-    [TestCase("bad", "", "")]
+    [TestCase($"far,{Slower}", "", "far missed")]
+    [TestCase("bad", "", "bad missed")]
+    [TestCase("bad,far", "", "bad,far missed")]
     public void An_override_keeps_the_condition_and_others_are_skipped(string? variant, string where, string expected)
     {
         using Tiny job = Job.Of([.. Network, $"expect: [ {{ metric: mean-view-time, max: 840ms{where} }} ]"]);
@@ -98,7 +101,8 @@ public sealed class BoundScopeTests
     {
         const string Advice = "write 'in: all' to judge it there too";
         using Tiny job = Job.Of([.. Network,
-            "expect: [ { metric: mean-view-time, max: 2s }, { metric: block-rate, min: 0.1, in: [far] } ]"]);
+            "expect: [ { metric: mean-view-time, max: 2s, in: [calm] }, "
+            + "{ metric: block-rate, min: 0.1, in: [far] } ]"]);
         string[] scenario = variant is null ? [] : ["--scenario", $"tiny@{variant}"];
         (int code, string output, _) = job.AsTyped("run", scenario);
         Assert.That((code, Mentions(output)), Is.EqualTo((0, skipped)), output);

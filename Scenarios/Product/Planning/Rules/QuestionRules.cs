@@ -103,7 +103,9 @@ internal static class QuestionRules
                 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
-        IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? [] : scenario.Expectations;
+        // Nor does a file become invalid by what a command selects.
+        IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
+            : scenario.Expectations.Where(one => one.SelectedCondition is null);
         foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RefuseUnpaired(expected, scenario);
