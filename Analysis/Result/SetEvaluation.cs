@@ -38,7 +38,6 @@ public static class SetEvaluation
         judged.Worlds.SelectMany((there, i) => Overloads(there, isBase: i == 0));
 
     /// <summary>Adds the estimates, the decision and its drawbacks to the parts that all results have.</summary>
-    /// <inheritdoc cref="Of" path="/param"/>
     internal static ScenarioResult AddedTo(ScenarioResult common, JudgedStudy judged, IEnumerable<string>? named)
     {
         bool hasDefault = judged is { Decisive: 0, Shortlist: not null };

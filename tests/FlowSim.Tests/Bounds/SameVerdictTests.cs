@@ -123,7 +123,7 @@ public sealed class SameVerdictTests
 
     private static bool NewSeedMisses(Tiny job)
     {
-        RunOptions options = new(job.Scenario, new Selection(null, "judged", null), job.Results, 1, false);
+        RunOptions options = new(job.Scenario, new Selection(null, "judged", null), job.Results, 1, false, true);
         NewSeeds seeds = new(
             ScenarioFile.Load(job.Scenario), options, Baseline.None, TextWriter.Null, TextWriter.Null, null);
         seeds.Try(DateOnly.Parse(Night, CultureInfo.InvariantCulture), 1, CancellationToken.None);
@@ -157,6 +157,6 @@ public sealed class SameVerdictTests
 
     private sealed class FirstLine(CancellationTokenSource stop) : StringWriter
     {
-        public override void Write(string value) => stop.Cancel();
+        public override void Write(string? value) => stop.Cancel();
     }
 }

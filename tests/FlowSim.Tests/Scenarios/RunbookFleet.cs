@@ -43,7 +43,8 @@ internal sealed class RunbookFleet : IDisposable
     {
         PlannedRun run = Planned(scenario);
         (RunObserver metrics, Absences trace) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
-        return (new(scenario, [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics, trace])))]), trace);
+        Measurement measured = metrics.Measure(Simulation.Run(run.Spec, [metrics, trace]));
+        return (new(scenario, [RunCompletion.CompleteAlone(run, measured)]), trace);
     }
 
     public void Dispose() => files.Dispose();

@@ -23,7 +23,8 @@ internal static class StalledRun
         TestContext.Out.WriteLine(yaml);
         PlannedRun planned = Plan.Of(ScenarioFile.Of("s.yaml", yaml)).Single();
         RunObserver observer = new(default, planned.Spec, 0);
-        Measurement run = RunCompletion.CompleteAlone(planned, observer.Measure(Simulation.Run(planned.Spec, [observer])));
+        Measurement run =
+            RunCompletion.CompleteAlone(planned, observer.Measure(Simulation.Run(planned.Spec, [observer])));
         RunStory story = RunStory.Of(planned.Spec, run, RecordedTimeline.Of(run.Course)!);
         foreach (string line in story.Lines(20)) TestContext.Out.WriteLine(line);
         return run;

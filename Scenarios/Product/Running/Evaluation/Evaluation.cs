@@ -154,7 +154,8 @@ internal static class Evaluation
             Question = scenario.Question,
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
-            LargeOperators = [.. worlds.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
+            LargeOperators =
+                [.. worlds.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
             Premises = PremisesOf(on),
             Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
@@ -187,8 +188,8 @@ internal static class Evaluation
             Expectations = [.. bounds.Tallies],
             Bounds = bounds.All,
             Divergence = on.Divergence,
-            ScheduleEstimates = StudyEstimates.Of(scenario).WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name))
-                is [_, ..] estimates ? estimates : null,
+            ScheduleEstimates = StudyEstimates.Of(scenario)
+                .WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name)) is [_, ..] estimates ? estimates : null,
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
         });

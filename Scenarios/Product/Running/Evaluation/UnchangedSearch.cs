@@ -25,8 +25,9 @@ internal sealed class UnchangedSearch
         sets = [.. on.Completed.Select(one => one.Run.Set.Name).Distinct()];
         worlds =
         [
-            .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on).Select(there => (there.Scenario.Origin.Parts,
-                SameRuns.Of(there.Completed).ToDictionary(set => set.Set))),
+            .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on)
+                .Select(there => (there.Scenario.Origin.Parts,
+                    SameRuns.Of(there.Completed).ToDictionary(set => set.Set))),
         ];
         levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
