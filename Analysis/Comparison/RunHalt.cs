@@ -29,7 +29,7 @@ public enum HaltKind : byte
     /// </summary>
     SealPoolOverflow,
 
-    /// <summary>Finalization or sealing was halted until operators repaired it by the runbook.</summary>
+    /// <summary>Finalization or sealing was halted until operators repaired it.</summary>
     Recovered,
 }
 
@@ -72,7 +72,10 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     {
         RunStall? halt = RunStalls.HaltOf(run);
         RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
-        if (halt is not null && run[RecoveryMetrics.Outages.Name] > 0)
+        // A repaired halt counts although it ended, whether the runbook or a script repaired it.
+        bool hasRepair = run[RecoveryMetrics.Outages.Name] > 0
+            || RunStalls.Of(run).Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+        if (halt is not null && hasRepair)
             return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
         RunStall? atClose = AtClose(run, window, atEnd);

@@ -42,6 +42,20 @@ public sealed class ScriptedRepairTests
         Assert.That(IsSealing(run));
     }
 
+    [Test, Long]
+    public void A_halt_that_a_script_repairs_counts_as_one()
+    {
+        PlannedRun planned = RunbookWorld.Script("divergence-window: 0s..290s", "decides: [halted]",
+            Upgrade("chance: 1, difference: events", AllNew + ", { image: old, from: 50s, of: { role: execution } }",
+                Script(RollBack + ", { act: verify-again }, { act: clear-fork-evidence }")));
+        RunObserver observer = new(planned.Key, planned.Spec, 0);
+        Measurement run =
+            RunCompletion.CompleteAlone(planned, observer.Measure(Simulation.Run(planned.Spec, [observer])));
+
+        Assert.That(RunHalt.Of(run, EvaluationPlan.For(planned.Scenario).Window)?.Kind, Is.EqualTo(HaltKind.Recovered));
+        Assert.That(run["halted"], Is.EqualTo(1));
+    }
+
     /// <summary>Each node has its own results, whose deleted chunks outnumber the verifiers' workers.</summary>
     [Test, Long]
     public void Verifying_again_is_not_blocked_by_the_chunks_of_deleted_results()
