@@ -21,6 +21,9 @@ internal sealed class ClusterObstacles : ConsensusObstacles
     /// <summary>The view of the newest block that another block builds on.</summary>
     private View certified;
 
+    /// <summary>The height that each node finalized last. It falls if the node loses its disk.</summary>
+    private readonly Height[] heights;
+
     private Height finalized;
 
     /// <param name="chain">The cluster's committee and leaders.</param>
@@ -31,6 +34,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
     {
         (this.main, this.chain, committee, this.place) = (main, chain, chain.Newest.Committee, place);
         (newest, begin) = (new View[spec.Nodes.Count], main.Final.Height);
+        heights = new Height[spec.Nodes.Count];
     }
 
     protected override StallCause LostQuorum => StallCause.LostClusterQuorum;
@@ -50,10 +54,8 @@ internal sealed class ClusterObstacles : ConsensusObstacles
             case Notice.EnteredView entered:
                 Enter(entered, at);
                 break;
-            case Notice.Finalized { Block.Height: var height } when height > finalized:
-                finalized = height;
-                Advance();
-                return true;
+            case Notice.Finalized { Block.Height: var height }:
+                return IsProgress(node, height);
             case Notice.Rejected { Reason: RejectReason.InvalidPayload } rejected when rejected.View > certified:
                 Dissenters[node] = NodeStallState.RejectsProposals;
                 break;
@@ -99,4 +101,16 @@ internal sealed class ClusterObstacles : ConsensusObstacles
 
     protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, main.Final.Height.Next.Value, Nodes.Named(involved)) { Index = place };
+
+    private bool IsProgress(int node, Height height)
+    {
+        bool hasLostBlocks = height < heights[node];
+        heights[node] = height;
+        // Once no member has the old blocks, the cluster begins a second chain.
+        if (hasLostBlocks) finalized = heights.MaxBy(one => one.Value);
+        if (height <= finalized) return false;
+        finalized = height;
+        Advance();
+        return true;
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     /// </summary>
     private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
 
-    private readonly Dictionary<ClusterId, Height> newest = [];
+    private readonly Dictionary<ClusterId, (Height Own, Height Reference)> newest = [];
     private readonly List<Stall> stalls = [];
     private Height finalized;
     private SimTime finalizedAt;
@@ -59,8 +59,11 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
     public void Guaranteed(Guarantee guarantee, SimTime at)
     {
-        if (guarantee.ClusterHeight <= newest.GetValueOrDefault(guarantee.Cluster)) return;
-        newest[guarantee.Cluster] = guarantee.ClusterHeight;
+        (Height own, Height reference) = newest.GetValueOrDefault(guarantee.Cluster);
+        // A cluster that lost all its disks repeats the heights, but with later reference blocks.
+        bool refersToLater = guarantee.ReferenceHeight > reference;
+        if (guarantee.ClusterHeight <= own && !refersToLater) return;
+        newest[guarantee.Cluster] = (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
         Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, Bound.None);
         Wait(clusters, at);
     }

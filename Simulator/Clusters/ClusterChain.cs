@@ -54,7 +54,7 @@ public sealed class ClusterChain : IChainListener
 
     public void Finalized(SimTime now, Block block, Effects into)
     {
-        store.Add(cluster, block.Height);
+        store.Add(cluster, block.Height, (block.Payload as Payload.OfCluster)?.Collection);
         if (block.Payload is Payload.OfCluster { Collection: var collection }
             && !collection.Transactions.Items().IsEmpty)
         {

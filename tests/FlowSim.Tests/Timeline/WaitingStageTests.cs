@@ -41,6 +41,19 @@ public sealed class WaitingStageTests
     }
 
     [Test]
+    public void A_cluster_that_loses_all_disks_collects_again_but_lacks_its_old_collections()
+    {
+        Measurement run = StalledRun.Simulate("""
+            faults:
+              - { crash: { role: execution }, during: 20s..150s }
+              - { crash: { role: collection }, loses: everything, during: 40s..45s }
+            """, 330);
+
+        Assert.That(RunStalls.HaltOf(run)?.Cause?.Cause, Is.EqualTo(StallCause.NotExecuted));
+        Assert.That(RunStalls.Of(run).Where(one => one is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
+    }
+
+    [Test]
     public void Packet_loss_is_named_and_stored()
     {
         Measurement run = StalledRun.Simulate(
