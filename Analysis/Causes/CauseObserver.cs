@@ -29,6 +29,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly WorkerConditions workers;
     private readonly SealingObstacles seals;
     private readonly CollectionObstacles collections;
+    private readonly ForwardingStalls forwarding;
     private readonly ClusterStalls? clusters;
     private readonly ThrottleStalls throttle;
     private readonly ExecutionBacklog? backlog;
@@ -48,6 +49,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         workers = new WorkerConditions(spec, nodes, work, Course);
         seals = new SealingObstacles(spec, nodes, work, workers, finality);
         collections = new CollectionObstacles(spec, nodes, finality, found);
+        forwarding = new ForwardingStalls(spec, finality, found);
         throttle = new ThrottleStalls(finality, found);
         finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
@@ -94,12 +96,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
                 break;
             case Notice.Submitted submitted:
                 collections.Submitted(submitted.Transaction, entry.At);
+                forwarding.Submitted(entry.At);
                 break;
             case not (Notice.StatusChanged or Notice.TcAssembled or Notice.PartialTcAssembled):
                 OnRare(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
     }
+
+    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) => forwarding.End(at, at);
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock) => throttle.Collected(clusterBlock, at);
 
@@ -120,6 +125,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         sealing?.End(end, isHalted: false, nodes);
         execution?.End(end, isHalted: false, nodes);
         collections.End(end);
+        forwarding.End(end, null);
         clusters?.End(end);
         throttle.End(end, null);
         backlog?.End(end, null);

@@ -159,6 +159,9 @@ internal enum StallCause : byte
 
     /// <summary>Consensus nodes stopped with the last copies of guarantees, or never got one.</summary>
     LostGuarantees,
+
+    /// <summary>Access nodes take the transactions, but none reaches a collection node.</summary>
+    NotForwarded,
 }
 
 /// <summary>The kinds of a scenario's faults that disturb running nodes. Run records store the names.</summary>

@@ -86,6 +86,9 @@ internal static class StallCauses
             StallCause.LostApprovals => Waits("lost approvals", $"consensus nodes lost the approvals for {block}"),
             StallCause.SealNotIncluded =>
                 Waits("a wait for the seal", $"{block} was approved but waited for a leader to seal it"),
+            StallCause.NotForwarded => new("a wait for access nodes",
+                "transactions waited between access and collection nodes",
+                CauseTrait.Residual | CauseTrait.TurnsClientsAway),
             StallCause.TimedOutViews => Waits("timed-out views", "views timed out"),
             StallCause.LongViews => Waits("long views", "views were slow"),
             StallCause.RefusedChunk => new("a refused chunk", $"verifiers refused {chunk}",

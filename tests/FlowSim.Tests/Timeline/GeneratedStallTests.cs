@@ -54,6 +54,16 @@ public sealed class GeneratedStallTests
         bool MayStop(string role) => role == crashed || role == restarted || recovery is not "[]";
     }
 
+    [TestCase("slow-link: { extra: 70s }, from: { role: access }", "SlowLinks")]
+    [TestCase("slow-node: { factor: 1000 }, of: { role: access }", "SlowNodes")]
+    public void Behind_slow_access_nodes(string fault, string kind)
+    {
+        Blocker[] causes = CausesOfLongStalls(StalledRun.Simulate($"faults: [ {{ {fault}, during: 20s.. }} ]", 200));
+
+        Assert.That(causes.Select(one => (one.Cause, one.Faults.ToString())),
+            Is.Not.Empty.And.All.EqualTo((StallCause.NotForwarded, kind)));
+    }
+
     [TestCaseSource(nameof(Networks))]
     public void In_a_bad_network(int seed)
     {
@@ -62,7 +72,8 @@ public sealed class GeneratedStallTests
         (FaultKinds kind, string fault) = seed % 2 == 0
             ? (FaultKinds.PacketLoss, $"packet-loss: {Any("30%", "50%", "70%")}")
             : (FaultKinds.SlowLinks, $"slow-link: {{ extra: {Any("8s", "40s", "5m")} }}");
-        string links = Any("", $", from: {{ role: {Any(Roles)} }}", $", to: {{ role: {Any(Roles)} }}");
+        string[] all = [.. Roles, "access"];
+        string links = Any("", $", from: {{ role: {Any(all)} }}", $", to: {{ role: {Any(all)} }}");
 
         Blocker[] causes = CausesOfLongStalls(StalledRun.Simulate(
             $"faults: [ {{ {fault}{links}, during: {Any("20s..", "20s..150s")} }} ]", 240, collectors: 3, seed: seed));
