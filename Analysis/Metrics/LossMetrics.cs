@@ -31,6 +31,10 @@ internal sealed class LossMetrics(TransactionAccount account)
     /// <summary>The transactions whose call an access node took.</summary>
     public long Taken { get; private set; }
 
+    /// <summary>Whether a metric counts refused or lost transactions.</summary>
+    public static bool CountsFailures(MetricDefinition metric) => metric == Expired || metric == Dropped
+        || metric == Lost || metric == PipelineMetrics.Refused || metric == PipelineMetrics.Unsealed;
+
     public TransactionFates Fates() => new(sealedCount, underWay,
     [
         .. byReason.Select((count, reason) => new Loss((LossReason)reason, count))

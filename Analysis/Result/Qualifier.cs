@@ -58,12 +58,13 @@ internal static class Qualification
     };
 
     /// <summary>
-    /// Whether time compression may bias a metric. Durations may be biased, because the protocol's own times are never
-    /// compressed.
+    /// Whether time compression may bias a metric. Durations and losses may be biased, because the times of the
+    /// protocol and of its clients are never compressed.
     /// </summary>
     public static bool IsBiased(TimeCompression? compression, MetricDefinition metric) => compression is not null
         && (compression.ExceedsRule || (metric.Unit is "s" && metric != WindowMetrics.FinalizationStall)
-            || metric == WindowMetrics.IncorrectSeal || metric == WindowMetrics.HaltOrIncorrectSeal);
+            || metric == WindowMetrics.IncorrectSeal || metric == WindowMetrics.HaltOrIncorrectSeal
+            || LossMetrics.CountsFailures(metric));
 
     private static Qualifier[] Present(params (Qualifier Qualifier, bool Applies)[] all) =>
         [.. all.Where(one => one.Applies).Select(one => one.Qualifier)];

@@ -118,15 +118,17 @@ internal static class BoundText
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
-        EndlessWaits? never = runs
+        EndlessWaits?[] endless = [.. runs
             .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
-            .Select(one => EndlessQuantiles.InRun(one.Run!, bound.Metric)).MaxBy(waits => waits?.Share);
+            .Select(one => EndlessQuantiles.InRun(one.Run!, bound.Metric))];
+        EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
         string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {
             string among = judged == runs.Count ? Sample(bound) : Strings.Count(judged, "measured run");
-            bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst);
+            bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst)
+                && endless.All(waits => waits?.Share == never?.Share);
             text += judged == 1 ? " in the one measured run" : areAlike ? $" in each of {among}"
                 : $" in the worst of {among}";
         }

@@ -52,6 +52,16 @@ public sealed class FateCaseTests
     }
 
     [Test]
+    public void A_bound_gives_the_largest_loss_as_that_of_the_worst_run()
+    {
+        ScenarioResult result =
+            Simulated(Refusing, "seeds: 1..3", "duration: 200s", "expect: [ { metric: tx-seal-p99, max: 60s } ]");
+        Assert.That(result.Samples.Single().Runs.Select(run => run.Health!.Fates!.Failed).Distinct(),
+            Has.Exactly(3).Items);
+        Assert.That(BoundText.Evidence(result.Bounds.Single()), Does.Contain("never").And.Contain("in the worst of 3"));
+    }
+
+    [Test]
     public void A_lasting_loss_asks_for_no_longer_run()
     {
         ScenarioResult result = Simulated("faults: [ { crash: { role: collection }, during: 30s.. } ]",
