@@ -41,7 +41,8 @@ internal static class ActiveFaults
 
     private static bool Slows(NodeFault fault) => fault.Effect.CostPerMillion > Impairment.UsualCost;
 
-    private static FaultKinds KindOf(LinkFault fault) => fault switch
+    /// <summary>How run records store a fault among the causes of a stall; none if it cannot cause one.</summary>
+    public static FaultKinds KindOf(LinkFault fault) => fault switch
     {
         LinkFault.PacketLoss => FaultKinds.PacketLoss,
         LinkFault.Loss => FaultKinds.MessageLoss,

@@ -1,3 +1,4 @@
+using FlowSim.Faults;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Measures;
@@ -41,8 +42,8 @@ internal static class StallCauses
 {
     private static readonly (FaultKinds Kind, string Name)[] FaultNames =
     [
-        (FaultKinds.PacketLoss, "packet loss"), (FaultKinds.MessageLoss, "message loss"),
-        (FaultKinds.SlowLinks, "slow links"), (FaultKinds.Partition, "a partition"),
+        (FaultKinds.PacketLoss, LinkFault.PacketLoss.Name), (FaultKinds.MessageLoss, LinkFault.Loss.Name),
+        (FaultKinds.SlowLinks, LinkFault.Slow.Name), (FaultKinds.Partition, $"a {LinkFault.Cut.Name}"),
         (FaultKinds.SlowNodes, "slow nodes"), (FaultKinds.ByzantineNodes, "Byzantine nodes"),
     ];
 

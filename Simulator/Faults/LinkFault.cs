@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace FlowSim.Faults;
 
 /// <summary>A network fault between nodes during a period.</summary>
@@ -16,6 +18,16 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <summary>Whether the fault delays the original message, as opposed to a duplicate, by a random amount.</summary>
     internal bool DelaysAtRandom => !LosesAll && this is not (Slow or Duplicate);
 
+    /// <summary>The fault's name in charts. The default is for faults that other programs define.</summary>
+    internal virtual string Label => "link fault";
+
+    /// <summary>What happens to the messages, in the plural.</summary>
+    /// <param name="percent">Formats a share.</param>
+    internal string Describe(Func<double, string> percent) => LosesAll ? "are lost" : DescribeDelivery(percent);
+
+    /// <summary>The same if messages can arrive. The default is for faults that other programs define.</summary>
+    private protected virtual string DescribeDelivery(Func<double, string> percent) => "are delayed";
+
     public bool Exposes(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);
 
@@ -29,11 +41,18 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     public sealed record Loss(Window During, NodeSet Senders, NodeSet Receivers, long ChancePerMillion)
         : LinkFault(During, Senders, Receivers)
     {
+        internal const string Name = "message loss";
+
         public override bool MayLose => true;
 
         public override bool LosesAll => ChancePerMillion >= 1_000_000;
 
         public override string Draws => "loss of a packet";
+
+        internal override string Label => Name;
+
+        private protected override string DescribeDelivery(Func<double, string> percent) =>
+            $"are lost and sent again with a chance of {percent(ChancePerMillion / 1e6)}";
 
         /// <summary>
         /// Delays a message by one timeout per lost attempt: first 1.5 round trips (at least 200 ms), then doubling.
@@ -58,6 +77,8 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     internal sealed record PacketLoss(Window During, NodeSet Senders, NodeSet Receivers, long ChancePerMillion)
         : LinkFault(During, Senders, Receivers)
     {
+        internal const string Name = "packet loss";
+
         private const long Certain = 1_000_000;
 
         public override bool MayLose => true;
@@ -65,6 +86,11 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
         public override bool LosesAll => ChancePerMillion >= Certain;
 
         public override string Draws => "losses of a TCP transfer";
+
+        internal override string Label => Name;
+
+        private protected override string DescribeDelivery(Func<double, string> percent) =>
+            $"lose {percent(ChancePerMillion / 1e6)} of their packets";
 
         /// <summary>The loss on a link that also has another: a packet must survive both.</summary>
         public PacketLoss And(PacketLoss other) => this with
@@ -85,9 +111,13 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     public sealed record Cut(Window During, NodeSet Senders, NodeSet Receivers)
         : LinkFault(During, Senders, Receivers)
     {
+        internal const string Name = "partition";
+
         public override bool MayLose => true;
 
         public override bool LosesAll => true;
+
+        internal override string Label => Name;
 
         public override Copies Strike(in Exposed message, Copies copies) => copies with { First = SimTime.Never };
     }
@@ -99,9 +129,20 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
         Window During, NodeSet Senders, NodeSet Receivers, long FactorPerMillion, SimDuration Extra)
         : LinkFault(During, Senders, Receivers)
     {
+        internal const string Name = "slow links";
+
         private const long Unchanged = 1_000_000;
 
         public override bool MayLose => false;
+
+        internal override string Label => Name;
+
+        private protected override string DescribeDelivery(Func<double, string> percent)
+        {
+            if (FactorPerMillion == Unchanged) return Invariant($"take {Extra.TotalSeconds:0.###} s longer");
+            string scaled = Invariant($"take {FactorPerMillion / 1e6:0.##} times as long");
+            return Extra == SimDuration.Zero ? scaled : Invariant($"{scaled} plus {Extra.TotalSeconds:0.###} s");
+        }
 
         public override Copies Strike(in Exposed message, Copies copies) =>
             copies with { First = message.Departure + Slowed(copies.First - message.Departure) };
@@ -119,6 +160,10 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
         public override bool MayLose => false;
 
         public override string Draws => "duplication of a message";
+
+        internal override string Label => "duplicate messages";
+
+        private protected override string DescribeDelivery(Func<double, string> percent) => "may arrive twice";
 
         public override Copies Strike(in Exposed message, Copies copies) =>
             message.Happens(0, ChancePerMillion) ? copies with { Second = copies.First + After } : copies;

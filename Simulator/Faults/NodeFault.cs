@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace FlowSim.Faults;
 
 /// <summary>A fault at nodes during a period.</summary>
@@ -61,6 +63,18 @@ public sealed record Impairment
 
     /// <summary>The node's clock minus true time.</summary>
     public SimDuration ClockOffset { get; init; }
+
+    /// <summary>The gravest effect: its name in charts, and what the nodes do, in the plural.</summary>
+    internal (string Label, string Description) Wording => this switch
+    {
+        { IsDown: true, Loses: DiskLoss.BeaconKeys } => ("crash", "are offline, with beacon keys lost"),
+        { IsDown: true, Loses: DiskLoss.Everything } => ("crash", "are offline, with all data lost"),
+        { IsDown: true } => ("crash", "are offline"),
+        { IsFrozen: true } => ("pause", "are paused"),
+        { CostPerMillion: not UsualCost } =>
+            ("slowdown", Invariant($"take {CostPerMillion / 1e6:0.##} times the processing time")),
+        _ => ("clock skew", Invariant($"have a clock offset of {ClockOffset.TotalSeconds:0.###} s")),
+    };
 }
 
 /// <summary>What a disk has lost when its process starts again.</summary>

@@ -136,8 +136,8 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         Window always = new(SimTime.Zero, SimTime.Never);
         return
             from fault in spec.NodeFaults.Where(one => one.Nodes.Members.Length > 0)
-                .Select(one => (one.During, Text: $"{NameOf(one)} of {Nodes(one.Nodes)}"))
-                .Concat(spec.LinkFaults.Select(one => (one.During, Text: NameOf(one))))
+                .Select(one => (one.During, Text: $"{one.Effect.Wording.Label} of {Nodes(one.Nodes)}"))
+                .Concat(spec.LinkFaults.Select(one => (one.During, Text: one.Label)))
                 .Concat(spec.Liars.Select(one => (During: always, Text: $"Byzantine: {Nodes(one.Nodes)}")))
             let start = fault.During.From.TotalSeconds
             let stop = fault.During.Until.TotalSeconds
@@ -170,22 +170,4 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     }
 
     private ulong ViewAt(double seconds) => Rows.LastOrDefault(row => row.EnteredSeconds <= seconds, Rows[0]).View;
-
-    private static string NameOf(NodeFault fault) => fault.Effect switch
-    {
-        { IsDown: true } => "crash",
-        { IsFrozen: true } => "pause",
-        { CostPerMillion: not Impairment.UsualCost } => "slowdown",
-        _ => "clock skew",
-    };
-
-    private static string NameOf(LinkFault fault) => fault switch
-    {
-        LinkFault.Cut => "partition",
-        LinkFault.Loss => "message loss",
-        LinkFault.PacketLoss => "packet loss",
-        LinkFault.Slow => "slow links",
-        LinkFault.Duplicate => "duplicate messages",
-        _ => "link fault",
-    };
 }

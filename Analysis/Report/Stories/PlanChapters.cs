@@ -82,7 +82,8 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts
             ? OfOutages(restarts.Nodes, lasting, isRandom: restarts.MeanUptime is not null)
             : null,
-        .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), Effect(fault))),
+        .. spec.NodeFaults.Select(fault =>
+            OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
         .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
             .GroupBy(one => (one.During, Effect: Effect(one))).Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
@@ -95,32 +96,8 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
             isRandom ? "go offline at random from now on" : "go offline until about the activation");
     }
 
-    /// <summary>What the nodes of a fault do, in the plural.</summary>
-    public static string Effect(NodeFault fault) => fault.Effect switch
-    {
-        { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",
-        { Loses: DiskLoss.Everything } => "are offline, with all data lost",
-        { IsDown: true } => "are offline",
-        { IsFrozen: true } => "are paused",
-        { CostPerMillion: not Impairment.UsualCost and var cost } =>
-            Invariant($"take {cost / 1e6:0.##} times the processing time"),
-        { ClockOffset: var offset } => Invariant($"have a clock offset of {offset.TotalSeconds:0.###} s"),
-    };
-
     /// <summary>What happens to the messages of a fault.</summary>
-    public static string Effect(LinkFault fault) => fault switch
-    {
-        { LosesAll: true } => "are lost",
-        LinkFault.Loss loss =>
-            $"are lost and sent again with a chance of {Notation.Written.Text(loss.ChancePerMillion / 1e6)}",
-        LinkFault.PacketLoss loss => $"lose {Notation.Written.Text(loss.ChancePerMillion / 1e6)} of their packets",
-        LinkFault.Slow(_, _, _, 1_000_000, var extra) => Invariant($"take {extra.TotalSeconds:0.###} s longer"),
-        LinkFault.Slow(_, _, _, var factor, { Nanoseconds: 0 }) => Invariant($"take {factor / 1e6:0.##} times as long"),
-        LinkFault.Slow(_, _, _, var factor, var extra) =>
-            Invariant($"take {factor / 1e6:0.##} times as long plus {extra.TotalSeconds:0.###} s"),
-        LinkFault.Duplicate => "may arrive twice",
-        _ => "are delayed",
-    };
+    public static string Effect(LinkFault fault) => fault.Describe(share => Notation.Written.Text(share).Text);
 
     /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
     private Chapter OfLinks(LinkFault[] same, string effect)

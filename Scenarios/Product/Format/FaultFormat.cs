@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Liars;
 using FlowSim.Scenarios.Reading;
@@ -31,6 +32,20 @@ public abstract record WrittenFault(Place At, string Kind, Window During, Place 
     /// <param name="WhoKey">The key that holds the node selector.</param>
     public sealed record AtNodes(Place At, string Kind, Window During, Place DuringAt, string WhoKey, WrittenChoice Who,
         Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
+}
+
+/// <summary>A built-in kind of fault, with all that sweeps and messages need to know of it.</summary>
+/// <param name="Labels">The names of swept keys, by their words below the fault's key; that key itself has no words.
+/// Any other key is named by its words.</param>
+/// <param name="Example">The key's value in advice to add the fault; null for a node selector or an ellipsis.</param>
+/// <param name="Delays">Whether it changes how long a message or a step of a node takes.</param>
+internal sealed record FaultEntry(
+    Kind<WrittenFault> Kind, (string Words, string Text)[] Labels, string? Example, bool Delays)
+{
+    public string Key => Kind.Field.Key;
+
+    /// <summary>Null unless <see cref="Labels"/> has the key.</summary>
+    public string? LabelFor(string words) => Array.Find(Labels, label => label.Words == words).Text;
 }
 
 /// <summary>An entry of <c>faults</c>.</summary>
@@ -75,55 +90,71 @@ public static class FaultFormat
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
         "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 
-    private static readonly Kind<WrittenFault>[] Links =
+    private static readonly FaultEntry[] LinkEntries =
     [
-        OnTheWay(new Field<long>("loss", Applies.Always, Scalars.Percent,
+        new(OnTheWay(new Field<long>("loss", Applies.Always, Scalars.Percent,
             "Message loss: the chance that a whole message of any size must be sent again. That takes 1.5 round "
             + "trips (at least 200 ms), and doubles with each further loss. For a lossy network, use packet-loss."),
             chance => (during, from, to) => new LinkFault.Loss(during, from, to, chance)),
-        OnTheWay(new Field<long>("packet-loss", Applies.Always, Scalars.Percent,
+            Labels: [("", LinkFault.Loss.Name)], Example: "1%", Delays: true),
+        new(OnTheWay(new Field<long>("packet-loss", Applies.Always, Scalars.Percent,
             "The chance that a packet is lost. As in Linux's TCP, a message's delay grows with its size, the round "
             + "trip and this rate."),
             chance => (during, from, to) => new LinkFault.PacketLoss(during, from, to, chance)),
-        OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
+            Labels: [("", LinkFault.PacketLoss.Name)], Example: "1%", Delays: true),
+        new(OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
             new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Increases network latency."),
             slow => (during, from, to) => new LinkFault.Slow(during, from, to, slow.Factor, slow.Extra)),
-        OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", Applies.Always,
+            Labels: [(Extra.Key, "added link latency")], Example: "{ extra: 50ms }", Delays: true),
+        new(OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", Applies.Always,
             new Section<(long, SimDuration)>(
             "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Delivers messages twice."),
             twice => (during, from, to) => new LinkFault.Duplicate(during, from, to, twice.Chance, twice.After)),
-        Parted(new Field<IReadOnlyList<WrittenChoice?>>("partition", Applies.Always,
+            Labels: [], Example: null, Delays: false),
+        new(Parted(new Field<IReadOnlyList<WrittenChoice?>>("partition", Applies.Always,
             new ListShape<WrittenChoice?>("a list of at least two sides", ChoiceFormat.Side, 2, 100),
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
+            Labels: [], Example: null, Delays: false),
     ];
 
-    /// <summary>The kinds of node fault. A <c>map</c> axis can vary the share of affected nodes.</summary>
-    public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes =
+    private static readonly FaultEntry[] NodeEntries =
     [
-        These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
-        {
-            DiskLoss loses = at.Or(Loses, DiskLoss.Nothing);
-            return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
-        }, Loses),
-        These("pause", "These processes are suspended; incoming messages are queued.",
+        new(These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
+            {
+                DiskLoss loses = at.Or(Loses, DiskLoss.Nothing);
+                return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
+            }, Loses),
+            Labels: [("share", FactorLevel.OfflineShare), ("count", "offline nodes")], Example: null, Delays: false),
+        new(These("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
-        AtSome(new Field<long>("slow-node", Applies.Always,
+            Labels: [], Example: null, Delays: false),
+        new(AtSome(new Field<long>("slow-node", Applies.Always,
             new Section<long>("slow-node", [SlowDown], at => at.Get(SlowDown)),
             "Increases processing times."),
             factor => (during, nodes) => new NodeFault.Slow(during, nodes, factor)),
-        AtSome(new Field<SimDuration>("clock-skew", Applies.Always,
+            Labels: [], Example: null, Delays: true),
+        new(AtSome(new Field<SimDuration>("clock-skew", Applies.Always,
             Scalars.Duration(new SimDuration(-24 * Hour.Nanoseconds), new SimDuration(24 * Hour.Nanoseconds)),
             "Clock offset from true time; negative if the clock is behind."),
             offset => (during, nodes) => new NodeFault.Skew(during, nodes, offset)),
+            Labels: [], Example: null, Delays: false),
     ];
 
-    public static readonly IReadOnlyList<Kind<WrittenFault>> Kinds = [.. Links, .. AtNodes];
+    internal static readonly IReadOnlyList<FaultEntry> Entries = [.. LinkEntries, .. NodeEntries];
+
+    /// <summary>The kinds of node fault. A <c>map</c> axis can vary the share of affected nodes.</summary>
+    public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes = [.. NodeEntries.Select(entry => entry.Kind)];
+
+    public static readonly IReadOnlyList<Kind<WrittenFault>> Kinds = [.. Entries.Select(entry => entry.Kind)];
 
     public static readonly Shape<WrittenFault> Shape = ShapeOf(Kinds);
 
     public static Shape<WrittenFault> ShapeOf(IReadOnlyList<Kind<WrittenFault>> kinds) =>
         new MappedShape<WrittenFault, WrittenFault>(Kind<WrittenFault>.SectionOf("a fault", kinds, During),
             (fault, node) => fault with { Written = FlowText.Of(node) });
+
+    /// <summary>The built-in fault with a key; null for any other key, such as a Byzantine behaviour's.</summary>
+    internal static FaultEntry? EntryFor(Field? kind) => Entries.FirstOrDefault(entry => entry.Key == kind?.Key);
 
     /// <summary>Defines a kind of link fault.</summary>
     /// <param name="key">The fault's key, whose value sets the severity.</param>

@@ -151,15 +151,8 @@ internal sealed class EntryKey(EntryStep[] steps)
         }
     }
 
-    private string LabelOf(Field kind) => string.Join(' ', WordsFrom(1).Prepend(kind.Key)) switch
-    {
-        "crash share" => Analysis.Result.FactorLevel.OfflineShare,
-        "crash count" => "Offline nodes",
-        "slow-link extra" => "Added link latency",
-        "loss" => "Message loss",
-        "packet-loss" => "Packet loss",
-        var words => words,
-    };
+    private string LabelOf(Field kind) => FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', WordsFrom(1)))
+        ?? string.Join(' ', WordsFrom(1).Prepend(kind.Key));
 
     private EntryKey Of(int depth, IReadOnlyList<YamlNode> items, int index) =>
         new([.. steps.Select((step, i) => i == depth ? step with { Entry = step.Entry!.Of(items, index) } : step)]);
@@ -182,12 +175,8 @@ internal sealed class EntryKey(EntryStep[] steps)
     private string Example(int depth)
     {
         if (!IsOfTrouble || steps[depth].Entry!.Kind is not { } kind) return "";
-        string value = kind.Key switch
-        {
-            "slow-link" => "{ extra: 50ms }",
-            "loss" or "packet-loss" => "1%",
-            _ => kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…",
-        };
+        string value = FaultFormat.EntryFor(kind)?.Example
+            ?? (kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…");
         string period = Root == OverrideLayer.Faults ? ", during: 0s.." : "";
         return $", as in '{Root.Key}: [ {{ {kind.Key}: {value}{period} }} ]'";
     }

@@ -54,11 +54,9 @@ internal sealed class InputPath(Field[] chain)
     public bool IsOfEnvironment => Entry?.IsOfEnvironment ?? (IsOfSurroundings || Root == WorldFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
-    public static IReadOnlyList<string> DelayingFaults { get; } = ["slow-link", "slow-node", "loss", "packet-loss"];
-
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
-        || DelayingFaults.Contains(Entry?.Kind?.Key);
+        || FaultFormat.EntryFor(Entry?.Kind) is { Delays: true };
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
     public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";

@@ -112,7 +112,7 @@ internal static class FaultPremises
     private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
     {
         WrittenFault.AtNodes nodes =>
-            Clause(scenario, nodes.Who, PlanChapters.Effect(nodes.Make(fault.During, Nobody))),
+            Clause(scenario, nodes.Who, nodes.Make(fault.During, Nobody).Effect.Wording.Description),
         WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
             + PlanChapters.Effect(link.Make(fault.During, Nobody, Nobody)),
         WrittenFault.Partition partition => "The network is split between "

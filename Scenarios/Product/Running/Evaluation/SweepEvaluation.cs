@@ -60,5 +60,5 @@ internal static class SweepEvaluation
 
     private static bool HasDelays(YamlMapping keys) =>
         keys.Entries.Any(entry => InputList.Called(entry.Key.Text) is { IsOfDelay: true })
-        || InputPath.DelayingFaults.Any(kind => KeyPath.Values(keys, $"faults.{kind}").Any());
+        || FaultFormat.Entries.Any(fault => fault.Delays && KeyPath.Values(keys, $"faults.{fault.Key}").Any());
 }
