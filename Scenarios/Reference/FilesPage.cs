@@ -157,8 +157,12 @@ internal static class FilesPage
         Fields(typeof(HistoryEntry.Run));
         return page.ToString();
 
-        void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)] Type of) =>
-            page.Table(["field", "meaning"], of.GetProperties()
+        // A field that is no part of the C# API is an internal property with a description.
+        void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
+            | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type of) =>
+            page.Table(["field", "meaning"], of
+            .GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(field => field.GetMethod!.IsPublic || field.IsDefined(typeof(DescriptionAttribute)))
             .Select(IReadOnlyList<string> (field) => [$"`{JsonNamingPolicy.CamelCase.ConvertName(field.Name)}`",
                 field.GetCustomAttribute<DescriptionAttribute>()!.Description]));
 

@@ -132,9 +132,9 @@ public sealed class CheckCommand(
         PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
         IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
         HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
-        IReadOnlyList<HistoryEntry> entries = history.Add(check.Night,
-            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]);
-        ScenarioHistory[] pools = [.. scenarios.Select(planned => new ScenarioHistory(planned, entries))];
+        PastChecks past = new(history.Add(check.Night,
+            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]));
+        ScenarioHistory[] pools = [.. scenarios.Select(planned => new ScenarioHistory(planned, past))];
         return check with
         {
             History = pools,

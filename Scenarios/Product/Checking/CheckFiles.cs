@@ -85,7 +85,7 @@ public sealed partial record CheckJson(
     [Description("Every run with a new seed that has a result.")]
     public IReadOnlyList<NewSeed> NewSeeds { get; init; } = [];
 
-    [Description("The rates of events among the new seeds since the scenario or the simulator last changed.")]
+    [Description("The rates of events among the new seeds of all nights with the current inputs and simulator.")]
     public IReadOnlyList<Rate> Pooled { get; init; } = [];
 
     [Description("A line for each file of the history that is damaged or newer, for a history that starts again, "
@@ -187,8 +187,8 @@ public sealed partial record CheckJson(
         public int Unfinished { get; init; }
 
         internal static Rate Of(ScenarioHistory pool, PooledRate rate) => new(pool.Name, rate.Set, rate.Event.Name,
-            rate.Count, rate.Runs, rate.Share.Low, rate.Share.High, Estimate.Confidence, pool.Nights[0],
-            pool.Nights.Count, pool.Change)
+            rate.Count, rate.Runs, rate.Share.Low, rate.Share.High, Estimate.Confidence, rate.Nights[0],
+            rate.Nights.Count, rate.Change)
         { Unknown = rate.Unknown, Unfinished = rate.Unfinished };
     }
 

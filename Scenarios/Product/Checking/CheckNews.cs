@@ -28,8 +28,8 @@ internal static class CheckNews
             .DistinctBy(one => one.Metric.Name)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
-        string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) + NewSeedText.Clause(check)
-            : CheckText.Answer(check);
+        string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
+            : HaltSummary.Opening(check) + CheckText.Lead(check, most: 1) + NewSeedText.Clause(check);
         MetricHistory[] charts = [.. check.History.Where(one => one.HasCourse).SelectMany(one => one.Charts())];
         return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
@@ -48,7 +48,7 @@ internal static class CheckNews
                 : new SeedPools(NewSeedText.Heading(check) ?? "",
                     [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint))],
                     [.. NewSeedText.Pools(check).Select(pool =>
-                        new SeedPool(pool.Heading, [.. pool.Rates.Select(NewSeedText.Line)]))],
+                        new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]))],
                     check.HistoryNotes),
         };
     }

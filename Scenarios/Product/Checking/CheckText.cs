@@ -16,7 +16,7 @@ public static class CheckText
     private const int MostLeading = 3;
 
     /// <summary>The verdict in one sentence.</summary>
-    public static string Answer(Check check) => OfBaseline(check)
+    public static string Answer(Check check) => HaltSummary.Opening(check) + OfBaseline(check)
         + string.Concat(Unexpected(check.Runs).Concat(Violated(check.Bounds)).Select(line => $"; {line}"))
         + NewSeedText.Clause(check) + Misleading(check) + Skipped(check);
 

@@ -22,7 +22,8 @@ public static class CheckXml
             .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
                     FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
                 .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
-                    .DistinctBy(run => (run.Scenario, run.Set))
+                    .Select(run => (run.Scenario, run.Set))
+                    .Union(HaltSummary.Pooled(check).Select(halts => (halts.Scenario, halts.Set)))
                     .Select(run => (run.Scenario, Test: NewSeedCase(check, run.Scenario, run.Set))))
                 .GroupBy(one => one.Scenario, one => one.Test)
                 .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),

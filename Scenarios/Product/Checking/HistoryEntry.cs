@@ -21,16 +21,41 @@ public sealed record HistoryEntry(
     internal const string Family = "flowsim-history/";
     internal const string Current = Family + "1";
 
-    /// <summary>
-    /// Scenario keys that cannot affect runs with new seeds, so runs from before and after an edit of them can be
-    /// pooled.
-    /// </summary>
+    /// <summary>The scenario keys that <see cref="Checked.Inputs"/> leaves out, as in stored histories.</summary>
     private static readonly HashSet<string> Neutral =
         new(["question", "tags", "seeds", "decides", "margins", "limits", "tune"]);
 
     private static readonly DurationHistogram Unused = new();
 
     private static readonly string Unjudged = FigureWord.Of(new Bounded(0, Bound.AtLeast));
+
+    [Description("Earlier checks of that date with another text, other inputs or another simulator, in the same form. "
+        + "Their runs stay in their pools. Absent if there are none, and before 0.11.0.")]
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<Checked>? Superseded { get; init; }
+
+    /// <summary>Adds a check. An earlier one of its scenario is merged into it if it is a repetition, and is
+    /// otherwise kept as superseded, since the edit between them may be undone.</summary>
+    internal HistoryEntry With(Checked check)
+    {
+        Checked? earlier = Scenarios.FirstOrDefault(one => one.Scenario == check.Scenario);
+        if (earlier is null) return Listing(check);
+        if (check.Repeats(earlier)) return Listing(check.Over(earlier));
+        return Listing(check with { Replaces = check.ChangeFrom(earlier) }) with
+        {
+            Superseded = [.. Superseded ?? [], earlier],
+        };
+
+        HistoryEntry Listing(Checked latest) => this with
+        {
+            Scenarios = [.. Scenarios.Where(one => one.Scenario != latest.Scenario).Append(latest)
+                .OrderBy(one => one.Scenario, StringComparer.Ordinal)],
+        };
+    }
+
+    /// <summary>All checks of the date, including the superseded ones.</summary>
+    internal IEnumerable<Checked> AllChecks() => Scenarios.Concat(Superseded ?? []);
 
     /// <summary>The metrics that the history tracks: the primary ones and those with an expectation.</summary>
     internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run) =>
@@ -80,9 +105,11 @@ public sealed record HistoryEntry(
     /// <summary>The check of one scenario on one date.</summary>
     public sealed record Checked(
         [property: Description("The scenario.")] string Scenario,
-        [property: Description("A hash of its inputs and expectations, as they were first written.")] string Inputs,
+        [property: Description("A hash of its inputs and expectations, as they were first written. It decides the "
+            + "pools of a check that lacks `runInputs`.")]
+        string Inputs,
         [property: Description("A hash of the simulator's sources.")] string Simulator,
-        [property: Description("Rises with each check, whatever its date. Pools follow this order.")] long Order,
+        [property: Description("Rises with each check, whatever its date.")] long Order,
         [property: Description("`scenario`, `simulator` or `scenario and simulator` if it replaced a check of the same "
             + "date in which these differed; otherwise null.")]
         string? Replaces,
@@ -91,7 +118,7 @@ public sealed record HistoryEntry(
         [Description("The same hash with the keys sorted, so that their order does not matter. Absent before 0.4.0.")]
         public string? SortedInputs { get; init; }
 
-        internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0 || set.Unfinished is [_, ..]);
+        internal bool HasNewSeeds => Sets.Any(set => set.HasNewSeeds);
 
         /// <summary>Builds a scenario's history entry.</summary>
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
@@ -114,7 +141,11 @@ public sealed record HistoryEntry(
                 .. from set in sets
                    let key = set.Key with { Seed = 0 }
                    select new OfSet(key.Set, ValuesOf(set, metric => scenario.Strata is null ? Over(own[key], metric)
-                       : null), [.. others[key]]).WithUnfinished(missing[key]),
+                       : null), [.. others[key]])
+                   {
+                       RunInputs = PoolKeys.HashInputs(set),
+                       Expectations = PoolKeys.HashExpectations(set, window),
+                   }.WithUnfinished(missing[key]),
             ])
             {
                 SortedInputs = InputsOf(file, (YamlMapping)Sorted(written), planning),
@@ -127,39 +158,35 @@ public sealed record HistoryEntry(
         }
 
         /// <summary>
-        /// Reuses the previous check's <see cref="Inputs"/> hash if only the order of YAML keys changed, so that the
-        /// runs of both checks can still be pooled.
+        /// Reuses an earlier check's <see cref="Inputs"/> hash if only the order of YAML keys differs, since checks of
+        /// 0.3.0 have no other hash.
         /// </summary>
-        internal Checked After(Checked? last) =>
-            last?.SortedInputs?.Equals(SortedInputs) is true
-                ? this with { Inputs = last.Inputs }
+        internal Checked After(IEnumerable<Checked> earlier) =>
+            earlier.FirstOrDefault(one => one.SortedInputs?.Equals(SortedInputs) is true) is { } same
+                ? this with { Inputs = same.Inputs }
                 : this;
 
-        /// <summary>What changed between two checks of the scenario; null if their runs can be pooled.</summary>
-        internal string? ChangeFrom(Checked other)
-        {
-            bool hasInputs = Inputs == other.Inputs;
-            return Simulator == other.Simulator ? hasInputs ? null : "scenario"
-                : hasInputs ? "simulator" : "scenario and simulator";
-        }
+        /// <summary>The value of <see cref="Replaces"/> after another check of the same date.</summary>
+        internal string? ChangeFrom(Checked other) =>
+            PastChecks.NameChange(Inputs != other.Inputs, Simulator != other.Simulator);
 
-        /// <summary>
-        /// Replaces an earlier check of the same date. Keeps that check's new seeds if the runs can be pooled.
-        /// </summary>
-        internal Checked Over(Checked? earlier) => earlier is null ? this
-            : ChangeFrom(earlier) is { } change ? this with { Replaces = change }
-            : this with
-            {
-                Replaces = earlier.Replaces,
-                Sets = [.. Sets.Select(set => earlier.Find(set.Set) is { } before ? set.Over(before) : set)],
-            };
+        /// <summary>Whether another check has the same text, simulator and sets.</summary>
+        internal bool Repeats(Checked other) => ChangeFrom(other) is null
+            && Sets.Select(set => (set.Set, set.RunInputs, set.Expectations))
+                .SequenceEqual(other.Sets.Select(set => (set.Set, set.RunInputs, set.Expectations)));
+
+        /// <summary>Merges in the new seeds of a check of the same date that this one repeats.</summary>
+        internal Checked Over(Checked earlier) => this with
+        {
+            Replaces = earlier.Replaces,
+            Sets = [.. Sets.Zip(earlier.Sets, (set, before) => set.Over(before))],
+        };
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set == set);
 
         /// <summary>
-        /// Hashes a scenario's inputs: its YAML text and each set's planned run with seed 1. The text covers settings
-        /// that one seed does not reveal, such as the rate of random outages. The planned runs cover the built-in
-        /// profiles and the planner.
+        /// Hashes a scenario's YAML text and each set's planned run with seed 1, exactly as releases before 0.11.0 did.
+        /// Their checks have no other hash by which to join a pool.
         /// </summary>
         private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
         {
@@ -206,9 +233,23 @@ public sealed record HistoryEntry(
         IReadOnlyDictionary<string, string> Values,
         [property: Description("Its runs with new seeds.")] IReadOnlyList<Run> NewSeeds)
     {
+        [Description("A hash of the inputs of its runs, for every seed. Sets with the same hash and simulator share "
+            + "a pool. Absent before 0.11.0.")]
+        [JsonInclude]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        internal string? RunInputs { get; init; }
+
+        [Description("A hash of the expectations that judge its runs with new seeds. `missed-expectation` is pooled "
+            + "only where this is the same too. Absent before 0.11.0.")]
+        [JsonInclude]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        internal string? Expectations { get; init; }
+
         [Description("The new seeds whose runs did not finish. Absent if there are none, and before 0.4.0.")]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<ulong>? Unfinished { get; init; }
+
+        internal bool HasNewSeeds => NewSeeds.Count > 0 || Unfinished is [_, ..];
 
         /// <summary>Merges in the new seeds of an earlier check of the same date.</summary>
         internal OfSet Over(OfSet earlier) => (this with

@@ -69,16 +69,12 @@ internal sealed partial class HistoryFolder(string folder)
         }
 
         IsNew = all.Count + notes.Count == 0;
-        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(one => one.Scenarios)
+        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(one => one.AllChecks())
             .OrderBy(one => one.Order).ToLookup(one => one.Scenario);
         long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
-        var merged = (all.GetValueOrDefault(night)?.Scenarios ?? []).ToDictionary(one => one.Scenario);
+        all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
         foreach (HistoryEntry.Checked one in scenarios)
-            merged[one.Scenario] = one.After(earlier[one.Scenario].LastOrDefault())
-                .Over(merged.GetValueOrDefault(one.Scenario)) with
-            { Order = order };
-        all[night] = new HistoryEntry(HistoryEntry.Current, night,
-            [.. merged.Values.OrderBy(one => one.Scenario, StringComparer.Ordinal)]);
+            all[night] = all[night].With(one.After(earlier[one.Scenario]) with { Order = order });
         if (mayWrite)
             NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
                 stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));
@@ -115,12 +111,15 @@ internal sealed partial class HistoryFolder(string folder)
     /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
-        return Each(entry.Scenarios, one => one.Scenario, scenario => scenario.Order is > 0 and < long.MaxValue - 1
+        return Each(entry.Scenarios, one => one.Scenario, IsValidCheck)
+            && Each(entry.Superseded ?? [], one => (one.Scenario, one.Order), IsValidCheck);
+
+        bool IsValidCheck(HistoryEntry.Checked scenario) => scenario.Order is > 0 and < long.MaxValue - 1
             && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
                 && Each(set.NewSeeds, run => run.Seed, run =>
                     AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
                 && Each([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
-                    (ulong seed) => NewSeeds.IsOf(entry.Night, seed))));
+                    (ulong seed) => NewSeeds.IsOf(entry.Night, seed)));
 
         static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
             all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;

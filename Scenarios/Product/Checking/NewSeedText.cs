@@ -41,9 +41,7 @@ internal static class NewSeedText
     /// <summary>The scenarios that had new seeds in any check.</summary>
     public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(one => one.HasPool);
 
-    public static string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}";
-
-    /// <summary>The terminal output; only the history notes if there are no new seeds.</summary>
+    /// <summary>The terminal output; without new seeds, only the pools with halts and the history notes.</summary>
     public static IEnumerable<string> Terminal(Check check)
     {
         if (Heading(check) is { } heading)
@@ -53,10 +51,11 @@ internal static class NewSeedText
             foreach (NewRun run in findings) yield return $"  {run.Finding}\n    {run.Hint}";
         }
 
-        foreach (ScenarioHistory pool in check.NewRuns.Count + check.Unfinished.Count > 0 ? Pools(check) : [])
+        bool hasNewSeeds = check.NewRuns.Count + check.Unfinished.Count > 0;
+        foreach (ScenarioHistory pool in Pools(check).Where(pool => hasNewSeeds || pool.Halts.Any()))
         {
             yield return pool.Heading;
-            foreach (PooledRate rate in pool.Rates) yield return $"  {Line(rate)}";
+            foreach (PooledRate rate in pool.Rates) yield return $"  {pool.Line(rate)}";
         }
 
         foreach (string note in check.HistoryNotes) yield return $"note: {note}";
@@ -68,7 +67,7 @@ internal static class NewSeedText
         foreach (ScenarioHistory pool in Pools(check))
         {
             yield return $"\n{Quote.Markdown(pool.Heading)}\n";
-            foreach (PooledRate rate in pool.Rates) yield return $"- {Quote.Markdown(Line(rate))}";
+            foreach (PooledRate rate in pool.Rates) yield return $"- {Quote.Markdown(pool.Line(rate))}";
         }
 
         if (Heading(check) is not { } heading) yield break;
@@ -78,13 +77,14 @@ internal static class NewSeedText
             yield return $"- {Quote.Markdown(run.Finding!)}. See: {Quote.Markdown(run.Hint, MarkdownPlace.Code)}";
     }
 
-    /// <summary>The findings and pooled rates of one set, for the output of its JUnit test case.</summary>
+    /// <summary>The halts, findings and pooled rates of one set, for the output of its JUnit test case.</summary>
     public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
+        .. HaltSummary.Pooled(check).Where(one => (one.Scenario, one.Set) == (scenario, set)).Select(one => one.Text),
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
             .Select(run => $"{run.Finding}\n  {run.Hint}"),
         .. Pools(check).Where(pool => pool.Name == scenario)
             .SelectMany(pool => pool.Rates.Where(rate => rate.Set == set)
-                .Select(Line).Prepend(pool.Heading).Concat(pool.Notes)),
+                .Select(pool.Line).Prepend(pool.Heading).Concat(pool.Notes)),
     ];
 }

@@ -17,56 +17,52 @@ internal sealed class ScenarioHistory
 
     private readonly PlannedRun[] sets;
 
-    /// <summary>All checks, sorted by date.</summary>
-    private readonly (DateOnly Night, HistoryEntry.Checked Check)[] nights;
+    private readonly PastChecks past;
 
-    /// <summary>The checks since the scenario or simulator last changed, sorted by date.</summary>
-    private readonly (DateOnly Night, HistoryEntry.Checked Check)[] pooled;
+    /// <summary>The pool of each set.</summary>
+    private readonly SetPool[] pools;
+
+    /// <summary>The dates on which the scenario was checked, in order, each with what it has of the current sets.
+    /// </summary>
+    private readonly (PastCheck Check, PastSet?[] Sets)[] course;
 
     /// <summary>Collects a scenario's checks from the history.</summary>
     /// <param name="planned">The current runs of a scenario.</param>
-    /// <param name="entries">The history by date; the current check must be the most recently added.</param>
-    public ScenarioHistory(IEnumerable<PlannedRun> planned, IReadOnlyList<HistoryEntry> entries)
+    /// <param name="past">The history; the current check must be the most recently added.</param>
+    public ScenarioHistory(IEnumerable<PlannedRun> planned, PastChecks past)
     {
         sets = [.. planned.DistinctBy(run => run.Set)];
-        nights =
-        [
-            .. from entry in entries
-               from one in entry.Scenarios
-               where one.Scenario == Name
-               select (entry.Night, one),
-        ];
-        // Order is the sequence in which the checks ran. It differs from date order if an old date was checked again.
-        (DateOnly Night, HistoryEntry.Checked Check)[] latest = [.. nights.OrderByDescending(one => one.Check.Order)];
-        HistoryEntry.Checked now = latest[0].Check;
-        pooled = [.. latest.TakeWhile(one => now.ChangeFrom(one.Check) is null).OrderBy(one => one.Night)];
-        Change = pooled.Length < latest.Length ? now.ChangeFrom(latest[pooled.Length].Check) : pooled[0].Check.Replaces;
-        Rates = [.. sets.SelectMany(RatesOf)];
+        this.past = past;
+        PastCheck now = past.Named(Name).Last();
+        PastSet[] current = [.. sets.Select(run => new PastSet(now, now.Stored.Find(run.Set.Name)!))];
+        pools = [.. current.Select(past.PoolFor)];
+        course = [.. past.CourseFor(current)];
+        Nights = [.. pools.SelectMany(pool => pool.Nights).Distinct().Order()];
+        Rates = [.. sets.Index().SelectMany(set =>
+            RatesOf(set.Item, pools[set.Index], past.PoolUnderSameExpectations(current[set.Index])))];
     }
 
     public string Name => sets[0].Scenario.Name;
 
-    /// <summary>
-    /// What changed (scenario, simulator or both) before the first pooled check; null if all checks are pooled.
-    /// </summary>
-    public string? Change { get; }
-
-    /// <summary>The dates of the checks that ran new seeds since the scenario or simulator last changed.</summary>
-    public IReadOnlyList<DateOnly> Nights =>
-        [.. pooled.Where(one => one.Check.HasNewSeeds).Select(one => one.Night)];
+    /// <summary>The dates whose new seeds are in the pool of any set.</summary>
+    public IReadOnlyList<DateOnly> Nights { get; }
 
     /// <summary>The pooled event rates of each set. Sets share their seeds, so their counts are never summed.</summary>
     public IReadOnlyList<PooledRate> Rates { get; }
 
+    /// <summary>The rates of halts in the sets that had any.</summary>
+    public IEnumerable<PooledRate> Halts => Rates.Where(rate => rate.Event == RunEvent.Halt && rate.Count > 0);
+
     /// <summary>Whether any check had new seeds.</summary>
-    public bool HasPool => Array.Exists(nights, one => one.Check.HasNewSeeds);
+    public bool HasPool => Nights.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
 
     /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
-    public bool HasCourse => nights.Length > 1 || HasPool;
+    public bool HasCourse => course.Length > 1 || HasPool;
 
     /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
     public string Heading => Nights switch
     {
+        [] when Change is null => $"{Name}: no new seeds with the current scenario and simulator",
         [] => $"{Name}: no new seeds since the {Change} changed",
         var dates => $"{Name}: new seeds of {Words.Count(dates.Count, "night")} pooled ("
             + (dates.Count == 1 ? "" : Invariant($"{dates[0]:yyyy-MM-dd} to ")) + Invariant($"{dates[^1]:yyyy-MM-dd})")
@@ -78,13 +74,7 @@ internal sealed class ScenarioHistory
     {
         get
         {
-            (DateOnly Night, ulong Seed)[] runs =
-            [
-                .. from one in pooled
-                   from set in sets
-                   from seed in one.Check.Find(set.Set.Name)?.Unfinished ?? []
-                   select (one.Night, seed),
-            ];
+            (DateOnly Night, ulong Seed)[] runs = [.. pools.SelectMany(pool => pool.Unfinished)];
             if (runs.Length == 0) yield break;
             (DateOnly night, ulong last) = runs.Max();
             int others = runs.DistinctBy(run => run.Night).Count() - 1;
@@ -95,63 +85,84 @@ internal sealed class ScenarioHistory
         }
     }
 
+    /// <summary>What changed before the pools of all sets began; null if nothing did, or if they differ in that.
+    /// </summary>
+    private string? Change => pools.Select(pool => pool.Change).Distinct().ToArray() is [var shared] ? shared : null;
+
+    /// <summary>A rate as a line under the <see cref="Heading"/>, which may have nights that this rate lacks.</summary>
+    public string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}"
+        + (rate.Nights.Count < Nights.Count ? Invariant($"; from {rate.Nights.Count} of these nights") : "");
+
     /// <summary>A chart for each metric that is primary or has an expectation.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
-        (DateOnly Night, HistoryEntry.Checked Check)[] shown = [.. nights.TakeLast(MostNights)];
+        (PastCheck Check, PastSet?[] Sets)[] shown = [.. course.TakeLast(MostNights)];
         return
             from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
-            from some in sets.Select(run => run.Set.Name).Chunk(MostSets)
+            from places in Enumerable.Range(0, sets.Length).Chunk(MostSets)
+            let some = Array.ConvertAll(places, place => sets[place].Set.Name)
             let chart = MetricHistory.Of(
                 sets.Length <= MostSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
                 metric, some,
                 [
-                    .. shown.Select((one, i) => new HistoryNight(one.Night,
-                        i == 0 ? null : one.Check.ChangeFrom(shown[i - 1].Check),
-                        [.. some.Index().SelectMany(set => Marks(metric, set.Index, one.Check.Find(set.Item)))])),
+                    .. shown.Select((one, i) => new HistoryNight(one.Check.Night, i == 0 ? null : ChangeBefore(i),
+                        [.. places.Index().SelectMany(place => Marks(metric, place.Index, one.Sets[place.Item]))])),
                 ])
             where chart.Nights.Any(night => night.Marks.Count > 0)
             select chart;
-    }
 
-    private static IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, HistoryEntry.OfSet? set)
-    {
-        if (set is null) yield break;
-        if (Find(set.Values) is { } own) yield return HistoryMark.Of(metric, place, own, [], "");
-        Bounded[] runs = [.. set.NewSeeds.Select(run => Find(run.Values)).OfType<Bounded>()];
-        Bounded? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
-            : HistoryEntry.Pooled(set.NewSeeds.Select(run =>
-                CountWord.Parse(run.Values.GetValueOrDefault(metric.Name + CountWord.Suffix, FigureWord.None))));
-        if (runs.Length > 0 && all is { } centre)
-            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(set.NewSeeds));
+        string? ChangeBefore(int night) => PastChecks.NameChange(
+            !InputsOn(night).SequenceEqual(InputsOn(night - 1)),
+            shown[night].Check.Stored.Simulator != shown[night - 1].Check.Stored.Simulator);
 
-        Bounded? Find(IReadOnlyDictionary<string, string> values) =>
-            values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
+        IEnumerable<string?> InputsOn(int night) => shown[night].Sets.Select(set => set?.Stored.RunInputs);
     }
 
     /// <summary>
     /// A parameter set's rates of adverse events over the pooled checks. A run that forked or violated an invariant
     /// counts as unknown for events that it did not have.
     /// </summary>
-    private IEnumerable<PooledRate> RatesOf(PlannedRun set)
+    /// <param name="judgedAlike">The part of the pool that had the current expectations.</param>
+    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool whole, SetPool judgedAlike)
     {
-        HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
-        int unfinished = pooled.Sum(one => one.Check.Find(set.Set.Name)?.Unfinished?.Count ?? 0);
-        bool expects = set.Scenario.Expectations.Any(one =>
-            one.Than is null && one.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
+        bool expects = PoolKeys.ExpectationsFor(set).Any();
         return
             from kind in RunEvent.All
-            let without = Array.FindAll(all, run => !run.Has(kind))
+            let pool = kind == RunEvent.Miss ? judgedAlike : whole
+            let without = pool.Runs.Where(run => !run.Has(kind)).ToArray()
             let untold = without.Count(IsBroken)
             let unjudged = without.Count(run =>
                 kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !IsBroken(run))
-            let rate = new PooledRate(set.Set.Name, kind, all.Length - without.Length, all.Length - untold - unjudged)
-            { Unfinished = unfinished, Broken = untold, Unjudged = unjudged }
+            let rate = new PooledRate(
+                set.Set.Name, kind, pool.Runs.Count - without.Length, pool.Runs.Count - untold - unjudged)
+            {
+                Unfinished = pool.Unfinished.Count,
+                Broken = untold,
+                Unjudged = unjudged,
+                Nights = pool.Nights,
+                Change = pool.Change,
+            }
             where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
                 || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
             select rate;
 
         static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
+    }
+
+    private IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, PastSet? set)
+    {
+        if (set is null) yield break;
+        if (Find(set.Stored.Values) is { } own) yield return HistoryMark.Of(metric, place, own, [], "");
+        IReadOnlyList<HistoryEntry.Run> newSeeds = past.RunsOnItsDate(set);
+        Bounded[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<Bounded>()];
+        Bounded? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
+            : HistoryEntry.Pooled(newSeeds.Select(run =>
+                CountWord.Parse(run.Values.GetValueOrDefault(metric.Name + CountWord.Suffix, FigureWord.None))));
+        if (runs.Length > 0 && all is { } centre)
+            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(newSeeds));
+
+        Bounded? Find(IReadOnlyDictionary<string, string> values) =>
+            values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
     }
 }
 
@@ -167,6 +178,12 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
 
     /// <summary>Runs that could not show the event, not counted in <see cref="Runs"/>.</summary>
     public int Unjudged { get; init; }
+
+    /// <inheritdoc cref="SetPool.Nights"/>
+    public IReadOnlyList<DateOnly> Nights { get; init; } = [];
+
+    /// <inheritdoc cref="SetPool.Change"/>
+    public string? Change { get; init; }
 
     public int Unknown => Unfinished + Broken + Unjudged;
 

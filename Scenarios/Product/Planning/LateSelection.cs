@@ -26,6 +26,10 @@ internal static class LateSelection
             .ThenBy(own => own.Key, StringComparer.Ordinal)
             .Take(Drawn(late, operators.Length)).SelectMany(own => own)));
 
+    /// <summary>The number of late operators, which is the same for every seed.</summary>
+    public static int CountFor(WrittenLate late, IReadOnlyList<NodeSpec> nodes) =>
+        Pools(late, nodes).Sum(operators => Drawn(late, operators.Length));
+
     /// <summary>For each set with late operators, those of whom each alone can cost the quorum.</summary>
     public static IEnumerable<LargeOperators> Large(IEnumerable<PlannedRun> runs) =>
         runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name)

@@ -23,20 +23,21 @@ internal sealed class NodeGroups
     private readonly List<WrittenChoice> waiting;
     private readonly NodeSelection selection;
 
-    private NodeGroups(Scenario scenario, Luck? luck)
+    private NodeGroups(Scenario scenario, Luck? luck, List<string>? draws)
     {
         (this.scenario, isOfOneSeed) = (scenario, luck is not null);
-        selection = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = drawn };
+        selection = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = drawn, Draws = draws };
         waiting = [.. Named(scenario).GroupBy(one => one.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
     }
 
     public static bool AreIn(Scenario scenario) => Named(scenario).Any();
 
     /// <param name="luck">Null to rank the candidates by their position.</param>
+    /// <param name="draws">Receives a line for each random choice; null to record none.</param>
     /// <exception cref="ScenarioException">A group has no definition, two, or a circular one.</exception>
-    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, Luck? luck)
+    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, Luck? luck, List<string>? draws)
     {
-        NodeGroups groups = new(scenario, luck);
+        NodeGroups groups = new(scenario, luck, draws);
         while (groups.waiting.Count > 0) groups.DrawNext();
         return groups.drawn;
     }

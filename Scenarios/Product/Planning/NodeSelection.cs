@@ -18,6 +18,10 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <summary>The run's named selectors, resolved for the same seed.</summary>
     internal IReadOnlyList<NodeGroup> Groups { get; init; } = [];
 
+    /// <summary>Receives a line with all that decides each random choice, apart from the seed; null to record none.
+    /// </summary>
+    internal List<string>? Draws { get; init; }
+
     /// <summary>The names of the nodes matching a non-random selector.</summary>
     /// <exception cref="ScenarioException">A name is unknown, or no node matches.</exception>
     public static IReadOnlySet<string> NamesOf(WrittenChoice choice, Scenario scenario) =>
@@ -70,6 +74,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     internal IEnumerable<int> Thinned(NodeSet some, long perMillion, string purpose)
     {
         IsDrawn = true;
+        Record(purpose, perMillion, some.Members.ToArray());
         return some.Members.ToArray().Where(node => luck is not { } seed
             || IsKept(seed.For(purpose), Mix64.OfText(nodes[node].Name), perMillion));
     }
@@ -84,6 +89,8 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         }
 
         IsDrawn = true;
+        Record("late operators", LateSelection.CountFor(late, nodes),
+            All().Where(node => LateSelection.IsCandidate(late, nodes[node])));
         return LateSelection.Of(late, nodes, luck);
     }
 
@@ -114,6 +121,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     internal Pick Ranked(WrittenChoice choice, string purpose, Predicate<NodeSpec>? isAble = null, string of = "")
     {
+        RecordGroups(choice, purpose);
         if (choice.Group is { } name) return OfGroup(Groups.First(one => one.Name == name.Text), choice, isAble, of);
         bool mustDraw = choice.HasSize;
         List<int> candidates =
@@ -122,11 +130,26 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         if (!mustDraw) return new Pick(candidates, candidates.Count);
         int taken = Taken(choice, candidates.Count);
         IsDrawn = true;
+        if (taken < candidates.Count) Record(purpose, taken, candidates);
         return new Pick(luck is { } seed ? Draw(candidates, seed.For(purpose)) : candidates, taken);
     }
 
     internal NodeGroup? GroupCalled(YamlScalar name) =>
         Groups.FirstOrDefault(group => Nearest.IsSame(group.Name, name.Text));
+
+    private void Record(string purpose, long size, IEnumerable<int> candidates) =>
+        Draws?.Add(FormattableString.Invariant($"{purpose}: {size} of {string.Join(' ', candidates)}"));
+
+    /// <summary>Records which random groups a selector takes or excludes, as two may have the same candidates.
+    /// </summary>
+    private void RecordGroups(WrittenChoice choice, string purpose)
+    {
+        if (Draws is null) return;
+        if (choice.Group is { } name && GroupCalled(name) is { IsRandom: true } taken)
+            Draws.Add($"{purpose}: group {taken.Name}");
+        Draws.AddRange(choice.Except.Select(GroupCalled).OfType<NodeGroup>().Where(group => group.IsRandom)
+            .Select(group => $"{purpose}: except {group.Name}"));
+    }
 
     /// <summary>A whole group. Without a seed, all its candidates must fit, so that no draw invalidates the file.
     /// </summary>

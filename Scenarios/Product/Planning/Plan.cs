@@ -179,7 +179,7 @@ public static class Plan
     private static ResolvedScenario Under(ResolvedScenario any, ulong seed) =>
         any.IsDrawn ? ResolvedScenario.Under(any.Scenario, seed) : any;
 
-    private static RunSpec SpecOf(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
+    internal static RunSpec SpecOf(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
     {
         Seed = seed,
         Nodes = resolved.Nodes,

@@ -19,14 +19,15 @@ public sealed class ResolvedScenario
     private readonly Dictionary<string, int> occurrences = [];
     private readonly NodeSelection cast;
 
-    private ResolvedScenario(Scenario scenario, Luck? luck)
+    /// <param name="draws">Receives a line for each random choice; null to record none.</param>
+    internal ResolvedScenario(Scenario scenario, Luck? luck, List<string>? draws = null)
     {
         Scenario = scenario;
         IsOfOneSeed = luck is not null;
-        Groups = NodeGroups.Of(scenario, luck);
-        NodeSelection natives = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = Groups };
+        Groups = NodeGroups.Of(scenario, luck, draws);
+        NodeSelection natives = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = Groups, Draws = draws };
         Nodes = WithTwins(scenario, natives, Members(scenario, natives));
-        cast = new NodeSelection(Nodes, scenario.Network.Regions, luck) { Groups = Groups };
+        cast = new NodeSelection(Nodes, scenario.Network.Regions, luck) { Groups = Groups, Draws = draws };
         foreach (WrittenLiar liar in scenario.Liars)
         {
             if (liar.Make is not null) Add(liar, liar.Make);

@@ -13,7 +13,8 @@ public sealed class HistoryInBrowserTests
     {
         using Tiny tiny = new();
         tiny.Call("check", "--workers", "1", "--new-seeds", "2", "--night", "2026-12-27");
-        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("max: 1.5", "max: 0.6"));
+        File.WriteAllText(tiny.Scenario,
+            Tiny.Text.Replace("max: 1.5", "max: 0.6").Replace("warmup-views: 5", "warmup-views: 6"));
         tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-28", "--accept", "stricter");
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report =

@@ -28,7 +28,8 @@ public sealed class HistoryTests : AcceptedNight
     {
         Directory.Delete(Folder, recursive: true);
         Pool(27, 2);
-        Edit(Night.Scenario, "max: 1.5", "max: 1.6");
+        Edit(Night.Scenario, "warmup-views: 5", "warmup-views: 6");
+        Check("--accept", "edited", "--night", Path.GetFileNameWithoutExtension(PathOf(day)));
         Assert.That(Pool(day, 1), Is.EqualTo((1, "scenario")));
         Assert.That(Pool(29, 1), Is.EqualTo((2, "scenario")));
     }

@@ -1,0 +1,38 @@
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Describes the inputs of a set's runs for all seeds at once, whatever their spelling and names.</summary>
+/// <remarks>A run's ID has only the nodes that its seed drew, so no list of IDs need reveal an edit of a small chance.
+/// The description therefore also has the run with all candidates, and what decides each draw.</remarks>
+internal static class SetInputs
+{
+    /// <summary>Without a seed, a random selector hides the entries that it may override. These seeds show them.
+    /// </summary>
+    private const ulong ReferenceSeeds = 20;
+
+    /// <summary>Lines that are equal for two sets if every seed gives them the same run.</summary>
+    public static IEnumerable<string> Describe(Scenario scenario, ParameterSet set)
+    {
+        Scenario effective = scenario.In(set);
+        List<string> draws = [];
+        List<string> runs = [HashRun(effective, set, seed: null, draws)];
+        ulong lastSeed = draws.Count == 0 ? 1 : ReferenceSeeds;
+        for (ulong seed = 1; seed <= lastSeed; seed++) runs.Add(HashRun(effective, set, seed, draws));
+        return runs.Concat(draws.Distinct().Order(StringComparer.Ordinal));
+    }
+
+    private static string HashRun(Scenario effective, ParameterSet set, ulong? seed, List<string> draws)
+    {
+        try
+        {
+            ResolvedScenario resolved = new(effective, seed is { } known ? new Luck(known) : null, draws);
+            return RunId.Asked(Plan.SpecOf(effective, set, seed ?? 0, resolved), effective.WarmupViews);
+        }
+        catch (ScenarioException)
+        {
+            // Random 'members' can be invalid for a seed that the file does not list, which must not fail the caller.
+            return "invalid";
+        }
+    }
+}
