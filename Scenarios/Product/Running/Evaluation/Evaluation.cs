@@ -189,7 +189,8 @@ internal static class Evaluation
             Bounds = bounds.All,
             Divergence = on.Divergence,
             ScheduleEstimates = StudyEstimates.Of(scenario)
-                .WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name)) is [_, ..] estimates ? estimates : null,
+                .WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name))
+                is [_, ..] estimates ? estimates : null,
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
         });
