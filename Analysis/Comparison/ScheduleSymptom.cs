@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
@@ -57,7 +58,10 @@ internal static class ScheduleSymptom
         if (ScheduleDrift.IsKnown(run)) return null;
         // Releases before 0.10.0 included the time that was lost in temporary disturbances.
         bool mayBeDelay = health.ScheduleErrorSeconds is null && error > 0
-            && run.Periods?.Disturbances.Any(one => one is { IsTemporary: true, IsOfConsensus: true }) is true;
+            && run.Periods is { } periods && periods.Disturbances.Any(one => IsDelay(one, periods.End));
         return mayBeDelay ? null : error;
     }
+
+    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, IsOfConsensus: true }
+        && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));
 }

@@ -178,6 +178,7 @@ public sealed class ConsensusObserver : IMeter
     {
         viewTimes.End(at);
         finality.End(window, viewTimes.Newest, at);
+        disturbances.End(at);
         Schedule.End(at);
         window.Close();
         drift.End(at, Schedule.Gap);

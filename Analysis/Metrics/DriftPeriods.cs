@@ -30,19 +30,28 @@ internal sealed class DriftPeriods
     /// <summary>The period whose drift stood at the last change of parameters; null for none.</summary>
     private Period? standing;
 
+    /// <summary>The drift that stood when the lasting faults changed, until the views since then can be judged.
+    /// </summary>
+    private (double Drift, Saturation Saturation)? beforeFaults;
+
     private bool hasNewParameters;
 
     /// <summary>The drift; 0 if the run is on schedule, and null if its views cannot tell.</summary>
-    public double? Drift => Drifting()?.Drift ?? (IsDecided() ? 0 : null);
+    public double? Drift => Drifting()?.Drift ?? beforeFaults?.Drift ?? (IsDecided() ? 0 : null);
 
-    public Saturation Saturation => (Drifting() ?? Current).Saturation;
+    public Saturation Saturation => Drifting()?.Saturation ?? beforeFaults?.Saturation ?? Current.Saturation;
 
     /// <summary>Whether the views since the last change lose time, but are too few to tell a drift.</summary>
     public bool HasBegunToSlip => periods[^1] is { Counted: < JudgedViews, IsSlipping: true };
 
     private Period Current => periods.MaxBy(period => Math.Abs(period.Drift))!;
 
-    public void ChangeFaults() => periods.Add(new Period());
+    public void ChangeFaults()
+    {
+        // The first timeouts of a fault would otherwise cancel an early drift.
+        if (Drifting() is { } drifting) beforeFaults = (drifting.Drift, drifting.Saturation);
+        periods.Add(new Period());
+    }
 
     public void ChangeParameters()
     {
@@ -63,6 +72,7 @@ internal sealed class DriftPeriods
         spanning.Add(in views, isCounted);
         foreach (Period period in periods) period.Add(in views, isCounted);
         if (periods is [_, { Passed: >= JudgedViews }, ..]) periods.RemoveAt(0);
+        if (periods is [{ Passed: >= JudgedViews }]) beforeFaults = null;
     }
 
     /// <summary>The period whose drift stands now; null for none.</summary>

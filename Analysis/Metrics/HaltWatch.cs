@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Metrics;
 /// indicate a permanent halt.</para>
 /// <para>First, no view ends, although an online quorum leaves a view within about two timeouts; or so many nodes exit
 /// after every start that the rest are no quorum.</para>
-/// <para>Second, permanent faults leave no connected quorum. Nothing more can be finalized, so a halt is reported after
+/// <para>Second, the faults that are active at the end leave no connected quorum. A halt is then reported after
 /// three timeouts or ten seconds, whichever is shorter.</para>
 /// <para>A run whose length is given in views ends early only if its chain has halted permanently.</para>
 /// <para>Third, views advance without finalization, which needs three consecutive successful leaders. If a share h of
@@ -152,24 +152,23 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
 
     private bool HasLostQuorum(Committee of, SimTime end)
     {
-        bool IsForGood(Window during) => during.Until == SimTime.Never && during.From < end;
         (int, ulong)[] members = [.. Enumerable.Range(0, of.Size).Select(i => (of.Members[i].Index, of.WeightOf(i)))];
-        return Reach.Most(members, [.. directory.Spec.NodeFaults.Where(fault => IsForGood(fault.During))],
-            [.. directory.Spec.LinkFaults.Where(fault => IsForGood(fault.During))]) < of.WeightToCertify;
+        return Reach.Most(members, [.. directory.Spec.NodeFaults.Where(fault => fault.During.LastsUntil(end))],
+            [.. directory.Spec.LinkFaults.Where(fault => fault.During.LastsUntil(end))]) < of.WeightToCertify;
     }
 
     /// <summary>
-    /// The latest end time of a fault that can block votes. Only faults that began by <c>begun</c> and ended by
+    /// The latest end time of a fault that can block votes. Only faults that began by <c>begun</c> and ended before
     /// <c>end</c> count.
     /// </summary>
     private SimTime HeldUpUntil(SimTime begun, SimTime end)
     {
         IEnumerable<Window> faults =
         [
-            .. directory.Spec.LinkFaults.Where(fault => fault.MayLose).Select(fault => fault.During),
-            .. directory.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway).Select(fault => fault.During),
+            .. directory.Spec.LinkFaults.Joined().Where(fault => fault.MayLose).Select(fault => fault.During),
+            .. directory.Spec.NodeFaults.Joined().Where(fault => fault.Effect.KeepsAway).Select(fault => fault.During),
         ];
-        return faults.Where(during => during.From <= begun && during.Until <= end)
+        return faults.Where(during => during.From <= begun && during.Until < end)
             .Select(during => during.Until).Append(SimTime.Zero).Max();
     }
 }

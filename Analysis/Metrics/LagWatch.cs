@@ -25,6 +25,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>How long the network must stay live without a node for that to be stuck, or behind.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
+    private readonly NodeFault[] nodeFaults = spec.NodeFaults.Joined();
+    private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
     private readonly Queue<Gaps> samples = new();
 
     private CourseRecorder course = null!;
@@ -47,8 +49,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
         let random = spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
         where course.IsMember(node) && offline.Open(node) is { } down && down.From + Patience + random < finalizedAt
-            && !spec.NodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
-                && fault.During.From + Patience < end && fault.During.Until >= end)
+            && !nodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
+                && fault.During.From + Patience < end && fault.During.LastsUntil(end))
         select spec.Nodes[node].Name;
 
     public IEnumerable<LaggingNode> Behind(SimTime end)
@@ -63,6 +65,11 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
                 && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
             select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
     }
+
+    /// <summary>Whether a node's gap has grown of late, although it could have caught up. The gap may be small.
+    /// </summary>
+    public bool FallsBehind(int node, SimTime end) =>
+        Before(end, WorksSince(node, end)) is { } before && course.LagOf(node) > before.Lags[node];
 
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
@@ -93,9 +100,9 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     {
         IEnumerable<Window> faults =
         [
-            .. spec.NodeFaults.Where(fault => fault.Nodes.Contains(node)
+            .. nodeFaults.Where(fault => fault.Nodes.Contains(node)
                 && (fault.Effect.KeepsAway || fault.During.Until < end)).Select(fault => fault.During),
-            .. spec.LinkFaults.Where(fault => fault.During.Until < end
+            .. linkFaults.Where(fault => fault.During.Until < end
                 && (fault.LosesAll || fault.Receivers.Contains(node))).Select(fault => fault.During),
         ];
         return faults.Where(during => during.From + Patience <= SimTime.Min(during.Until, end))

@@ -22,9 +22,9 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static readonly MetricDefinition Drift = new("schedule-drift", "share",
         "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
         + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
-        + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
-        + "50% with three or more faults in turn. A single one that begins or ends within the run causes no late "
-        + "drift, unless the run loses time without it too. "
+        + "the worst 25 views. Restarts, and faults that end within an hour and before the run does, count only if "
+        + "they cover 90% of the run, or 50% with three or more faults in turn. A single one causes no late drift, "
+        + "unless the run loses time without it too. "
         + "A drift stands across changes of consensus parameters, until 100 later views show that it is over. "
         + "It is not measured if the profile disables cruise control and the run does not enable it. Without a drift, "
         + "it is not measured if the run is "
@@ -37,6 +37,9 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     private readonly ParameterChanges parameters = new(spec);
 
+    /// <summary>The steps that wait until it is known whether their faults are temporary.</summary>
+    private readonly Queue<Step> pending = new();
+
     /// <summary>Whether every maximum view duration of the run allows views as long as the target.</summary>
     private readonly bool allowsTarget = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
         .Select(one => one.CruiseControl.MaxViewDuration.Nanoseconds)
@@ -47,11 +50,10 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     private int reached;
 
     private ViewSlot previous;
-    private int push;
+    private Push push = new() { IsDisabled = true };
     private int settling;
     private double seconds;
     private double disturbedSeconds;
-    private SimTime end;
     private bool endsFarOff;
 
     /// <summary>Whether the controller last saw a large error, and did less against it than its limits allow.</summary>
@@ -65,7 +67,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     private DriftPeriods Counted => disturbances.Fill(disturbedSeconds, seconds) && !IsDelay ? all : undisturbed;
 
     /// <summary>Whether a single disturbance explains why all views together are late.</summary>
-    private bool IsDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle(end)
+    private bool IsDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle
         && ScheduleWatch.ShortestView(spec).TotalSeconds <= spec.Epochs[0].TargetViewTimeSeconds;
 
     /// <summary>Whether a metric is one of these two.</summary>
@@ -104,12 +106,12 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public void Take(in ViewSlot slot)
     {
         if (!slot.IsFinalized || slot.Publications == 0) return;
-        if (previous.View >= committee.FirstCounted)
-            Add(new SimTime(previous.PublishedAt), new SimTime(slot.PublishedAt), slot.View - previous.View);
-        push = PushOf(in slot);
-        // Nodes that have returned lead short views until their integrators unwind, whatever the others do.
-        if (push < 0 && allowsTarget && disturbances.HaveBegun(new SimTime(slot.PublishedAt)) && Windup.IsIn(in slot))
-            push = 0;
+        SimTime at = new(slot.PublishedAt);
+        if (previous.View >= committee.FirstCounted) pending.Enqueue(StepTo(in slot));
+        while (pending.TryPeek(out Step step) && disturbances.AreKnownUntil(step.Until, at)) Add(pending.Dequeue());
+        int direction = PushOf(in slot);
+        push = new Push(at, direction, IsDisabled: slot.Observations == 0,
+            IsLikeWindup: direction < 0 && allowsTarget && Windup.IsIn(in slot), disturbances.HasRestartBefore(at));
         previous = slot;
     }
 
@@ -117,11 +119,11 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// <param name="gap">Its error against true time.</param>
     public void End(SimTime at, ScheduleGap? gap)
     {
+        while (pending.TryDequeue(out Step step)) Add(step);
         Reach(at);
-        end = at;
         endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
         int side = Math.Sign(gap?.Share ?? 0);
-        endsUncorrected = side * previous.MeanError >= ScheduleWatch.LeastSeconds && push != side;
+        endsUncorrected = side * previous.MeanError >= ScheduleWatch.LeastSeconds && DirectionOf(push) != side;
     }
 
     public void Report(MetricSheet sheet)
@@ -143,14 +145,29 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
             ? Math.Sign(slot.MeanError)
         : 0;
 
-    /// <summary>Adds the time between two finalized blocks.</summary>
-    private void Add(SimTime from, SimTime until, ulong views)
+    /// <summary>The time from the previous finalized block to this one.</summary>
+    private Step StepTo(in ViewSlot slot)
     {
-        disturbances.ForgetUntil(from);
-        bool isDisturbed = disturbances.Overlap(from, until);
+        SimTime from = new(previous.PublishedAt), until = new(slot.PublishedAt);
+        disturbances.ForgetRestartsUntil(from);
+        ulong views = slot.View - previous.View;
+        double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
+            .Timing.TargetViewTimeSeconds;
+        return new Step(from, until, views, target, push, disturbances.HasRestartIn(from, until));
+    }
+
+    /// <summary>The direction of a push; 0 if it comes from nodes that have returned. These lead short views until
+    /// their integrators unwind, whatever the others do.</summary>
+    private int DirectionOf(Push one) =>
+        one.IsLikeWindup && (one.FollowsRestart || disturbances.HasFaultBefore(one.At)) ? 0 : one.Direction;
+
+    private void Add(Step step)
+    {
+        (SimTime from, SimTime until) = (step.From, step.Until);
+        bool isDisturbed = step.HasRestart || disturbances.HasFaultIn(from, until);
         double length = until.TotalSeconds - from.TotalSeconds;
         seconds += length;
-        disturbedSeconds += isDisturbed ? length : 0;
+        disturbedSeconds += step.HasRestart || disturbances.HasSeriesIn(from, until) ? length : 0;
         settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
         Reach(from);
         if (Array.Exists(disturbances.LastingChanges, at => from <= at && at < until))
@@ -159,11 +176,10 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
             undisturbed.ChangeFaults();
         }
 
-        double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
-            .Timing.TargetViewTimeSeconds;
         // A disabled controller observes nothing, and corrects in neither direction.
-        bool isDisabled = previous.Observations == 0;
-        PacedViews paced = new(views, target, length, isDisabled || push > 0, isDisabled || push < 0);
+        (bool isDisabled, int direction) = (step.Push.IsDisabled, DirectionOf(step.Push));
+        PacedViews paced =
+            new(step.Views, step.Target, length, isDisabled || direction > 0, isDisabled || direction < 0);
         all.Add(in paced, isCounted: true);
         undisturbed.Add(in paced, isCounted: settling == 0);
     }
@@ -178,4 +194,15 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
             reached++;
         }
     }
+
+    /// <summary>What the controllers did when a finalized block was published.</summary>
+    /// <param name="Direction">See <see cref="PushOf"/>.</param>
+    private readonly record struct Push(
+        SimTime At, int Direction, bool IsDisabled, bool IsLikeWindup, bool FollowsRestart);
+
+    /// <summary>The time between two finalized blocks.</summary>
+    /// <param name="Target">The target time of its views, in seconds.</param>
+    /// <param name="Push">That of the first block.</param>
+    private readonly record struct Step(
+        SimTime From, SimTime Until, ulong Views, double Target, Push Push, bool HasRestart);
 }

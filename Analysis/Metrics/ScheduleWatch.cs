@@ -28,13 +28,16 @@ internal sealed class ScheduleWatch
     /// <summary>The errors of the last period, and one before it.</summary>
     private readonly Queue<(SimTime At, double Error)> samples = new();
 
+    /// <summary>The readings that wait until it is known whether their faults are temporary.</summary>
+    private readonly Queue<Reading> pending = new();
+
     /// <summary>The time since the last change of parameters, and since the last that enough views followed to judge
     /// it. Without such a change, each is the whole run.</summary>
     private Stretch latest, judged;
 
     private (SimTime At, double Error) last;
     private int settling;
-    private SimTime due;
+    private SimTime due, readAt;
 
     public ScheduleWatch(RunSpec spec, ConsensusObserver consensus, TemporaryDisturbances disturbances)
     {
@@ -61,7 +64,7 @@ internal sealed class ScheduleWatch
     {
         NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
         // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
-        if (error > 0) return -MeanOffset(skews.Where(one => end <= one.During.Until)) >= LeastSeconds / 2;
+        if (error > 0) return -MeanOffset(skews.Where(one => one.During.LastsUntil(end))) >= LeastSeconds / 2;
         return skews.Select(one => one.During.From)
             .Any(at => MeanOffset(skews.Where(one => one.During.Contains(at))) >= LeastSeconds / 2);
 
@@ -75,32 +78,47 @@ internal sealed class ScheduleWatch
     /// <summary>Handles a block that the first node has finalized.</summary>
     public void Finalized(SimTime at)
     {
-        Advance(at);
-        if (consensus.ParameterTimes is [.., var changed] && changed > latest.From)
-            latest = new Stretch(changed, consensus.HighestView, last.Error);
-        if (consensus.HighestView >= latest.View + DriftPeriods.JudgedViews) judged = latest;
-        if (at < due) return;
-        due = at + LagWatch.Interval;
-        if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
-        samples.Enqueue(last);
+        pending.Enqueue(Read(at));
+        while (pending.TryPeek(out Reading next) && disturbances.AreKnownUntil(next.At, at)) Take(pending.Dequeue());
     }
 
     public void End(SimTime at)
     {
-        Advance(at);
+        while (pending.TryDequeue(out Reading next)) Take(next);
+        Advance(Read(at));
         if (spec.Upgrade is { Strategy.Spork: not null } || !Persists(at)) return;
         Gap = GapOver(latest, at) ?? GapOver(judged, at);
     }
 
-    private void Advance(SimTime at)
+    private Reading Read(SimTime at)
     {
-        double error = consensus.ScheduleError(at), seconds = (at - last.At).TotalSeconds;
-        bool isDisturbed = disturbances.Overlap(last.At, at);
-        settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
-        Step step = new(seconds, isDisturbed, IsExcused: settling > 0, error - last.Error - forcedShare * seconds);
-        latest.Add(step, error);
-        if (judged != latest) judged.Add(step, error);
-        last = (at, error);
+        SimTime changed = consensus.ParameterTimes is [.., var time] ? time : SimTime.Zero;
+        bool hasRestart = disturbances.HasRestartIn(readAt, at);
+        readAt = at;
+        return new Reading(at, consensus.ScheduleError(at), consensus.HighestView, changed, hasRestart);
+    }
+
+    private void Take(Reading block)
+    {
+        Advance(block);
+        if (block.ChangedAt > latest.From) latest = new Stretch(block.ChangedAt, block.View, last.Error);
+        if (block.View >= latest.View + DriftPeriods.JudgedViews) judged = latest;
+        if (block.At < due) return;
+        due = block.At + LagWatch.Interval;
+        if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
+        samples.Enqueue(last);
+    }
+
+    private void Advance(Reading now)
+    {
+        double seconds = (now.At - last.At).TotalSeconds, loss = now.Error - last.Error - forcedShare * seconds;
+        bool isTemporary = now.HasRestart || disturbances.HasFaultIn(last.At, now.At);
+        settling = isTemporary ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
+        bool isDisturbed = now.HasRestart || disturbances.HasSeriesIn(last.At, now.At);
+        Step step = new(seconds, isDisturbed, IsExcused: settling > 0, loss);
+        latest.Add(step, now.Error);
+        if (judged != latest) judged.Add(step, now.Error);
+        last = (now.At, now.Error);
     }
 
     private bool Persists(SimTime end) =>
@@ -110,7 +128,7 @@ internal sealed class ScheduleWatch
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)
     {
         double own = stretch.Own(last.Error), seconds = (end - stretch.From).TotalSeconds;
-        bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle(end);
+        bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle;
         if (own > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsOfClocks(spec, own, end))
         {
             own -= stretch.Delay;
@@ -120,6 +138,11 @@ internal sealed class ScheduleWatch
 
         return Math.Abs(own) >= LeastSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
     }
+
+    /// <summary>The state of the schedule when a block is finalized, or the run ends.</summary>
+    /// <param name="ChangedAt">When the parameters last changed; zero if they have not.</param>
+    /// <param name="HasRestart">Whether a node was restarting since the previous reading.</param>
+    private readonly record struct Reading(SimTime At, double Error, ulong View, SimTime ChangedAt, bool HasRestart);
 
     /// <summary>The time between two finalized blocks.</summary>
     /// <param name="IsExcused">Whether it is disturbed, or follows a disturbance closely.</param>

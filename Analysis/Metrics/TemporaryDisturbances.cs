@@ -6,45 +6,57 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>The faults and restarts that delay consensus only for a while, so that a real epoch makes the time up.
 /// </summary>
+/// <remarks>A fault that is active when the run ends is lasting, as the run shows no recovery from it. That end is not
+/// known in advance, so a query about faults must wait until <see cref="AreKnownUntil"/> allows it.</remarks>
 internal sealed class TemporaryDisturbances
 {
     /// <summary>Blocks that still belong to a disturbance after its end, while backed-off timeouts shrink.</summary>
     public const int SettlingBlocks = 20;
 
     /// <summary>A fault of this length is a state of the network, not a disturbance.</summary>
-    private static readonly SimDuration Lasting = SimDuration.FromSeconds(3_600);
-
-    /// <summary>Disturbances that cover this share of a run are the network's normal state.</summary>
-    private readonly double normalShare;
+    public static readonly SimDuration Lasting = SimDuration.FromSeconds(3_600);
 
     private readonly bool hasRandomOutages;
-    private readonly List<Window> active;
+    private readonly Window[] faults;
 
-    /// <summary>All disturbances so far, merged where they overlap. Restarts after the second are left out.
-    /// </summary>
-    private IReadOnlyList<Outage> episodes;
+    /// <summary>The restarts that a later query may overlap.</summary>
+    private readonly List<Window> latestRestarts = [];
+
+    /// <summary>All restarts, in the order of their ends; none with random outages, which never stop.</summary>
+    private readonly List<Window> restarts = [];
 
     /// <summary>When each node stopped, if it is expected back and has not entered a view since.</summary>
     private readonly SimTime?[] stoppedAt;
+
+    private Window[] temporary = [];
+
+    /// <summary>The temporary faults, and the last of their series if the run's end cuts it short.</summary>
+    private Window[] series = [];
+
+    private SimTime firstRestart = SimTime.Never;
+
+    /// <summary>Disturbances that cover this share of a run are the network's normal state.</summary>
+    private double normalShare;
 
     public TemporaryDisturbances(ObservedCommittee committee, RunSpec spec)
     {
         stoppedAt = new SimTime?[committee.Population];
         hasRandomOutages = spec.Outages is not null;
-        ILookup<bool, Window> isLasting = spec.NodeFaults
-            .Where(fault => fault.Nodes.Members.ToArray().Any(committee.Contains))
-            .Select(fault => fault.During).Concat(spec.LinkFaults.Select(fault => fault.During))
-            .ToLookup(during => during.Until - during.From >= Lasting);
-        LastingChanges = [.. isLasting[true].SelectMany(one => (SimTime[])[one.From, one.Until])];
-        active = [.. isLasting[false]];
-        episodes = Outage.Union(active.Select(one => new Outage(one.From, one.Until)));
-        int inTurn = active.DistinctBy(one => one.From)
-            .Count(one => !active.Exists(other => other.From < one.From && one.From < other.Until));
-        normalShare = inTurn >= 3 ? 0.5 : 0.9;
+        faults =
+        [
+            .. spec.NodeFaults.Joined().Where(fault => fault.Nodes.Members.ToArray().Any(committee.Contains))
+                .Select(fault => fault.During),
+            .. spec.LinkFaults.Joined().Select(fault => fault.During),
+        ];
+        SortFaults(SimTime.Never);
     }
 
     /// <summary>When lasting faults begin or end. Earlier views say nothing about the network afterwards.</summary>
-    public SimTime[] LastingChanges { get; }
+    public SimTime[] LastingChanges { get; private set; } = [];
+
+    /// <summary>Whether the ended run has one disturbance, which is over. However much of the run that covers, a longer
+    /// run would show it to be temporary.</summary>
+    public bool IsSingle { get; private set; }
 
     public void Heard(int node, Notice notice, SimTime at)
     {
@@ -55,41 +67,106 @@ internal sealed class TemporaryDisturbances
     public void Entered(int node, SimTime at)
     {
         if (stoppedAt[node] is not { } since) return;
-        active.Add(new Window(since, at));
-        if (episodes.Count(one => one.From <= at) < 2) episodes = Outage.Union([.. episodes, new Outage(since, at)]);
+        latestRestarts.Add(new Window(since, at));
+        if (!hasRandomOutages) restarts.Add(new Window(since, at));
+        firstRestart = SimTime.Min(firstRestart, since);
         stoppedAt[node] = null;
     }
 
-    /// <summary>Forgets the disturbances that are over by a time, which no later query may precede.</summary>
-    public void ForgetUntil(SimTime time) => active.RemoveAll(one => one.Until <= time);
-
-    public bool Overlap(SimTime from, SimTime until)
+    public void End(SimTime at)
     {
-        foreach (Window one in active)
+        SortFaults(at);
+        IsSingle = !hasRandomOutages && Array.TrueForAll(stoppedAt, since => since is null)
+            && Episodes() is [var only] && only.Until < at;
+    }
+
+    /// <summary>Whether each fault that began before a time has by now ended, or lasted too long to be temporary.
+    /// </summary>
+    public bool AreKnownUntil(SimTime time, SimTime now)
+    {
+        foreach (Window one in faults)
         {
-            if (one.From < until && from < one.Until) return true;
+            if (one.From < time && one.LastsUntil(now) && now - one.From < Lasting) return false;
         }
 
+        return true;
+    }
+
+    /// <summary>Forgets the restarts that are over by a time, which no later query may precede.</summary>
+    public void ForgetRestartsUntil(SimTime time) => latestRestarts.RemoveAll(one => one.Until <= time);
+
+    public bool HasRestartIn(SimTime from, SimTime until)
+    {
         foreach (SimTime? since in stoppedAt)
         {
             if (since < until) return true;
         }
 
+        foreach (Window one in latestRestarts)
+        {
+            if (Overlaps(one, from, until)) return true;
+        }
+
         return false;
     }
 
-    /// <summary>Whether any has begun by a time, in a network that does not have them all the time.</summary>
-    public bool HaveBegun(SimTime at) => !hasRandomOutages && episodes is [var first, ..] && first.From < at;
+    /// <summary>Whether a temporary fault excuses some of a period.</summary>
+    public bool HasFaultIn(SimTime from, SimTime until) => AnyOverlaps(temporary, from, until);
 
-    /// <summary>Whether so many seconds of some time are disturbed that this is the network's normal state.</summary>
+    /// <summary>Whether a fault makes a period count for <see cref="Fill"/>.</summary>
+    public bool HasSeriesIn(SimTime from, SimTime until) => AnyOverlaps(series, from, until);
+
+    /// <summary>Whether a node is back from a stop before a time, in a network without random outages.</summary>
+    public bool HasRestartBefore(SimTime at) => !hasRandomOutages && firstRestart < at;
+
+    /// <summary>Whether a temporary fault began before a time, in a network without random outages.</summary>
+    public bool HasFaultBefore(SimTime at) => !hasRandomOutages && HasFaultIn(SimTime.Zero, at);
+
+    /// <summary>Whether so many seconds of the ended run are disturbed that this is the network's normal state.
+    /// </summary>
     public bool Fill(double disturbedSeconds, double seconds) => disturbedSeconds >= normalShare * seconds;
 
-    /// <summary>Whether the run has one disturbance, which begins or ends within it. However much of the run that
-    /// covers, a longer run would show it to be temporary.</summary>
-    public bool IsSingle(SimTime end)
+    private static bool Overlaps(Window one, SimTime from, SimTime until) => one.From < until && from < one.Until;
+
+    private static bool AnyOverlaps(Window[] all, SimTime from, SimTime until)
     {
-        if (hasRandomOutages || Array.Exists(stoppedAt, since => since is not null)) return false;
-        return episodes.Where(one => one.From < end).ToArray() is [var only]
-            && (only.From > SimTime.Zero || only.Until < end);
+        foreach (Window one in all)
+        {
+            if (Overlaps(one, from, until)) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Tells temporary faults from lasting ones, in a run that ends at a time.</summary>
+    private void SortFaults(SimTime end)
+    {
+        ILookup<bool, Window> isLasting = faults.Where(one => one.From < end)
+            .ToLookup(one => one.LastsUntil(end) || one.Until - one.From >= Lasting);
+        LastingChanges = [.. isLasting[true].SelectMany(one => (SimTime[])[one.From, one.Until])];
+        temporary = [.. isLasting[false]];
+        // Otherwise a run that ends within one of many faults would excuse all the others.
+        series = [.. temporary, .. isLasting[true].Where(one => ContinuesSeries(one, end))];
+        int inTurn = series.DistinctBy(one => one.From)
+            .Count(one => !Array.Exists(series, other => other.From < one.From && one.From < other.Until));
+        normalShare = inTurn >= 3 ? 0.5 : 0.9;
+    }
+
+    /// <summary>Whether a fault follows a temporary one, and began in the run's last hour and second half.</summary>
+    private bool ContinuesSeries(Window fault, SimTime end) =>
+        end - fault.From < SimDuration.Min(Lasting, fault.From - SimTime.Zero)
+        && Array.Exists(temporary, earlier => earlier.From < fault.From);
+
+    /// <summary>The disturbances, merged where they overlap. Restarts after the second episode are left out.</summary>
+    private IReadOnlyList<Outage> Episodes()
+    {
+        IReadOnlyList<Outage> episodes = Outage.Union(series.Select(one => new Outage(one.From, one.Until)));
+        foreach (Window restart in restarts)
+        {
+            if (episodes.Count(one => one.From <= restart.Until) >= 2) break;
+            episodes = Outage.Union([.. episodes, new Outage(restart.From, restart.Until)]);
+        }
+
+        return episodes;
     }
 }

@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>Generated disturbances, in runs that end during them, just after them and much later.</summary>
+/// <summary>Generated disturbances, in runs that end just after them and much later.</summary>
 /// <remarks>FLOWSIM_DELAYS selects others, as in <c>0..299</c>.</remarks>
 [Long]
 public sealed class TemporaryDelayTests
@@ -29,11 +29,7 @@ public sealed class TemporaryDelayTests
     {
         Random draw = new(seed);
         int from = draw.Next(1, 10) * (draw.Next(2) == 0 ? 1 : 15), until = from + draw.Next(1, 6) * draw.Next(5, 50);
-        int[] ends =
-        [
-            draw.Next(from + 1, until), until, until + draw.Next(1, 10), until + draw.Next(10, 70),
-            until + draw.Next(70, 200),
-        ];
+        int[] ends = [until + draw.Next(1, 10), until + draw.Next(10, 70), until + draw.Next(70, 200)];
         foreach (int end in ends)
         {
             string text = Text(seed, from, until, end, "");
