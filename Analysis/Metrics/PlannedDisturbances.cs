@@ -50,12 +50,21 @@ internal static class PlannedDisturbances
     {
         if (spec.AgreedParameters.Count > 0) return true;
         if (LiveChanges(spec).Any(one => one.IsOfConsensus && one.Until > SimTime.Zero)) return true;
+        return MayRestartConsensusBesideRollouts(spec)
+            || spec.Upgrade?.Rollouts.Any(one => HasParticipant(spec, one.Nodes)) is true;
+    }
+
+    /// <summary>Whether a planned step other than a rollout may restart consensus nodes.</summary>
+    public static bool MayRestartConsensusBesideRollouts(RunSpec spec)
+    {
         if (spec.Upgrade is not { } upgrade) return false;
         if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
-        return upgrade.Rollouts.Select(one => one.Nodes).Concat(upgrade.Acts.Select(one => one.Nodes))
-            .Append(upgrade.Operators.Restarts is { MeanUptime: null } once ? once.Nodes : null).OfType<NodeSet>()
-            .Any(nodes => nodes.Members.ToArray().Any(node => spec.Nodes[node].IsParticipant));
+        return upgrade.Acts.Any(one => HasParticipant(spec, one.Nodes))
+            || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } once } && HasParticipant(spec, once));
     }
+
+    private static bool HasParticipant(RunSpec spec, NodeSet nodes) =>
+        nodes.Members.ToArray().Any(node => spec.Nodes[node].IsParticipant);
 
     private static IEnumerable<Disturbance> Faults(RunSpec spec) => spec.NodeFaults.Select(fault => fault.During)
         .Concat(spec.LinkFaults.Select(fault => fault.During)).Distinct()

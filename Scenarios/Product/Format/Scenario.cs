@@ -341,9 +341,12 @@ public sealed record Scenario
     /// The metrics that the scenario refers to: primary metrics, those of limits and expectations, and the map's
     /// outcome.
     /// </summary>
-    internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides
-        .Concat(Expectations.Select(one => one.Metric)).Select(MetricCatalogue.Named)
-        .Concat(Limits.Select(limit => limit.Limit.Metric)).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
+    internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
+        .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
+
+    /// <summary>The metrics of <c>expect</c> and <c>limits</c>.</summary>
+    internal IEnumerable<MetricDefinition> BoundedMetrics => Expectations
+        .Select(one => MetricCatalogue.Named(one.Metric)).Concat(Limits.Select(limit => limit.Limit.Metric));
 
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 

@@ -26,16 +26,19 @@ internal static class HeightDelay
         return delay;
     }
 
+    /// <summary>The periods of the faults at or between consensus nodes.</summary>
+    public static IEnumerable<Window> FaultsOfConsensus(RunSpec spec) =>
+        spec.LinkFaults.Where(one => HasConsensus(spec, one.Senders) && HasConsensus(spec, one.Receivers))
+            .Select(one => one.During)
+            .Concat(spec.NodeFaults.Where(one => HasConsensus(spec, one.Nodes)).Select(one => one.During));
+
+    public static bool HasConsensus(RunSpec spec, NodeSet nodes) =>
+        nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
+
     private static IEnumerable<Window> OfConsensus(RunSpec spec)
     {
-        bool isLasting = spec.Liars.Any(one => HasConsensus(one.Nodes))
-            || (spec.Outages is { } outages && HasConsensus(outages.Nodes));
-        if (isLasting) return [new Window(SimTime.Zero, SimTime.Never)];
-        return spec.LinkFaults.Where(one => HasConsensus(one.Senders) && HasConsensus(one.Receivers))
-            .Select(one => one.During)
-            .Concat(spec.NodeFaults.Where(one => HasConsensus(one.Nodes)).Select(one => one.During));
-
-        bool HasConsensus(NodeSet nodes) =>
-            nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
+        bool isLasting = spec.Liars.Any(one => HasConsensus(spec, one.Nodes))
+            || (spec.Outages is { } outages && HasConsensus(spec, outages.Nodes));
+        return isLasting ? [new Window(SimTime.Zero, SimTime.Never)] : FaultsOfConsensus(spec);
     }
 }

@@ -53,7 +53,10 @@ internal static class PlannedWindow
 
     /// <summary>When a run's rollouts end, with their waits for a height, each other, and nodes that load their state.
     /// </summary>
-    public static SimTime EndOfRollouts(PlannedRun run)
+    public static SimTime EndOfRollouts(PlannedRun run) => EndOfRollouts(run, _ => true);
+
+    /// <summary>The same for some of the rollouts.</summary>
+    public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> counts)
     {
         SimTime last = SimTime.Zero, previous = SimTime.Zero;
         foreach (Rollout rollout in run.Spec.Upgrade?.Rollouts ?? [])
@@ -61,7 +64,7 @@ internal static class PlannedWindow
             SimTime from = SimTime.Max(rollout.From, LateTimeOf(rollout.NotBefore?.Value ?? 0, run));
             if (rollout.AwaitsPrevious) from = SimTime.Max(from, previous);
             SimTime end = from + LengthOf(rollout, run.Spec) + LoadTime(run.Spec).Times(LoadsInTurn(rollout, run.Spec));
-            last = SimTime.Max(last, end);
+            if (counts(rollout)) last = SimTime.Max(last, end);
             previous = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
         }
 

@@ -37,10 +37,10 @@ internal static class ScriptLength
         DivergenceWindow window = PlannedWindow.Of(runs);
         SimTime end = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()))
             + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Of(run, text.At));
-        end = SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end);
-        end = SimTime.FromSeconds((long)Math.Ceiling(end.TotalSeconds));
-        SimDuration length = end - SimTime.Zero;
-        if (runs.Any(NeedsToSettle)) length += TimeToSettle;
+        SimTime judged = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, text.At);
+        end = RoundedUp(SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end));
+        SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
+        SimDuration length = SimTime.Max(settled, RoundedUp(judged)) - SimTime.Zero;
         return text with { Length = new(null, null, length), ScriptWindow = window with { Until = end } };
     }
 
@@ -66,6 +66,18 @@ internal static class ScriptLength
         if (end >= needed) return null;
         return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
             + $"upgrade; remove 'duration', or write {NeededDuration.Key(needed.TotalSeconds)}";
+    }
+
+    private static SimTime RoundedUp(SimTime time) => SimTime.FromSeconds((long)Math.Ceiling(time.TotalSeconds));
+
+    /// <summary>When the bounds on the schedule can be judged in all runs; zero if none needs time for that.</summary>
+    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, Place scenario)
+    {
+        // The stored runs of 0.10.0 have no such time, and are read with the length that they had.
+        if (StoredReading.Planner is PlannerVersion.Of0100) return SimTime.Zero;
+        return runs.Where(ScheduleVerdictTime.IsNeeded)
+            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Of(run, scenario))
+            .DefaultIfEmpty(SimTime.Zero).Max();
     }
 
     /// <summary>Whether the answer may rest on the recovery from the last step, or on the time after it.</summary>

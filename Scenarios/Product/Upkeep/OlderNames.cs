@@ -66,7 +66,7 @@ internal sealed class OlderNames
     public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
     {
         ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Of(run).Length > 0);
-        if (StoredReading.Planner is PlannerVersion.Current || !hasRule[true].Any()) return [];
+        if (StoredReading.Planner > PlannerVersion.Of040 || !hasRule[true].Any()) return [];
         ILookup<RunKey, UInt128> latest = new NameFiles(results).Of(build.Hash).ToLookup(one => one.Key, one => one.Id);
         ILookup<RunKey, RunRecord> any = build.Records.SelectMany(Of, (record, key) => (record, key))
             .ToLookup(one => one.key, one => one.record);

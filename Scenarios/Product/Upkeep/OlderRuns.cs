@@ -26,7 +26,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         foreach (StoredVersion version in StoredVersion.All(stored, sources, names))
         {
             reports.Write(version);
-            if (StoredReading.Planner < PlannerVersion.Current && !stored.IsRelease020
+            if (StoredReading.Planner <= PlannerVersion.Of040 && !stored.IsRelease020
                 && version.Scenario?.Migrated(names) is { } plan) new PlanFiles(results, build).Write(plan);
         }
 

@@ -1,0 +1,118 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Estimates when a script that sets consensus parameters has run long enough to judge its schedule.</summary>
+/// <remarks>A verdict needs <see cref="DriftPeriods.JudgedViews"/> views after the last change, apart from those that
+/// are disturbed or make up lost time.</remarks>
+internal sealed class ScheduleVerdictTime(PlannedRun run)
+{
+    /// <summary>The judged views, and as many again for timeouts to shrink and integrators to unwind.</summary>
+    private const int QuietViews = 2 * DriftPeriods.JudgedViews;
+
+    /// <summary>A small drift, or one that comes in bursts, takes this many more views to show.</summary>
+    private const int ViewsToShowDrift = 4 * DriftPeriods.JudgedViews;
+
+    /// <summary>The length of an undelayed view, as a share of the target. ASSUMPTION.</summary>
+    private const double UndelayedShare = 0.6;
+
+    /// <summary>The share of the target by which views exceed their minimum duration. ASSUMPTION.</summary>
+    private const double OverrunShare = 0.07;
+
+    /// <summary>The minimum timeouts that an offline leader costs, with their back-off. ASSUMPTION.</summary>
+    private const double TimeoutsPerOfflineLeader = 1.5;
+
+    private const double LongestCatchUpSeconds = 600;
+
+    private const ulong MedianDraw = 1UL << 63;
+
+    private readonly RunSpec spec = run.Spec;
+
+    private double TargetSeconds => spec.Epochs[0].TargetViewTimeSeconds;
+
+    private IEnumerable<Parameters> Settings =>
+        spec.ImageParameters.Append(spec.Parameters).SelectMany(spec.WithLiveExtremes);
+
+    private double TimeoutSeconds => Settings.Max(one => one.Pacemaker.MinTimeout.TotalSeconds);
+
+    private IEnumerable<SimTime> LiveChanges =>
+        spec.LiveChanges.Where(change => change.ChangesCruiseControl).Select(change => change.Until);
+
+    /// <summary>Whether a run has a bound on its schedule, and an image or a live change sets its parameters.</summary>
+    public static bool IsNeeded(PlannedRun run) => run.HasSchedule
+        && (run.Spec.ImageParameters.Count > 0 || run.Spec.LiveChanges.Any(change => change.ChangesCruiseControl))
+        && run.Scenario.BoundedMetrics.Any(one => one == HealthObserver.Symptoms || ScheduleDrift.Has(one.Name));
+
+    /// <param name="stepsEnd">When the script's last step is over.</param>
+    public SimTime Estimate(SimTime stepsEnd)
+    {
+        SimTime? restarted = EndOfRestarts(stepsEnd);
+        SimTime changed = LiveChanges.Append(restarted ?? SimTime.Zero).Max(), caughtUp = SimTime.Zero;
+        double fastest = FastestViewSeconds();
+        bool mayDrift = fastest >= TargetSeconds
+            || Settings.Any(one => one.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
+        SimDuration quiet = Seconds((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
+        foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(one => one.During.From))
+        {
+            // The verdict is in by then, and a later fault does not withdraw it.
+            if (during.From >= SimTime.Max(changed, caughtUp) + quiet) break;
+            double catchUp = mayDrift ? 0 : lostSeconds * fastest / (TargetSeconds - fastest);
+            caughtUp = SimTime.Max(caughtUp, during.Until) + Seconds(Math.Min(catchUp, LongestCatchUpSeconds));
+        }
+
+        return SimTime.Max(changed, caughtUp) + quiet;
+    }
+
+    private static SimDuration Seconds(double seconds) => SimDuration.FromSeconds((long)Math.Ceiling(seconds));
+
+    /// <summary>When the last consensus node is back, or new rules activate; null if neither happens.</summary>
+    private SimTime? EndOfRestarts(SimTime stepsEnd)
+    {
+        if (spec.Upgrade is not { } upgrade) return null;
+        bool hasOtherSteps = PlannedDisturbances.MayRestartConsensusBesideRollouts(spec)
+            || spec.RulesByImage.Any(rules => rules.Activation is not null);
+        if (hasOtherSteps) return stepsEnd;
+        return upgrade.Rollouts.Any(IsOfConsensus) ? PlannedWindow.EndOfRollouts(run, IsOfConsensus) : null;
+
+        bool IsOfConsensus(Rollout rollout) => HeightDelay.HasConsensus(spec, rollout.Nodes);
+    }
+
+    /// <summary>What puts the epoch behind, and by how many seconds at most.</summary>
+    private IEnumerable<(Window During, double LostSeconds)> Delays(SimTime? restarted)
+    {
+        foreach (Window fault in HeightDelay.FaultsOfConsensus(spec).Distinct())
+        {
+            // Views count again as soon as a lasting fault has begun.
+            Window during = fault.Until == SimTime.Never ? fault with { Until = fault.From } : fault;
+            yield return (during, (during.Until - during.From).TotalSeconds);
+        }
+
+        if (restarted is not { } back) yield break;
+        // In turn or at once, all leaders together are offline for one downtime, and each of their views times out.
+        SimDuration downtime = new(spec.Upgrade!.Operators.DowntimeOf(Role.Consensus).Value(MedianDraw));
+        yield return (new Window(back, back), downtime.TotalSeconds * Math.Max(1, TimeoutSeconds / TargetSeconds));
+    }
+
+    /// <summary>The mean view time while cruise control makes up time, under the slowest of the settings.</summary>
+    private double FastestViewSeconds()
+    {
+        double least = Settings.Max(one => one.CruiseControl.MinViewDuration.TotalSeconds);
+        double online = Math.Max(UndelayedShare * TargetSeconds, least + OverrunShare * TargetSeconds);
+        double offline = OfflineShare();
+        return (1 - offline) * online + offline * TimeoutsPerOfflineLeader * TimeoutSeconds;
+    }
+
+    /// <summary>The share of the consensus weight that faults without an end keep offline.</summary>
+    private double OfflineShare()
+    {
+        NodeFault[] lasting =
+            [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway && fault.During.Until == SimTime.Never)];
+        var voters = spec.Nodes.Index().Where(node => node.Item.IsParticipant).ToArray();
+        return voters.Where(node => lasting.Any(fault => fault.Nodes.Contains(node.Index)))
+            .Sum(node => (double)node.Item.Weight) / voters.Sum(node => (double)node.Item.Weight);
+    }
+}
