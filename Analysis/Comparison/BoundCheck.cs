@@ -89,6 +89,10 @@ internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, 
 
     /// <summary>Whether it has not missed the bound so far, but its rollout is unfinished.</summary>
     public bool AwaitsRollout => Verdict is BoundVerdict.Unknown && Found.Cause is UnknownCause.UnfinishedRollout;
+
+    /// <summary>Whether a rollout of the run or its reference waits for a node that only falls further behind.
+    /// </summary>
+    public bool AwaitsLaggingNode { get; init; }
 }
 
 /// <summary>The verdict on a bound in one set, under one condition.</summary>

@@ -32,7 +32,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         }
 
         RunCheck check = new(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
-        return !TakesUnfinished && CutRollouts.MayBreak(bound, run, reference) ? Unconfirmed(check) : check;
+        if (TakesUnfinished || !CutRollouts.MayBreak(bound, run, reference)) return check;
+        return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
     /// <summary>Judges a set.</summary>
@@ -61,13 +62,14 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     /// <summary>A run that ended before its rollout keeps its value and a miss, but confirms nothing.</summary>
-    private static RunCheck Unconfirmed(RunCheck check)
+    private static RunCheck Unconfirmed(RunCheck check, bool awaitsLaggingNode)
     {
         if (check.Found.Cause < UnknownCause.UnfinishedRollout) return check;
         return check with
         {
             Found = check.Found with { Cause = UnknownCause.UnfinishedRollout },
             Verdict = check.Verdict is BoundVerdict.Missed ? BoundVerdict.Missed : BoundVerdict.Unknown,
+            AwaitsLaggingNode = awaitsLaggingNode,
         };
     }
 

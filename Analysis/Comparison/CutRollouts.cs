@@ -16,6 +16,11 @@ internal static class CutRollouts
     /// <summary>Whether the end of any run, and not a halt, left a set's rollout unfinished.</summary>
     public static bool AreIn(SetOfRuns set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(IsCut);
 
+    /// <summary>Whether a stuck node ended a set's rollout in any run. Such a set was spared the other restarts.
+    /// </summary>
+    public static bool AreStuckIn(SetOfRuns set, Criteria criteria) =>
+        criteria.IsScripted && set.Runs.Any(run => run.HeldRollouts.Any(rollout => rollout.IsOver));
+
     /// <summary>Whether a run ended before a step of a rollout, or before a node was back from one.</summary>
     /// <remarks>A node that is offline for another reason is only due back. No longer run brings back one whose image
     /// refuses to start.</remarks>

@@ -12,11 +12,14 @@ public sealed partial record JudgedStudy
         int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
             .Select(against => against.Select(Standstill.Longer).ToArray())];
         bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
+        bool[] isStuck = [.. sets.Select(set => CutRollouts.AreStuckIn(set, criteria))];
         return Array.ConvertAll(judged, metric => metric with
         {
             Against = [.. metric.Against.Select((others, first) =>
                 others.Select((pair, k) => Reserve(pair, metric, first, first + 1 + k)).ToArray())],
         });
+
+        bool LacksRestarts(int set, int other) => isCut[set] || (isStuck[set] && !isStuck[other]);
 
         Judged Reserve(Judged pair, JudgedMetric metric, int first, int later)
         {
@@ -33,7 +36,8 @@ public sealed partial record JudgedStudy
             {
                 MetricDefinition withStalls = PeriodChoice.WithStalls(metric.Metric, reference, set);
                 claim = Standstill.Reserved(claim, withStalls, longer[first][later - first - 1]);
-                return CutRollouts.Reserved(claim, metric.Metric, isCut[later], isCut[first]);
+                return CutRollouts.Reserved(
+                    claim, metric.Metric, LacksRestarts(later, first), LacksRestarts(first, later));
             }
         }
     }

@@ -68,6 +68,9 @@ internal sealed record Health
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
     public IReadOnlyList<LaggingNode> Behind { get; init; } = [];
 
+    /// <summary>The rollouts that no longer run would finish. Records of releases before 0.11.0 have none.</summary>
+    public IReadOnlyList<HeldRollout> HeldRollouts { get; init; } = [];
+
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
     public double? Drift { get; init; }
 
@@ -168,6 +171,12 @@ internal sealed record KeylessNodes(int Nodes, int Participants)
 /// <summary>A node and the blocks by which it ends behind.</summary>
 /// <param name="IsWithRole">Whether it executes blocks, and no other node has executed much further.</param>
 internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWithRole);
+
+/// <summary>A rollout that waits for a node which does not return.</summary>
+/// <param name="Restarted">How many nodes it has restarted.</param>
+/// <param name="Planned">How many it was to restart.</param>
+/// <param name="IsOver">Whether the node is stuck for good. Otherwise it works, but falls further behind.</param>
+internal sealed record HeldRollout(string Image, int Restarted, int Planned, bool IsOver);
 
 /// <summary>The real seconds per simulated second in a compressed run.</summary>
 /// <param name="Factor">The factor of the operators' schedule.</param>

@@ -115,6 +115,7 @@ internal sealed class HealthObserver : IMeter
         Health counted = RecordedHealth.Counts(run);
         string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
+        PeriodObserver periods = meters.OfType<PeriodObserver>().Single();
         // Without clients, the only transactions are the few of governance.
         TransactionTimes? clients = Requirement.Transactions.IsMet(spec) ? pipeline?.Transactions : null;
         return run with
@@ -132,11 +133,12 @@ internal sealed class HealthObserver : IMeter
                 Overloads = Overloads.Among(Backlogs?.End() ?? [], run, kept, end),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
                 Drops = losses?.Fates().Drops(),
-                Fates = clients is null ? null : Fates(losses!, clients, meters.OfType<PeriodObserver>().Single()),
+                Fates = clients is null ? null : Fates(losses!, clients, periods),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,
                 Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name)],
+                HeldRollouts = [.. periods.Holds.Find(node => lags.FallsBehind(node, end))],
                 ScheduleError = schedule.Gap?.Share,
                 ScheduleErrorSeconds = schedule.Gap?.Seconds,
                 HasWrongClocks = schedule.Gap is { } gap && ScheduleWatch.IsOfClocks(spec, gap.Seconds, end),

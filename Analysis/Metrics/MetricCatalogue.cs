@@ -130,6 +130,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         SimTime end = endedAt ?? throw new InvalidOperationException("The run has not ended.");
         var sheet = new MetricSheet();
         meters.OfType<CriticalChunks>().SingleOrDefault()?.Cancel = Cancel;
+        meters.OfType<PeriodObserver>().Single().Conclude(end, result);
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
         GossipWatch gossip = meters.OfType<GossipWatch>().Single();
         ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();

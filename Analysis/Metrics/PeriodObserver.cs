@@ -41,6 +41,9 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>The endless waits of each period, once <see cref="Periods"/> has divided the run.</summary>
     public IEnumerable<EndlessLatency> Endless { get; private set; } = [];
 
+    /// <summary>What holds up the rollouts, once <see cref="Conclude"/> has been called.</summary>
+    public RolloutHolds Holds { get; private set; } = null!;
+
     /// <summary>Connects the meters that time blocks, transactions and activations.</summary>
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
@@ -76,11 +79,14 @@ internal sealed class PeriodObserver : IMeter
         }
     }
 
-    public void End(SimTime at)
+    public void End(SimTime at) => arrivals.LogPending(at);
+
+    /// <summary>Completes the list of disturbances, which the other meters need for their reports.</summary>
+    public void Conclude(SimTime at, RunResult? result)
     {
-        arrivals.LogPending(at);
+        Holds = new RolloutHolds(spec, result?.Rollouts ?? [], rules, node => upgrade!.IsStopped(node));
         IEnumerable<Disturbance> passing = planned.Where(one => one.From > SimTime.Zero || one.Until < at);
-        recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.All ?? [])
+        recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
             .Where(one => one.From < at).Distinct().OrderBy(one => one.From)];
     }
 

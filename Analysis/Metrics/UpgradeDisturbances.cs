@@ -20,7 +20,24 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
     /// <summary>The outdated nodes that were still to get a release when the run ended.</summary>
     private readonly HashSet<int> awaited = [];
 
-    public IEnumerable<Disturbance> All => [.. rollouts.Values, .. restarts, .. StillStopped()];
+    /// <summary>The steps of rollouts that were still to come then.</summary>
+    private readonly List<(int Rollout, int Node)> openSteps = [];
+
+    /// <summary>Whether a node has not run since its planned stop.</summary>
+    public bool IsStopped(int node) => stops[node] is not null;
+
+    /// <summary>The disturbances of the ended run. A rollout with steps to come has no end, unless it is held for good.
+    /// </summary>
+    public IEnumerable<Disturbance> Conclude(RolloutHolds holds)
+    {
+        foreach ((int rollout, int node) in openSteps.Where(step => !holds.HasEnded(step.Rollout)))
+        {
+            Rollout plan = upgrade.Rollouts[rollout];
+            Extend(plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
+        }
+
+        return [.. rollouts.Values, .. restarts, .. StillStopped(holds)];
+    }
 
     public void Heard(int node, Notice notice, SimTime at)
     {
@@ -72,9 +89,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
     private void LeftOpen(int node, OperatorAction action)
     {
         if (action.Kind is ActionKind.Release) awaited.Add(node);
-        if (action.Kind is not ActionKind.RolloutStep) return;
-        Rollout plan = upgrade.Rollouts[action.Entry];
-        Extend(plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
+        if (action.Kind is ActionKind.RolloutStep) openSteps.Add((action.Entry, node));
     }
 
     private void Extend(int image, int node, SimTime from, SimTime until)
@@ -86,15 +101,17 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         }
     }
 
-    /// <summary>The loss of an outdated node that nobody upgrades is an instant change.</summary>
-    private IEnumerable<Disturbance> StillStopped()
+    /// <summary>The loss of a node is an instant change, if it is outdated and nobody upgrades it, or if its new image
+    /// refuses to start.</summary>
+    private IEnumerable<Disturbance> StillStopped(RolloutHolds holds)
     {
         for (int node = 0; node < stops.Length; node++)
         {
             if (stops[node] is not var (at, cause)) continue;
             yield return cause is StopCause.Outdated && !awaited.Contains(node)
                 ? new Disturbance(DisturbanceKind.Activation, at, at, IsOfConsensus(node))
-                : new Disturbance(DisturbanceKind.Restart, at, SimTime.Never, IsOfConsensus(node));
+                : new Disturbance(
+                    DisturbanceKind.Restart, at, holds.NeverReturns(node) ? at : SimTime.Never, IsOfConsensus(node));
         }
     }
 }

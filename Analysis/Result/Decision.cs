@@ -123,6 +123,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>The sets whose rollout the end of a run cut short. They beat no other.</summary>
     internal IReadOnlyList<string> Unfinished { get; init; } = [];
 
+    /// <summary>The sets whose rollout a stuck node ended, unless all are such. They beat only each other.</summary>
+    internal IReadOnlyList<string> Stuck { get; init; } = [];
+
     /// <summary>The latencies that unbeaten sets lower by being slower, the largest difference first.</summary>
     internal IReadOnlyList<Contrast> FalseGains { get; init; } = [];
 

@@ -22,6 +22,9 @@ internal sealed class DecisionRule
     /// <inheritdoc cref="Decision.Unfinished"/>
     private readonly string[] unfinished;
 
+    /// <inheritdoc cref="Decision.Stuck"/>
+    private readonly string[] stuck;
+
     /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
     private readonly string[] sets;
 
@@ -43,20 +46,24 @@ internal sealed class DecisionRule
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => other != set && !IsUntested(other))]))];
-        unfinished = [.. competing.Intersect(worlds.SelectMany(there => there.Judged.Groups
-            .Where(set => CutRollouts.AreIn(set, there.Judged.Criteria)).Select(set => set.Name)))];
+        unfinished = SetsWhere(CutRollouts.AreIn);
+        stuck = SetsWhere(CutRollouts.AreStuckIn) is var some && some.Length < competing.Length ? some : [];
         foreach (string set in sets.Except(disqualified).Except(unfinished))
         {
-            foreach (string other in sets)
+            foreach (string other in stuck.Contains(set) ? stuck : sets)
             {
                 Contrast[] aims = Aims(set, other);
                 // A withheld verdict may hide a trade-off.
-                if (unfinished.Contains(other) && aims.Any(aim => aim.Verdict is Claim.Incomplete)) continue;
+                bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
+                if (lacksRestarts && aims.Any(aim => aim.Verdict is Claim.Incomplete)) continue;
                 if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect)
                     && !FailsMore(set, other) && !SettlesLater(set, other))
                     beats.Add((set, other));
             }
         }
+
+        string[] SetsWhere(Func<SetOfRuns, Criteria, bool> holds) => [.. competing.Intersect(worlds.SelectMany(there =>
+            there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)).Select(set => set.Name)))];
     }
 
     /// <summary>The set with which the decision compares its leader, if it can. It changes no rank.</summary>
@@ -106,6 +113,7 @@ internal sealed class DecisionRule
             Costs = [.. aims.Where(aim => aim.IsCost)],
             Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
             Unfinished = unfinished,
+            Stuck = stuck,
             Unmeasured = [.. Unmeasured()],
             FailsMore =
             [
@@ -153,7 +161,7 @@ internal sealed class DecisionRule
                 : DecisionOutcome.NoneEligible;
         }
 
-        if (Unmeasured().Any() || front.Intersect(unfinished).Any()) return DecisionOutcome.Inconclusive;
+        if (Unmeasured().Any() || front.Intersect([.. unfinished, .. stuck]).Any()) return DecisionOutcome.Inconclusive;
         Contrast[] falseGains = [.. FalseGains(front, eligible)];
         if (front.Length == 1 && falseGains is []) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;

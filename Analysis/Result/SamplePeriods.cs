@@ -32,7 +32,9 @@ internal sealed record SamplePeriods(string Set, string Condition)
 
     internal bool HasDuring => Disturbed.Any(run => run.HasDuring);
 
-    internal bool HasUnfinishedRollout => Disturbances.Any(one => one.Until == SimTime.Never);
+    /// <summary>Whether a longer run would take a rollout further.</summary>
+    internal bool HasUnfinishedRollout =>
+        Extensible.Any(run => run.Disturbances.Any(one => one.Until == SimTime.Never));
 
     /// <summary>For how long a temporary disturbance is active.</summary>
     internal double? DuringSeconds => Median.Of([.. Disturbed.Select(run => Outage.Total(Outage.Union(
@@ -47,13 +49,17 @@ internal sealed record SamplePeriods(string Set, string Condition)
     internal bool LacksAfter => 2 * (TooShortRuns + HaltedRuns) >= Runs;
 
     /// <summary>A length of the runs that is likely to suffice for all; null if none is too short.</summary>
-    internal double? NeededSeconds => Disturbed.Max(run => run.NeededEnd?.TotalSeconds);
+    internal double? NeededSeconds => Extensible.Max(run => run.NeededEnd?.TotalSeconds);
 
     internal IEnumerable<Disturbance> Disturbances => Disturbed.SelectMany(run => run.Disturbances);
 
     internal IReadOnlyList<Measurement> Measured { get; private init; } = [];
 
     private IEnumerable<RunPeriods> Disturbed => Measured.Where(run => run.IsDisturbed).Select(run => run.Periods!);
+
+    /// <summary>The disturbed runs, apart from those whose rollout would wait however long they were.</summary>
+    private IEnumerable<RunPeriods> Extensible =>
+        Measured.Where(run => run is { IsDisturbed: true, AwaitsLaggingNode: false }).Select(run => run.Periods!);
 
     /// <summary>The disturbed samples. A rare cause selects its seeds, so their medians would mislead.</summary>
     public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :

@@ -36,13 +36,15 @@ internal sealed class OpenActions(Action<SimTime, int, Notice> report)
         /// <summary>The skip reason reported if the run ends now.</summary>
         public SkipReason Obstacle { get; set; } = SkipReason.RunEnded;
 
+        public bool IsOpen => place.List is not null;
+
         /// <summary>Closes the action as carried out.</summary>
         public void Done() => place.List?.Remove(place);
 
         /// <summary>Closes the action and reports it as skipped.</summary>
         public void Skip(SimTime now, SkipReason reason)
         {
-            if (place.List is null) return;
+            if (!IsOpen) return;
             Done();
             all.Skip(now, node, action, reason);
         }

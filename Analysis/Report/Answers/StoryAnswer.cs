@@ -47,6 +47,7 @@ internal static class StoryAnswer
         if (arm is { RunsActivated: 1, Halts: [] } && story.Upgrade?.SharedImage is null
             && DivergenceText.OutdatedNodes(arm) is { } stopped)
             yield return $"{MetricFormatter.Capitalized(stopped)}.";
+        foreach (string held in HeldRolloutText.Sentences(statement.Source!)) yield return held;
         yield return RollbackText.Warning(arm, isNamed: false);
         if (LivenessRow.Of(statement.Source!) is not [var row]) yield break;
         if (row.Finalization is Finalization.NoStallSeen) yield return "A compressed run can miss a stall.";

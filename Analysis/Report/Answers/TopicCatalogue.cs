@@ -39,6 +39,7 @@ internal static class TopicCatalogue
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
+            HeldRolloutText.Describe(result),
             RollbackText.Of(result),
             new(Topic.Divergence) { Values = RecoveryText.Values(result) },
             ExposureText.Of(result),

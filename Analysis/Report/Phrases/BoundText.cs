@@ -13,6 +13,9 @@ internal static class BoundText
 
     public const string NeverSettles = "the network never settles", NoSchedule = "the profile has no epoch schedule";
 
+    private const string LaggingNodeRemedy =
+        "remove 'wait-for' or the cause of the lag, as the rollout waits for a node that falls further behind";
+
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
     public static string Name(BoundResult bound) => (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound;
 
@@ -76,8 +79,14 @@ internal static class BoundText
     {
         { Requires: { } need } => $"the metric requires {need}, so add that, or give the bound a 'set' that has it",
         { Check.IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
+        { Cause: UnknownCause.UnfinishedRollout } when bound.Check.Runs.Any(run => run.AwaitsLaggingNode) =>
+            LaggingNodeRemedy,
         _ => Remedy(bound.Cause!.Value),
     };
+
+    /// <summary>How to get the unknown value of one run.</summary>
+    public static string Remedy(RunCheck run) =>
+        run.AwaitsLaggingNode ? LaggingNodeRemedy : Remedy(run.Found.Cause!.Value);
 
     public static string Remedy(UnknownCause cause) => cause switch
     {

@@ -16,6 +16,8 @@ internal static class InconclusiveText
     {
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
             return $"{partial} lacks some of the runs that other sets have";
+        if (decision.Stuck.Intersect(decision.At(SetPlace.Unbeaten)).ToArray() is [_, ..] stuck)
+            return HeldRolloutText.Obstacle(stuck);
         if (decision.Unfinished.Intersect(decision.At(SetPlace.Unbeaten)).ToArray() is [_, ..] cut)
             return $"runs of {OverrideText.Named(cut)} ended before the rollout did";
         if (ShortRuns.Obstacle(result) is { } tooShort) return tooShort;
@@ -102,6 +104,7 @@ internal static class InconclusiveText
             return $"{new ReadoutNames(result).Set(set)} has no start that the metric counts";
         if (CompressionText.Hidden(result, contrast.Metric) is { } hidden) return hidden;
         if (HasHalts(result, contrast)) return "some halted or ended first";
+        if (HeldRolloutText.Obstacle(result, contrast) is { } held) return held;
         if (HasEndlessRun(result, contrast)) return BoundText.Endless;
         if (NeverSettles(result, contrast)) return BoundText.NeverSettles;
         Period? period = PeriodMetrics.Find(contrast.Metric)?.Period;

@@ -34,7 +34,7 @@ internal static class ShortRuns
         bool needsAfter = NeedsAfter(result);
         bool needsDuring = Judged(result).Any(one => PeriodMetrics.Find(one) is { Period: Period.During });
         return [.. SamplePeriods.All(result)
-            .Where(one => one.TooShortRuns > 0 && (needsAfter || (needsDuring && one.HasUnfinishedRollout)))];
+            .Where(one => one.NeededSeconds is not null && (needsAfter || (needsDuring && one.HasUnfinishedRollout)))];
     }
 
     private static bool IsCutLeader(Decision? decision, string set) =>

@@ -179,6 +179,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
         _ when gain is { Verdict: Claim.Incomplete } && InconclusiveText.NeverSettles(result, gain) =>
             $"is ahead, but {BoundText.NeverSettles}; name another metric under 'decides'.",
+        _ when gain is { Verdict: Claim.Incomplete } && HeldRolloutText.Obstacle(result, gain) is { } held =>
+            $"is ahead, but {held}.",
         _ when gain is { Verdict: Claim.Incomplete } => "is ahead, but runs ended too early; lengthen 'duration'.",
         _ when gain is { IsDueToSlowness: true } => "changes the latency only by changing the network's speed.",
         _ when gain is { Verdict: Claim.Differs } => "is ahead, but stalls for longer.",

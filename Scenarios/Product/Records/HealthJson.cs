@@ -13,7 +13,7 @@ internal static class HealthJson
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
-        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates";
+        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts";
 
     public static JsonObject? Of(Health? health)
     {
@@ -38,6 +38,7 @@ internal static class HealthJson
             (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
+            (Held, Rows(health.HeldRollouts, one => new JsonArray(one.Image, one.Restarted, one.Planned, one.IsOver))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
             (ErrorSeconds, health.ScheduleErrorSeconds),
@@ -83,6 +84,8 @@ internal static class HealthJson
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
+            HeldRollouts = List(Held, row => new HeldRollout(
+                string.Intern(row[0].GetString()!), row[1].GetInt32(), row[2].GetInt32(), row[3].GetBoolean())),
             Drift = Member(Drift)?.GetDouble(),
             ScheduleError = Member(Error)?.GetDouble(),
             ScheduleErrorSeconds = Member(ErrorSeconds)?.GetDouble(),

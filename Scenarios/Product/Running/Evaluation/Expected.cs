@@ -67,8 +67,8 @@ public static partial class Expected
     internal static string Miss(Expectation expectation, RunCheck check)
     {
         string text = $"is {ValueText(expectation.Limit, check)}; expected {Range(expectation)}";
-        return check is { Verdict: BoundVerdict.Unknown, Found.Cause: { } cause }
-            ? $"{text}; to judge it, {BoundText.Remedy(cause)}"
+        return check is { Verdict: BoundVerdict.Unknown, Found.Cause: not null }
+            ? $"{text}; to judge it, {BoundText.Remedy(check)}"
             : text;
     }
 

@@ -1,0 +1,59 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds the rollouts that no longer run would finish, as they wait for a node that does not return.</summary>
+/// <remarks>A stuck node alone ends no rollout: one that does not wait for it still has restarts to come.</remarks>
+/// <param name="rollouts">The state of each rollout at the end of the run; none if that is unknown.</param>
+/// <param name="isStopped">Whether a node has not run since operators stopped it.</param>
+internal sealed class RolloutHolds(
+    RunSpec spec, IReadOnlyList<RolloutState> rollouts, DivergenceObserver? divergence, Predicate<int> isStopped)
+{
+    private HashSet<string> StuckNames => field ??= divergence is null ? [] : FindStuck(divergence);
+
+    /// <summary>Whether a rollout is over, because it waits for a node that is stuck for good.</summary>
+    public bool HasEnded(int rollout) => rollout < rollouts.Count && WaitsFor(rollouts[rollout], IsStuck);
+
+    /// <summary>Whether a rollout stopped a node whose image then refused to start.</summary>
+    public bool NeverReturns(int node) =>
+        isStopped(node) && rollouts.Any(one => one.Restarted.Contains(node)) && IsStuck(node);
+
+    /// <summary>The rollouts that have begun and are held up.</summary>
+    /// <param name="fallsBehind">Whether a node works, but falls further behind.</param>
+    public IEnumerable<HeldRollout> Find(Predicate<int> fallsBehind) =>
+        from one in rollouts.Index()
+        let state = one.Item
+        where state.Restarted.Count > 0
+        let isOver = state.Next is [] ? state.Restarted.Any(NeverReturns) : HasEnded(one.Index)
+        where isOver || (state.Next is not [] && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
+        let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[one.Index].Image]
+        select new HeldRollout(image.Name, state.Restarted.Count, state.Planned, isOver);
+
+    private bool IsStuck(int node) => StuckNames.Contains(spec.Nodes[node].Name);
+
+    /// <summary>Whether a rollout can take no further step unless one of some nodes returns.</summary>
+    private bool WaitsFor(RolloutState rollout, Func<int, bool> isLost)
+    {
+        if (rollout.Follows is { } previous) return WaitsFor(rollouts[previous], isLost);
+        if (rollout.Awaited.Any(isLost)) return true;
+        return rollout.Next.Count > 0 && rollout.Next.All(step => WeightOf(step.Offline.Where(isLost)) > step.Room);
+    }
+
+    private UInt128 WeightOf(IEnumerable<int> nodes) =>
+        nodes.Aggregate(UInt128.Zero, (sum, node) => sum + spec.Nodes[node].Weight);
+
+    /// <remarks>A diverged node does not count among the stuck ones, but is as lost if it keeps exiting.</remarks>
+    private HashSet<string> FindStuck(DivergenceObserver observer)
+    {
+        int finalExits = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
+        ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
+        return [.. observer.Log.Cases.Where(one => one.IsStuck || KeepsExiting(one)).Select(one => one.Node)];
+
+        bool KeepsExiting(DivergenceCase one) => one.Divergence is { RepairedAt: null, At: var since }
+            && failed.Count(start => start.Node == one.Node && start.EndedAtSeconds >= since.TotalSeconds)
+                >= finalExits;
+    }
+}
