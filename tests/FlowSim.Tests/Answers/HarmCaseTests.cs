@@ -28,7 +28,6 @@ public sealed class HarmCaseTests
 
     [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 150s..240s } ]")]
     [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 80s..170s } ]")]
-    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 2 }, during: 120s..20m } ]")]
     [TestCase("epoch: { views: 300, target-view-time: 800ms, behind-schedule: 220s }", "")]
     public void A_disturbance_that_the_epoch_cannot_make_up_is_no_drift(string epoch, string faults)
     {

@@ -71,7 +71,7 @@ public sealed class HaltTests
     }
 
     [TestCase("15s", ExitCode.ExpectationMissed)]
-    [TestCase("5s", ExitCode.Ok)]
+    [TestCase("2s", ExitCode.Ok)]
     public void A_run_without_a_final_block_does_not_pass(string time, int expected)
     {
         using Tiny tiny = Of("crash: { role: consensus, count: 3 }, during: 0s..60s", time, Alike);
