@@ -3,7 +3,7 @@ using FlowSim.Faults;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Reads the periods of faults as a run shows them, so that their spelling changes no symptom.</summary>
-internal static class FaultPeriods
+internal static class FaultWindows
 {
     /// <summary>Whether a fault is active when a run ends. Nothing then tells it from one without an end.</summary>
     public static bool LastsUntil(this Window during, SimTime end) => during.From < end && end <= during.Until;
