@@ -7,7 +7,7 @@ scenarios:
     nodes: { consensus: 4, collection: 4, execution: 2, verification: 10, access: 1 }
     pipeline: { workload: { rate: 2 } }                # transactions per second outside the burst
     epoch: { views: 1000, target-view-time: 800ms }
-    seeds: 1..5
+    seeds: 1..8
     duration: { time: 200s }                           # long enough for the backlog to drain
     sets:
       - { name: burst-60, pipeline: { workload: { steps: [ { rate: 60, during: 20s..80s } ] } } }

@@ -7,7 +7,7 @@ scenarios:
     nodes: { consensus: 20, collection: 6, execution: 4, verification: 10, access: 3 }
     pipeline: { workload: { rate: 2 } }                # transactions per second
     epoch: { views: 250, target-view-time: 800ms }
-    seeds: 1..5
+    seeds: 1..8
     duration: { epochs: 1 }
     decides: [tx-seal-p50]                             # what a client sees, up to the seal
     conditions:

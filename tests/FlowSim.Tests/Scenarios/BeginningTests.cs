@@ -58,6 +58,17 @@ public sealed class BeginningTests
         }
     }
 
+    [Test, Long]
+    public void A_template_with_verdicts_has_enough_seeds_for_one()
+    {
+        // These answer with a table of stalls or of outcomes.
+        string[] withoutVerdicts = ["rollout", "limitations"];
+        IEnumerable<Scenario> comparing = NewVerb.Kinds.Except(withoutVerdicts)
+            .SelectMany(kind => ShippedFile.Load($"Scenarios/Templates/{kind}.yaml").Scenarios)
+            .Where(scenario => scenario.Sets.Count > 1);
+        Assert.That(comparing.Where(one => one.Seeds.Count < 8).Select(one => one.Name), Is.Empty);
+    }
+
     [Test]
     public void A_file_that_is_there_stays()
     {
